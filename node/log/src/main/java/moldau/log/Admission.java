@@ -32,7 +32,9 @@ final class Admission {
 
     private static Appended check(Batch batch, LogSettings settings, Origin origin, long nowMs) {
         if (batch.isLegacy()) return invalid("batch of magic " + batch.magic() + ": expected 2");
-        if (origin != Origin.QUORUM && batch.size() > settings.maxMessageBytes()) {
+        // A limit that is set very low must not keep a transaction open, or a mirrored topic read-only.
+        boolean isLimited = origin != Origin.QUORUM && !(origin == Origin.COORDINATOR && batch.isControl());
+        if (isLimited && batch.size() > settings.maxMessageBytes()) {
             return Appended.Refused.TOO_LARGE;
         }
         if (batch.size() > settings.segmentBytes()) return Appended.Refused.LARGER_THAN_SEGMENT;

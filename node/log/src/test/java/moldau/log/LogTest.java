@@ -166,6 +166,14 @@ final class LogTest {
     }
 
     @Test
+    void aMarkerIsAppendedHoweverLowTheLimitForBatchesIs() {
+        log.settings(SMALL.withMaxMessageBytes(0));
+
+        assertEquals(Appended.At.class,
+                log.appendAsLeader(Written.marker(true, 5, 0), 0, Origin.COORDINATOR, 0).getClass());
+    }
+
+    @Test
     void createdTimestampsFarFromTheClockAreRefused() {
         log.settings(SMALL.withTimestamps(false, 10_000, 5_000));
 

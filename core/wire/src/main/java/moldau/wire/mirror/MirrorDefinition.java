@@ -51,6 +51,17 @@ public record MirrorDefinition(
         return key.startsWith(PREFIX) && SHOWN.contains(key.substring(key.indexOf('.', PREFIX.length()) + 1));
     }
 
+    /// Whether `key` belongs to a mirror and may hold a secret.
+    public static boolean isSecret(String key) {
+        int dot = key.indexOf('.', PREFIX.length());
+        return key.startsWith(PREFIX) && dot > 0 && key.startsWith(CLIENT, dot + 1);
+    }
+
+    /// Stands in for the mirror of topics that are made writable without it. No real mirror has its version.
+    public static MirrorDefinition standIn(String name) {
+        return new MirrorDefinition(name, List.of(), "", List.of(), 0, false, 0, 0, MirrorPhase.PROMOTED, Map.of());
+    }
+
     /// Whether a topic belongs to a cluster and not to its users, so that no mirror copies it.
     public static boolean isReserved(String topic) {
         return RESERVED.stream().anyMatch(topic::startsWith);

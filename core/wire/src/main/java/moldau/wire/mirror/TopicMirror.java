@@ -6,7 +6,7 @@ import java.util.function.UnaryOperator;
 /// What the settings of a mirrored topic say about its mirror.
 ///
 /// ```text
-///   mirrored ──set CLOSING──► closing ──remove NAME──► writable
+///   mirrored ──set CLOSING──► closing ──remove MANAGED──► writable
 /// ```
 ///
 /// @param name of the mirror
@@ -27,6 +27,12 @@ public record TopicMirror(
     public static final String PROMOTED_AT = "moldau.mirror.promoted.at";
     /// Setting it raises the leader epochs of the topic's partitions to at least its value.
     public static final String EPOCH_MIN = "moldau.leader.epoch.min";
+    /// The highest value of [#EPOCH_MIN], which leaves room for all later elections.
+    public static final int EPOCH_MAX = 1 << 30;
+    /// The settings that steer a mirror. Changing them takes a permission on the cluster, and a release removes them.
+    public static final List<String> MANAGED = List.of(NAME, CLOSING, ACCEPTED, STARTS, SINCE_MS, EPOCH_MIN);
+    /// The settings that stay after a promotion, for a failback.
+    public static final List<String> LASTING = List.of(SOURCE_ID, PROMOTED_AT);
 
     /// @param settings gives a setting of the topic, or null
     /// @return null if the topic is not mirrored

@@ -3,6 +3,7 @@ package moldau.broker.access;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.stream.Stream;
 import moldau.state.cluster.ConfigResource;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
@@ -12,6 +13,7 @@ import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
 import moldau.wire.message.IncrementalAlterConfigsResponse;
+import moldau.wire.mirror.TopicMirror;
 
 /// Who may see and change settings: of topics and groups by their names, of all else with the cluster.
 final class ConfigScreens {
@@ -23,6 +25,32 @@ final class ConfigScreens {
             case ConfigResource.GROUP -> access.mayGroup(operation, name);
             default -> access.may(operation);
         };
+    }
+
+    /// The settings that steer a mirror are the cluster's, although topics have them. With them, a topic's owner could
+    /// hold up a failover, accept a loss, or make the topic writable too early.
+    static boolean mayName(Access access, Stream<String> topicSettings) {
+        return topicSettings.noneMatch(TopicMirror.MANAGED::contains) || access.may(AclOperation.ALTER_CONFIGS);
+    }
+
+    private static boolean mayAlter(Access access, byte type, String name, Stream<String> settings) {
+        return may(access, AclOperation.ALTER_CONFIGS, type, name)
+                && (type != ConfigResource.TOPIC || mayName(access, settings));
+    }
+
+    /// Returns the message for a refused change of these settings.
+    static String refusal(byte type, Stream<String> settings) {
+        return settings.filter(each -> type == ConfigResource.TOPIC && TopicMirror.MANAGED.contains(each)).findFirst()
+                .map(each -> "Changing " + each + " needs the permission AlterConfigs on the cluster too.")
+                .orElse(Errors.message(error(type)));
+    }
+
+    private static Stream<String> names(AlterConfigsRequest.Resource resource) {
+        return resource.configs().stream().map(AlterConfigsRequest.Config::name);
+    }
+
+    private static Stream<String> names(IncrementalAlterConfigsRequest.Resource resource) {
+        return resource.configs().stream().map(IncrementalAlterConfigsRequest.Config::name);
     }
 
     private static short error(byte type) {
@@ -54,9 +82,9 @@ final class ConfigScreens {
     static Screened alter(Access access, AlterConfigsRequest question) {
         var refused = new ArrayList<AlterConfigsResponse.Resource>(0);
         var rest = Access.sift(question.resources(),
-                it -> may(access, AclOperation.ALTER_CONFIGS, it.resourceType(), it.resourceName()),
+                it -> mayAlter(access, it.resourceType(), it.resourceName(), names(it)),
                 it -> new AlterConfigsResponse.Resource(error(it.resourceType()),
-                        Errors.message(error(it.resourceType())), it.resourceType(), it.resourceName()), refused);
+                        refusal(it.resourceType(), names(it)), it.resourceType(), it.resourceName()), refused);
         if (refused.isEmpty()) return Screened.all(question);
         if (rest.isEmpty()) return Screened.refused(AlterConfigsResponse.DEFAULT.withResponses(once(refused)));
         return Screened.part(question.withResources(rest), AlterConfigsResponse.class,
@@ -66,9 +94,9 @@ final class ConfigScreens {
     static Screened alterIncrementally(Access access, IncrementalAlterConfigsRequest question) {
         var refused = new ArrayList<IncrementalAlterConfigsResponse.Resource>(0);
         var rest = Access.sift(question.resources(),
-                it -> may(access, AclOperation.ALTER_CONFIGS, it.resourceType(), it.resourceName()),
+                it -> mayAlter(access, it.resourceType(), it.resourceName(), names(it)),
                 it -> new IncrementalAlterConfigsResponse.Resource(error(it.resourceType()),
-                        Errors.message(error(it.resourceType())), it.resourceType(), it.resourceName()), refused);
+                        refusal(it.resourceType(), names(it)), it.resourceType(), it.resourceName()), refused);
         if (refused.isEmpty()) return Screened.all(question);
         if (rest.isEmpty()) {
             return Screened.refused(IncrementalAlterConfigsResponse.DEFAULT.withResponses(once(refused)));

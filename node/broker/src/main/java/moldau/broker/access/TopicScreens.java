@@ -3,6 +3,8 @@ package moldau.broker.access;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.KeptTopic;
 import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.TopicImage;
@@ -126,9 +128,10 @@ final class TopicScreens {
         var refused = new ArrayList<CreateTopicsResponse.Topic>(0);
         boolean mayAll = access.sees(AclOperation.CREATE) || access.isBrokerAtController();
         var rest = Access.sift(question.topics(),
-                topic -> mayAll || access.mayTopic(AclOperation.CREATE, topic.name()),
+                topic -> (mayAll || access.mayTopic(AclOperation.CREATE, topic.name()))
+                        && ConfigScreens.mayName(access, settings(topic)),
                 topic -> CreateTopicsResponse.Topic.DEFAULT.withName(topic.name()).withErrorCode(REFUSED)
-                        .withErrorMessage(Errors.message(REFUSED)), refused);
+                        .withErrorMessage(ConfigScreens.refusal(ConfigResource.TOPIC, settings(topic))), refused);
         if (rest.isEmpty() && !refused.isEmpty()) {
             return Screened.refused(CreateTopicsResponse.DEFAULT.withTopics(refused));
         }
@@ -138,6 +141,10 @@ final class TopicScreens {
         return Screened.part(question.withTopics(rest), CreateTopicsResponse.class,
                 answer -> answer.withTopics(Access.both(answer.topics().stream()
                         .map(topic -> withoutConfigs(access, topic)).toList(), refused)));
+    }
+
+    private static Stream<String> settings(CreateTopicsRequest.Topic topic) {
+        return topic.configs().stream().map(CreateTopicsRequest.Config::name);
     }
 
     private static CreateTopicsResponse.Topic withoutConfigs(Access access, CreateTopicsResponse.Topic topic) {

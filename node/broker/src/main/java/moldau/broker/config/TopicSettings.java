@@ -11,6 +11,7 @@ import java.util.List;
 import moldau.base.settings.Limit;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
+import moldau.state.cluster.MirrorRules;
 import moldau.wire.mirror.TopicMirror;
 
 /// Settings of one topic, in the order in which their mistakes are looked for.
@@ -181,7 +182,7 @@ public final class TopicSettings {
             TABLE.add(ofString(TopicMirror.PROMOTED_AT, "").internal()
                     .note("The leader epoch and the partition count at the topic's promotion, for a failback."));
     public static final Setting<Integer> MOLDAU_LEADER_EPOCH_MIN =
-            TABLE.add(ofInt(TopicMirror.EPOCH_MIN, 0).between(0, 1 << 30).internal()
+            TABLE.add(ofInt(TopicMirror.EPOCH_MIN, 0).between(0, TopicMirror.EPOCH_MAX).internal()
                     .note("Setting it raises the leader epochs of an existing topic to at least this value."));
 
     /// Read by the planner, which is a client of the broker.
@@ -190,7 +191,7 @@ public final class TopicSettings {
                     .note("Whether balancing leaves the topic's replicas and leaders where they are. Lost replicas "
                             + "are still replaced."));
     public static final Setting<String> MOLDAU_RESTORE_FROM =
-            TABLE.add(ofString("moldau.restore.from", "").internal()
+            TABLE.add(ofString(MirrorRules.RESTORE_FROM, "").internal()
                     .note("Set by `moldau restore` while it fills the topic, which takes no other records meanwhile."));
 
     private TopicSettings() {}

@@ -39,7 +39,7 @@ public final class ActiveController {
         this.loop = loop;
         this.clock = clock;
         this.runtime = runtime;
-        this.questions = new Questions(runtime, controller, quorum, voters, vettings, clock::wallMs);
+        this.questions = new Questions(runtime, controller, quorum, voters, vettings, clock);
         this.vettings = vettings;
         this.nextOffset = nextOffset;
     }

@@ -4,32 +4,42 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import moldau.base.Clock;
 import moldau.broker.connection.Asker;
+import moldau.broker.logging.Seldom;
 import moldau.state.Decision;
 import moldau.state.Refusal;
 import moldau.state.Reply;
 import moldau.state.Runtime;
+import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.Controller;
+import moldau.state.cluster.MirrorRules;
 import moldau.state.cluster.Problem;
 import moldau.state.cluster.Vetting;
 import moldau.wire.Errors;
 import moldau.wire.message.*;
 import moldau.wire.record.MetadataRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Every question the controller answers: to the machine, and what it is called when there is no
 /// controller here to answer.
 final class Questions {
+    private static final Logger LOG = LoggerFactory.getLogger(Questions.class);
+
     private final Runtime<MetadataRecord> runtime;
     private final Controller controller;
     private final QuorumView quorum;
     private final VoterRequests voters;
     private final Vettings vettings;
     private final LongSupplier wallMs;
+    private final Seldom logged;
 
     Questions(Runtime<MetadataRecord> runtime, Controller controller, QuorumView quorum,
-            VoterRequests voters, Vettings vettings, LongSupplier wallMs) {
+            VoterRequests voters, Vettings vettings, Clock clock) {
         this.vettings = vettings;
-        this.wallMs = wallMs;
+        this.wallMs = clock::wallMs;
+        this.logged = new Seldom(clock);
         this.quorum = quorum;
         this.voters = voters;
         this.runtime = runtime;
@@ -78,7 +88,7 @@ final class Questions {
                     controller -> controller.incrementalAlterConfigs(it, asker.isDirect(), vetting));
             case AlterConfigsRequest it -> ask(nowMs, it, reply,
                     controller -> controller.alterConfigs(it, asker.isDirect(), vetting));
-            case BrokerRegistrationRequest it -> ask(nowMs, it, reply,
+            case BrokerRegistrationRequest it -> ask(nowMs, it, reply.andThen(answer -> explain(it, answer)),
                     controller -> controller.registerBroker(it, nowMs, nextOffset));
             case BrokerHeartbeatRequest it -> ask(nowMs, it, reply,
                     controller -> controller.brokerHeartbeat(it, nowMs));
@@ -122,6 +132,15 @@ final class Questions {
             case RemoveRaftVoterRequest it -> voters.remove(it, reply);
             default -> throw new AssertionError("not the controller's: " + question.api());
         }
+    }
+
+    /// The response to a registration has no message, so only this log can say why a mirror keeps a broker out.
+    private void explain(BrokerRegistrationRequest request, Response answer) {
+        boolean isRefused = ((BrokerRegistrationResponse) answer).errorCode() == Errors.UNSUPPORTED_VERSION;
+        String why = isRefused && !BrokerImage.isMoldau(request) ? MirrorRules.whyOnlyMoldau(controller.image()) : "";
+        if (why.isEmpty() || !logged.isDue("broker " + request.brokerId())) return;
+        LOG.warn("Broker {} runs Apache Kafka or an older release of Moldau, and cannot join while {}. Promote or"
+                + " delete the mirror first", request.brokerId(), why);
     }
 
     private <A extends Response> void ask(

@@ -34,6 +34,7 @@ public final class MirrorLoop implements Component {
     private final Map<Partition, MirroredPartition> led = new LinkedHashMap<>();
     private final Map<String, SourceFetcher> fetchers = new TreeMap<>();
     private final Map<String, MirrorManager> managers = new TreeMap<>();
+    private final AbandonedTopics abandoned;
     /// Why the security settings of a mirror cannot be used.
     private final Map<String, String> unusable = new TreeMap<>();
     private Sorted<String, String> settings = Sorted.empty();
@@ -54,6 +55,7 @@ public final class MirrorLoop implements Component {
         this.parts = parts;
         this.shard = shard;
         this.assigned = assigned;
+        this.abandoned = new AbandonedTopics(shard);
     }
 
     @Override
@@ -83,7 +85,8 @@ public final class MirrorLoop implements Component {
             fetchers.entrySet().removeIf(each -> !adopts(each.getValue(), mirrors.get(each.getKey())));
         }
         if (!delta.configs().isEmpty()) led.values().forEach(MirroredPartition::wake);
-        if (!mirrors.isEmpty()) tickIn(0);
+        if (parts.managesHere()) abandoned.applied(delta);
+        if (!mirrors.isEmpty() || abandoned.needsTicks()) tickIn(0);
     }
 
     private static boolean adopts(SourceFetcher fetcher, MirrorDefinition changed) {
@@ -115,7 +118,7 @@ public final class MirrorLoop implements Component {
         parts.board().post(shard.loop().index(), progress);
         fetchers.values().forEach(SourceFetcher::tick);
         if (parts.managesHere()) manage();
-        if (!led.isEmpty() || !managers.isEmpty()) tickIn(TICK_NANOS);
+        if (!led.isEmpty() || !managers.isEmpty() || abandoned.needsTicks()) tickIn(TICK_NANOS);
     }
 
     private void fetchFor(MirroredPartition partition, MirrorDefinition mirror) {
@@ -149,7 +152,9 @@ public final class MirrorLoop implements Component {
     }
 
     private void manage() {
-        Map<String, MirrorDefinition> ours = manages(parts.self().id(), shard.image()) ? mirrors : Map.of();
+        boolean isManager = manages(parts.self().id(), shard.image());
+        if (isManager) abandoned.tick(target, mirrors);
+        Map<String, MirrorDefinition> ours = isManager ? mirrors : Map.of();
         managers.entrySet().removeIf(each -> {
             if (!ours.containsKey(each.getKey())) each.getValue().close();
             return !ours.containsKey(each.getKey());

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.base.Clock;
 import moldau.broker.mirror.GroupOffsetReader.Committed;
@@ -57,20 +58,34 @@ final class TopicRelease {
         if (topics.isEmpty()) {
             return mirror.phase() == MirrorPhase.CLOSING ? target.advance(mirror, MirrorPhase.PROMOTED) : Steps.done();
         }
-        List<TopicImage> open = topics.stream().filter(each -> !target.mirrorOf(each.name()).isClosing()).toList();
-        if (!open.isEmpty()) return Steps.each(open, AT_ONCE, this::close);
+        Map<Boolean, List<TopicImage>> byClosing = topics.stream()
+                .collect(Collectors.partitioningBy(each -> target.mirrorOf(each.name()).isClosing()));
+        // A topic that the controller refuses to change must not hold up the others.
+        return Steps.each(byClosing.get(false), AT_ONCE, each -> Steps.noting(close(each), notes::problem))
+                .thenCompose(_ -> finish(mirror, byClosing.get(true), notes));
+    }
+
+    /// Takes the steps 3 and 4 for those of the closing `topics` whose leaders are done.
+    CompletableFuture<Void> finish(MirrorDefinition mirror, List<TopicImage> topics, MirrorNotes notes) {
+        if (topics.isEmpty()) return Steps.done();
         return target.progress(mirror.name(), notes::problem).thenCompose(progress -> {
             var closed = new TreeSet<String>();
             for (TopicImage each : topics) if (isClosed(each, progress, notes)) closed.add(each.name());
-            return closed.isEmpty() ? Steps.done() : fitOffsets(mirror, closed, progress, notes)
-                    .thenCompose(isDone -> isDone ? Steps.each(closed, AT_ONCE, this::release) : Steps.done());
+            if (closed.isEmpty()) return Steps.done();
+            return fitOffsets(mirror, closed, progress, notes).thenCompose(isDone -> !isDone ? Steps.done()
+                    : Steps.each(closed, AT_ONCE, each -> Steps.noting(release(each), notes::problem)));
         });
     }
 
     private CompletableFuture<Void> close(TopicImage topic) {
-        int epoch = highestEpoch(topic) + EPOCH_GAP;
-        return target.alter(ConfigResource.topic(topic.name()), new TreeMap<>(Map.of(TopicMirror.CLOSING, "true",
-                TopicMirror.EPOCH_MIN, "" + epoch, TopicMirror.PROMOTED_AT, epoch + ":" + topic.partitionCount())));
+        return target.alter(ConfigResource.topic(topic.name()), closing(highestEpoch(topic), topic.partitionCount()));
+    }
+
+    /// Returns the settings that mark a topic as closing. The controller accepts them however high the epochs are.
+    static Map<String, String> closing(int highestEpoch, int partitions) {
+        int epoch = Math.min(highestEpoch, TopicMirror.EPOCH_MAX - EPOCH_GAP) + EPOCH_GAP;
+        return new TreeMap<>(Map.of(TopicMirror.CLOSING, "true", TopicMirror.EPOCH_MIN, "" + epoch,
+                TopicMirror.PROMOTED_AT, epoch + ":" + partitions));
     }
 
     private static boolean isClosed(TopicImage topic, Map<TopicPartition, MirrorProgress> progress, MirrorNotes notes) {
@@ -113,10 +128,7 @@ final class TopicRelease {
 
     private CompletableFuture<Void> release(String topic) {
         var removed = new TreeMap<String, String>();
-        for (String each : List.of(TopicMirror.NAME, TopicMirror.CLOSING, TopicMirror.ACCEPTED, TopicMirror.STARTS,
-                TopicMirror.SINCE_MS, TopicMirror.EPOCH_MIN)) {
-            removed.put(each, null);
-        }
+        for (String each : TopicMirror.MANAGED) removed.put(each, null);
         return target.alter(ConfigResource.topic(topic), removed);
     }
 }

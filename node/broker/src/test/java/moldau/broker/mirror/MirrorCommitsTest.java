@@ -23,7 +23,10 @@ class MirrorCommitsTest {
     }
 
     private boolean takesCommitOf(String state) {
-        MirrorDefinition mirror = MirrorDefinition.parse("m", Map.of("source", "old:9092", "state", state));
+        return takesCommitOf(MirrorDefinition.parse("m", Map.of("source", "old:9092", "state", state)));
+    }
+
+    private boolean takesCommitOf(MirrorDefinition mirror) {
         return MirrorCommits.isCurrent(OffsetCommitRequest.DEFAULT.withMemberId(MirrorCommits.memberId(mirror))
                 .withTopics(List.of(OffsetCommitRequest.Topic.DEFAULT.withName("t"))), fold.image());
     }
@@ -37,5 +40,15 @@ class MirrorCommitsTest {
 
         set(ConfigResource.topic("t"), TopicMirror.NAME, null);
         assertFalse(takesCommitOf("3 promoting"), "the topic is writable");
+    }
+
+    @Test
+    void aStandInCommitsOnlyWhileTheTopicCloses() {
+        set(ConfigResource.topic("t"), TopicMirror.NAME, "m");
+        assertFalse(takesCommitOf(MirrorDefinition.standIn("m")));
+
+        set(ConfigResource.topic("t"), TopicMirror.CLOSING, "true");
+        assertTrue(takesCommitOf(MirrorDefinition.standIn("m")));
+        assertFalse(takesCommitOf(MirrorDefinition.standIn("other")));
     }
 }

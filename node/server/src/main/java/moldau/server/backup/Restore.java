@@ -8,14 +8,17 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import moldau.base.Printable;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.TopicSettings;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.console.operate.MirrorStatus;
 import moldau.server.backup.Manifest.Topic;
 import moldau.wire.Uuid;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.MetadataResponse;
+import moldau.wire.mirror.TopicMirror;
 
 /// One restore into a running cluster. It changes nothing before the cluster has accepted every topic in a dry run
 /// and every file has passed its checksum.
@@ -82,7 +85,12 @@ public final class Restore {
         configs.put(MARK, topic.id() + " of " + plan.source());
         int replicas = options.replicas() > 0 ? options.replicas() : Math.min(topic.replicas(), brokers);
         var wanted = new Admin.NewTopic(name, topic.partitions().size(), (short) replicas, configs);
-        Found found = find(wanted);
+        String mirror = mirrorOf(name);
+        if (mirror != null && !options.skipsExisting()) {
+            throw BackupFailure.refused("topic " + name + " is copied by mirror " + Printable.escape(mirror)
+                    + ". Restore under another name with --as, or leave it alone with --skip-existing");
+        }
+        Found found = mirror == null ? find(wanted) : null;
         if (found == null && !options.skipsExisting()) {
             throw BackupFailure.refused("topic " + name + " exists, and a restore never overwrites a topic. Delete it,"
                     + " restore under another name with --as, or leave it alone with --skip-existing");
@@ -98,6 +106,13 @@ public final class Restore {
                     + " there are no more brokers.");
         }
         targets.add(new Target(topic, wanted, found));
+    }
+
+    /// @return null unless the topic exists and is mirrored
+    private String mirrorOf(String topic) {
+        MetadataResponse.Topic existing = admin.topic(topic);
+        return existing == null ? null
+                : MirrorStatus.topicSetting(admin, List.of(existing), TopicMirror.NAME).get(topic);
     }
 
     /// @return null if another topic is in the way

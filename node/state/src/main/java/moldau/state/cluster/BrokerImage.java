@@ -2,6 +2,7 @@ package moldau.state.cluster;
 
 import java.util.List;
 import moldau.wire.Uuid;
+import moldau.wire.message.BrokerRegistrationRequest;
 
 /// A registered broker: `RegisterBrokerRecord` and the changes since.
 ///
@@ -33,6 +34,11 @@ public record BrokerImage(
     /// False for an Apache broker, and for a broker of a release that did not say.
     public boolean isMoldau() {
         return features.has(MOLDAU_FEATURE);
+    }
+
+    /// As [#isMoldau()], of a broker that asks to be registered.
+    public static boolean isMoldau(BrokerRegistrationRequest request) {
+        return request.features().stream().anyMatch(each -> each.name().equals(MOLDAU_FEATURE));
     }
 
     /// May lead and be in sync.

@@ -123,7 +123,8 @@ final class BrokerRegistrations {
                 && leases.isAlive(existing.id(), existing.epoch(), nowMs);
         if (otherLives) return Errors.DUPLICATE_BROKER_REGISTRATION;
         if (!hasGoodDirectories(request)) return Errors.INVALID_REGISTRATION;
-        return supportsFeatures(request) ? Errors.NONE : Errors.UNSUPPORTED_VERSION;
+        boolean isShutOut = !BrokerImage.isMoldau(request) && !MirrorRules.whyOnlyMoldau(scene.image()).isEmpty();
+        return supportsFeatures(request) && !isShutOut ? Errors.NONE : Errors.UNSUPPORTED_VERSION;
     }
 
     /// A feature the broker does not name it supports at level 0 only.

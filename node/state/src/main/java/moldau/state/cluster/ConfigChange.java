@@ -148,7 +148,9 @@ final class ConfigChange {
                 && minIsr != null) {
             after.putIfAbsent(Scene.MIN_ISR, minIsr);
         }
-        return settle(resource, before, after, after.keySet());
+        List<String> named = List.copyOf(after.keySet());
+        MirrorRules.carryOver(resource, before, after);
+        return settle(resource, before, after, named);
     }
 
     /// Checks what a resource would have and records the difference.

@@ -4,8 +4,12 @@ import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import moldau.wire.Errors;
 import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.TopicMirror;
 import moldau.wire.record.MetadataRecord;
 
@@ -13,8 +17,12 @@ import moldau.wire.record.MetadataRecord;
 ///
 /// The broker that manages a mirror may have been replaced without knowing it, and its requests may arrive late. These
 /// rules make such a request harmless: a mirror and its topics move only forward, one step at a time.
-final class MirrorRules {
+public final class MirrorRules {
+    /// The setting that a topic has while `moldau restore` fills it.
+    public static final String RESTORE_FROM = "moldau.restore.from";
+
     private static final int MIRRORS_MAX = 32;
+    private static final String NOT_BOTH = "A topic cannot be mirrored and restored from a backup at the same time.";
 
     private MirrorRules() {}
 
@@ -22,7 +30,7 @@ final class MirrorRules {
             ClusterImage image, ConfigResource resource, Map<String, String> before, Map<String, String> after) {
         String complaint = "";
         if (resource.type() == ConfigResource.TOPIC) {
-            complaint = ofTopic(image, resource.name(), TopicMirror.of(before::get), TopicMirror.of(after::get));
+            complaint = ofTopic(image, resource.name(), before, after);
         } else if (resource.equals(ConfigResource.ALL_BROKERS)) {
             complaint = ofMirrors(image, MirrorDefinition.fields(before), MirrorDefinition.fields(after));
         }
@@ -32,7 +40,39 @@ final class MirrorRules {
     /// Checks the settings that a topic is created with.
     static Problem checkNewTopic(ClusterImage image, String topic, Map<String, String> settings) {
         TopicMirror wanted = TopicMirror.of(settings::get);
-        return wanted == null ? Problem.NONE : problem(ofSelection(image, topic, wanted));
+        if (wanted == null) return Problem.NONE;
+        return problem(isMirroredAndRestored(settings) ? NOT_BOTH : ofJoining(image, topic, wanted));
+    }
+
+    /// Returns why a broker of Apache Kafka or of an older release cannot join the cluster; empty if it can. It could
+    /// become the leader of a mirrored partition, and would accept writes there.
+    public static String whyOnlyMoldau(ClusterImage image) {
+        for (MirrorDefinition each : mirrors(image).values()) {
+            if (each.phase() != MirrorPhase.PROMOTED) return "mirror " + each.name() + " is " + each.phase();
+        }
+        String topic = firstTopic(image, _ -> true);
+        return topic == null ? "" : "topic " + topic + " is mirrored";
+    }
+
+    /// Adds what a request that replaces all settings of a resource has left out, but must not remove: its sender
+    /// cannot read a mirror's credentials, and may know nothing of mirrors.
+    static void carryOver(ConfigResource resource, Map<String, String> before, Map<String, String> after) {
+        boolean isMirrored = resource.type() == ConfigResource.TOPIC && TopicMirror.of(before::get) != null;
+        before.forEach((key, value) -> {
+            boolean stays = isMirrored ? TopicMirror.MANAGED.contains(key) || TopicMirror.LASTING.contains(key)
+                    : resource.equals(ConfigResource.ALL_BROKERS) && key.startsWith(MirrorDefinition.PREFIX);
+            if (stays) after.putIfAbsent(key, value);
+        });
+    }
+
+    /// Returns the settings that a deleted topic comes back with. If its mirror is gone or no longer selects it, it
+    /// comes back closing, and the brokers make it writable as a failover would.
+    static Map<String, String> undeleted(ClusterImage image, String topic, Map<String, String> settings) {
+        TopicMirror was = TopicMirror.of(settings::get);
+        if (was == null || ofSelection(image, topic, was).isEmpty()) return settings;
+        var closing = new TreeMap<>(settings);
+        closing.put(TopicMirror.CLOSING, "true");
+        return closing;
     }
 
     private static Problem problem(String complaint) {
@@ -42,6 +82,11 @@ final class MirrorRules {
     private static String ofMirrors(
             ClusterImage image, Map<String, Map<String, String>> before, Map<String, Map<String, String>> after) {
         if (after.size() > MIRRORS_MAX) return "A cluster can have at most " + MIRRORS_MAX + " mirrors.";
+        for (String name : before.keySet()) {
+            String topic = after.containsKey(name) ? null : firstTopic(image, name::equals);
+            if (topic == null) continue;
+            return "Mirror " + name + " still has the topic " + topic + ". Promote the mirror, or delete its topics.";
+        }
         for (var each : after.entrySet()) {
             Map<String, String> was = before.get(each.getKey());
             if (each.getValue().equals(was)) continue;
@@ -63,13 +108,13 @@ final class MirrorRules {
     }
 
     private static String ofNew(ClusterImage image, MirrorDefinition wanted) {
-        if (wanted.version() != 1) return "There is no mirror " + wanted.name() + ".";
-        for (var each : image.brokers()) {
-            if (each.getValue().isMoldau()) continue;
-            return "Broker " + each.getKey() + " runs Apache Kafka, which would accept writes to a mirrored topic."
-                    + " Replace or unregister the broker before you create a mirror.";
-        }
-        return "";
+        return wanted.version() == 1 ? ofBrokers(image) : "There is no mirror " + wanted.name() + ".";
+    }
+
+    private static String ofBrokers(ClusterImage image) {
+        BrokerImage foreign = TopicKeeping.foreignBroker(image);
+        return foreign == null ? "" : "Broker " + foreign.id() + " runs Apache Kafka or an older release of Moldau, and"
+                + " would accept writes to a mirrored topic. Replace or unregister the broker first.";
     }
 
     private static String ofStep(MirrorDefinition was, MirrorDefinition wanted) {
@@ -79,14 +124,18 @@ final class MirrorRules {
                 + wanted.phase() + " (version " + wanted.version() + ").";
     }
 
-    private static String ofTopic(ClusterImage image, String topic, TopicMirror was, TopicMirror wanted) {
+    private static String ofTopic(
+            ClusterImage image, String topic, Map<String, String> before, Map<String, String> after) {
+        TopicMirror was = TopicMirror.of(before::get);
+        TopicMirror wanted = TopicMirror.of(after::get);
         if (was == null && wanted == null) return "";
+        if (isMirroredAndRestored(after) && !isMirroredAndRestored(before)) return NOT_BOTH;
         if (was == null) {
             MirrorDefinition mirror = mirror(image, wanted.name());
             return mirror != null && mirror.isFailback() && mirror.phase().copies() && !wanted.isClosing()
-                    ? ofSelection(image, topic, wanted) : "Only a running failback can take over an existing topic.";
+                    ? ofJoining(image, topic, wanted) : "Only a running failback can take over an existing topic.";
         }
-        if (wanted == null) return was.isClosing() ? "" : was.refusal();
+        if (wanted == null) return was.isClosing() ? ofRelease(before, after) : was.refusal();
         if (!was.name().equals(wanted.name()) || !was.sourceId().equals(wanted.sourceId())) {
             return "The mirror and the source of a mirrored topic cannot be changed.";
         }
@@ -94,6 +143,23 @@ final class MirrorRules {
         if (was.isClosing()) return "The topic is being made writable, which cannot be undone.";
         MirrorDefinition mirror = mirror(image, was.name());
         return mirror == null || mirror.phase().isOver() ? "" : was.refusal();
+    }
+
+    /// Only the broker that manages the mirror knows when all leaders have reset their producers. Its request is told
+    /// from a tool's by what it removes: all of [TopicMirror#MANAGED], and nothing of [TopicMirror#LASTING].
+    private static String ofRelease(Map<String, String> before, Map<String, String> after) {
+        boolean isRelease = TopicMirror.MANAGED.stream().noneMatch(after::containsKey)
+                && TopicMirror.LASTING.stream().allMatch(key -> Objects.equals(before.get(key), after.get(key)));
+        return isRelease ? "" : "The topic is being made writable. The brokers remove its mirror settings themselves.";
+    }
+
+    private static boolean isMirroredAndRestored(Map<String, String> settings) {
+        return TopicMirror.of(settings::get) != null && settings.containsKey(RESTORE_FROM);
+    }
+
+    private static String ofJoining(ClusterImage image, String topic, TopicMirror wanted) {
+        String complaint = ofSelection(image, topic, wanted);
+        return complaint.isEmpty() ? ofBrokers(image) : complaint;
     }
 
     /// Leaders fetch every topic that names a mirror, with that mirror's credentials. Whoever may create or configure
@@ -107,7 +173,20 @@ final class MirrorRules {
 
     /// @return null if there is none
     private static MirrorDefinition mirror(ClusterImage image, String name) {
-        return MirrorDefinition.all(image.config(ConfigResource.ALL_BROKERS).toMap()).get(name);
+        return mirrors(image).get(name);
+    }
+
+    private static Map<String, MirrorDefinition> mirrors(ClusterImage image) {
+        return MirrorDefinition.all(image.config(ConfigResource.ALL_BROKERS).toMap());
+    }
+
+    /// Returns a mirrored topic whose mirror has one of these names; null if there is none.
+    private static String firstTopic(ClusterImage image, Predicate<String> mirrors) {
+        for (var each : image.topics()) {
+            TopicMirror mirror = TopicMirror.of(image.config(ConfigResource.topic(each.getKey()))::get);
+            if (mirror != null && mirrors.test(mirror.name())) return each.getKey();
+        }
+        return null;
     }
 
     /// Adds the records that raise the leader epochs of a topic whose settings change.

@@ -28,7 +28,7 @@ final class TopicUndeletion {
             return new Problem(Errors.INVALID_REQUEST, "Broker " + foreign.id()
                     + " runs Apache Kafka or an older release of Moldau, so no topic can be undeleted.");
         }
-        Map<String, String> configs = KeptTopics.configs(image, topic.id());
+        Map<String, String> configs = MirrorRules.undeleted(image, topic.name(), KeptTopics.configs(image, topic.id()));
         Problem invalid = scene.rules().check(ConfigResource.topic(topic.name()), Map.of(), configs);
         if (!invalid.isNone()) return invalid;
         var records = new ArrayList<MetadataRecord>();

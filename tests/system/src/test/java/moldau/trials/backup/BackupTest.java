@@ -18,6 +18,7 @@ import moldau.base.settings.Secret;
 import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.trials.backup.Site.Said;
 import moldau.trials.tier.S3Server;
@@ -27,6 +28,7 @@ import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 import moldau.wire.message.WriteTxnMarkersRequest;
 import moldau.wire.message.WriteTxnMarkersResponse;
+import moldau.wire.mirror.TopicMirror;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -196,6 +198,11 @@ class BackupTest {
         Path marker = Files.createDirectories(backups.resolve("running")).resolve(other);
         Files.writeString(Files.createDirectories(backups.resolve("records/" + other)).resolve("0-0-0.batches"),
                 "half");
+        Files.createDirectories(backups.resolve("backups"));
+        for (String each : List.of("records/" + other + "/0-1-0.batches", "backups/" + other + ".jsonl",
+                "running/" + other, "running/20200102T000000.000Z")) {
+            Files.writeString(backups.resolve(each + ".part"), "half");
+        }
         Files.writeString(marker, System.currentTimeMillis() + "\n");
         assertTrue(site.say("backup", backups).err().contains("backup " + other + " is writing"));
 
@@ -203,7 +210,8 @@ class BackupTest {
         backUp("none");
 
         assertEquals(List.of(), Site.files(backups, ".batches"));
-        assertFalse(Files.exists(marker));
+        assertEquals(List.of(), Site.files(backups, ".part"));
+        assertFalse(Files.exists(marker) || Files.exists(backups.resolve("records/" + other)));
     }
 
     @Test
@@ -229,6 +237,35 @@ class BackupTest {
                     .askAny(keys.withIncludeKeys(true), DescribeUserScramCredentialsResponse.class).errorCode());
             assertEquals(Errors.CLUSTER_AUTHORIZATION_FAILED,
                     viewer.links().askAny(restore, WriteTxnMarkersResponse.class).restored().getFirst().errorCode());
+        }
+    }
+
+    @Test
+    void aMirroredTopicBelongsNeitherToARestoreNorToItsOwner() {
+        site.run("topic", "create", "copy");
+        backUp("copy");
+        // A paused mirror connects to nothing.
+        site.admin.alterConfigs(Admin.BROKER, "", List.of(
+                new Admin.ConfigOp("moldau.mirror.m.source", Admin.ConfigOp.SET, site.server.bootstrapServers()),
+                new Admin.ConfigOp("moldau.mirror.m.state", Admin.ConfigOp.SET, "1 paused")));
+        site.run("topic", "create", "copy-back", "-c", "moldau.mirror=m");
+
+        assertTrue(restore("copy").err().contains("topic copy-back is copied by mirror m"));
+        assertFalse(site.run("topic", "describe", "copy-back").contains("moldau.restore.from"));
+
+        site.admin.users().set("owner", ScramMechanism.SHA_512, 4096, new Secret("secret"));
+        for (String each : List.of("copy-back", "copy-too")) site.run("acl", "grant", "owner", "all", "topic", each);
+        try (Admin owner = Admin.open(site.as("owner", "secret"))) {
+            owner.alterConfigs(Admin.TOPIC, "copy-back",
+                    List.of(new Admin.ConfigOp("retention.ms", Admin.ConfigOp.SET, "1000")));
+            for (String key : TopicMirror.MANAGED) {
+                var change = List.of(new Admin.ConfigOp(key, Admin.ConfigOp.DELETE, null));
+                assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED,
+                        assertThrows(Refused.class, () -> owner.alterConfigs(Admin.TOPIC, "copy-back", change)).code());
+            }
+            var mirrored = new Admin.NewTopic("copy-too", 1, (short) 1, Map.of(TopicMirror.NAME, "m"));
+            assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED,
+                    assertThrows(Refused.class, () -> owner.createTopic(mirrored, false)).code());
         }
     }
 

@@ -2,10 +2,12 @@ package moldau.trials.mirrors;
 
 import static moldau.trials.mirrors.MirrorSide.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -40,6 +42,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /// `moldau mirror` between two nodes of Moldau in this process.
 @Tag("long")
@@ -52,9 +55,18 @@ class MirrorCommandsTest {
     @TempDir
     Path home;
     private final List<Server> servers = new ArrayList<>();
+    private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+    private final StringBuffer logged = new StringBuffer();
+    private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+        @Override
+        protected void append(ILoggingEvent event) {
+            logged.append(event.getFormattedMessage()).append('\n');
+        }
+    };
 
     @AfterEach
     void stop() {
+        root.detachAppender(appender);
         servers.reversed().forEach(Server::close);
     }
 
@@ -107,8 +119,11 @@ class MirrorCommandsTest {
                     new CreateAclsRequest.Creation((byte) 2, each, (byte) 3, "User:alice", "*", (byte) 3, (byte) 3))
                     .toList()), CreateAclsResponse.class);
         }
+        source.moldau("acl", "grant", "operator", "alter", "cluster").orFail();
         write(source, "orders", 5, "before");
 
+        appender.start();
+        root.addAppender(appender);
         Path trust = Files.writeString(home.resolve("ca.pem"), authority.pem());
         String login = """
                 security.protocol=SASL_SSL
@@ -125,8 +140,8 @@ class MirrorCommandsTest {
         Files.writeString(file, login.formatted(trust, PASSWORD));
         target.moldau(create).orFail();
         target.awaitStatus("orders-0 copying 0 5 5 0");
-        String status = target.awaitStatus("Create them here: mirror");
-        assertFalse(status.contains("other"), status);
+        String status = target.awaitStatus("ACLs on the cluster for");
+        assertTrue(status.contains("Create them here: mirror") && !status.contains("other"), status);
         target.moldau("mirror", "verify", "old", "--command-config", file.toString()).orFail();
 
         var refused = assertThrows(ExecutionException.class, () -> write(target, "orders", 1, "too early"));
@@ -135,11 +150,7 @@ class MirrorCommandsTest {
         assertTrue(get(copy, "/metrics").contains("moldau_server_mirror_lag{"), () -> "no lag among the metrics");
         String shown = get(copy, "/api/mirrors");
         assertTrue(shown.contains("\"lag\":0"), shown);
-        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", target.address()))) {
-            shown += admin.configs(moldau.client.Admin.BROKER, "", null)
-                    + "" + admin.configs(moldau.client.Admin.BROKER, "1", null)
-                    + admin.configs(moldau.client.Admin.TOPIC, "orders", null);
-        }
+        shown += status + everythingShown(copy, target);
         assertTrue(shown.contains("259200000") && !shown.contains(PASSWORD), "retention is copied, the secret hidden");
 
         try (Admin admin = source.admin()) {
@@ -159,6 +170,44 @@ class MirrorCommandsTest {
                 .contains("all 2 partitions"));
         target.moldau("mirror", "delete", "old").orFail();
         assertEquals(3, target.moldau("mirror", "status", "old").exit());
+    }
+
+    /// What the protocol, the console, the log, a backup and a dump of the metadata log say about the settings.
+    private String everythingShown(Server server, MirrorSide side) throws IOException {
+        var shown = new StringBuilder(side.moldau("cluster", "extensions").text());
+        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", side.address()))) {
+            shown.append(admin.configs(moldau.client.Admin.BROKER, "", null))
+                    .append(admin.configs(moldau.client.Admin.BROKER, "1", null))
+                    .append(admin.configs(moldau.client.Admin.TOPIC, "orders", null));
+        }
+        shown.append(get(server, "/metrics")).append(get(server, "/api/settings"));
+        side.moldau("backup", home.resolve("backup").toString()).orFail();
+        try (Stream<Path> manifests = Files.list(home.resolve("backup/backups"))) {
+            shown.append(Files.readString(manifests.findFirst().orElseThrow()));
+        }
+        String dump = MirrorSide.run(List.of("kafka-dump-log", "--cluster-metadata-decoder", "--files",
+                home.resolve("target/__cluster_metadata-0/00000000000000000000.log").toString())).orFail();
+        assertTrue(dump.contains("client.sasl.jaas.config\",\"value\":\"[hidden]"), dump);
+        return shown.append(dump).append(logged).toString();
+    }
+
+    @Test
+    void aTopicThatIsUndeletedAfterItsMirrorBecomesWritable() throws Exception {
+        var source = new MirrorSide(start("source", "", Map.of()).bootstrapServers());
+        var target = new MirrorSide(start("target", "", Map.of("moldau.topic.undelete.hours", "1",
+                "moldau.topic.undelete.min.free.percent", "0")).bootstrapServers());
+        source.moldau("topic", "create", "orders", "-p", "1").orFail();
+        write(source, "orders", 2, "copied");
+        target.moldau("mirror", "create", "old", "--from", source.address()).orFail();
+        target.awaitStatus("orders-0 copying 0 2 2");
+        target.moldau("mirror", "delete", "old", "--with-topics", "--yes").orFail();
+
+        target.moldau("topic", "undelete", "orders").orFail();
+
+        // This producer has the same id as the source's.
+        write(target, "orders", 1, "new");
+        assertEquals(List.of("copied", "copied", "new"),
+                target.records("orders").stream().map(each -> each.value()).toList());
     }
 
     @Test

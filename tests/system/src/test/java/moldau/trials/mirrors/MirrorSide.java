@@ -48,6 +48,11 @@ record MirrorSide(String address, Map<String, String> security) {
         var all = new ArrayList<>(List.of(words));
         all.addAll(List.of("-b", address));
         security.forEach((key, value) -> all.addAll(List.of("-X", key + '=' + value)));
+        return run(all);
+    }
+
+    /// Runs a command that needs no cluster.
+    static Printed run(List<String> all) {
         var bytes = new ByteArrayOutputStream();
         var out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
         int exit = Main.run(new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false, false, false), all);

@@ -5,6 +5,8 @@ import moldau.cli.options.Arguments;
 import moldau.wire.JsonText;
 import moldau.wire.WireReader;
 import moldau.wire.batch.Records;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.record.ConfigRecord;
 import moldau.wire.record.MetadataRecord;
 
 /// Turns keys and values into text. A record that it cannot read is told of in its place.
@@ -37,6 +39,9 @@ interface RecordText {
             in.uvarint();
             int version = in.uvarint();
             MetadataRecord read = MetadataRecord.readFramed(new WireReader(record.value().duplicate()));
+            if (read instanceof ConfigRecord it && it.value() != null && MirrorDefinition.isSecret(it.name())) {
+                read = it.withValue("[hidden]");
+            }
             return new Decoded(null, "{\"type\":\"" + read.typeName() + "\",\"version\":" + version + ",\"data\":"
                     + JsonText.of(read, version) + "}");
         } catch (Malformed damaged) {

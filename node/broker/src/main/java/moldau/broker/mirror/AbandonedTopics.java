@@ -1,0 +1,79 @@
+package moldau.broker.mirror;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import moldau.broker.logging.Seldom;
+import moldau.broker.partition.Shard;
+import moldau.state.cluster.ClusterDelta;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.ConfigResource;
+import moldau.state.cluster.TopicImage;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.MirrorReport;
+import moldau.wire.mirror.TopicMirror;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Makes the closing topics writable that no [MirrorManager] will release. The controller undeletes a mirrored topic
+/// as such a topic if its mirror was deleted meanwhile, or no longer selects it.
+final class AbandonedTopics {
+    private static final Logger LOG = LoggerFactory.getLogger(AbandonedTopics.class);
+
+    private final Shard shard;
+    private final Seldom logged;
+    private final Set<String> closing = new TreeSet<>();
+    /// Null while no topic is abandoned.
+    private TopicRelease release;
+    private boolean isBusy;
+
+    AbandonedTopics(Shard shard) {
+        this.shard = shard;
+        this.logged = new Seldom(shard.clock());
+    }
+
+    void applied(ClusterDelta delta) {
+        for (ConfigResource each : delta.configs()) if (each.type() == ConfigResource.TOPIC) closing.add(each.name());
+        closing.removeIf(each -> !isClosing(delta.after(), each));
+    }
+
+    private static boolean isClosing(ClusterImage image, String topic) {
+        TopicMirror mirror = TopicMirror.of(image.config(ConfigResource.topic(topic))::get);
+        return mirror != null && mirror.isClosing() && image.topic(topic) != null;
+    }
+
+    /// Whether any topic is closing, abandoned or not.
+    boolean needsTicks() {
+        return !closing.isEmpty();
+    }
+
+    /// Only the broker that manages the mirrors calls this.
+    void tick(TargetCluster target, Map<String, MirrorDefinition> mirrors) {
+        if (isBusy) return;
+        var byMirror = new TreeMap<String, List<TopicImage>>();
+        for (String topic : closing) {
+            String name = target.mirrorOf(topic).name();
+            if (mirrors.containsKey(name) && mirrors.get(name).phase().isOver()) continue;
+            byMirror.computeIfAbsent(name, _ -> new ArrayList<>()).add(target.image().topic(topic));
+        }
+        if (byMirror.isEmpty()) {
+            release = null;
+            return;
+        }
+        if (release == null) release = new TopicRelease(target, new GroupCopier(target, shard.clock()), shard.clock());
+        isBusy = true;
+        Steps.finish(Steps.each(byMirror.keySet(), 1, name -> {
+            var notes = new MirrorNotes();
+            var finished = release.finish(MirrorDefinition.standIn(name), byMirror.get(name), notes);
+            return Steps.noting(finished, notes::problem).thenRun(() -> notes.of(name).forEach(this::log));
+        }).thenRun(() -> isBusy = false), shard.loop());
+    }
+
+    private void log(MirrorReport.Note note) {
+        if (!logged.isDue(note.text())) return;
+        LOG.info("An undeleted topic of mirror {} is not writable yet: {}", note.mirror(), note.text());
+    }
+}
