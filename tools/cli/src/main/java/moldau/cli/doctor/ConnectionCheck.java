@@ -40,7 +40,12 @@ record ConnectionCheck(Requests requests, Map<String, String> settings) {
         if (List.of("", "0.0.0.0", "::").contains(at.host())) {
             return Outcome.failed(step, lead + "That is an address to bind to, not one to connect to.", fix);
         }
-        return check(step, at, lead, fix);
+        Outcome outcome = check(step, at, lead, fix);
+        boolean hasOthers = outcome.metadata != null && outcome.metadata.brokers().size() > 1;
+        return hasOthers && requests.reachesAnother(at, id)
+                ? Outcome.failed(step, lead + "Another broker responds at that address.",
+                        "Check where published ports, proxies and load balancers lead. " + fix)
+                : outcome;
     }
 
     private Outcome check(String step, Endpoint at, String lead, String addressFix) {

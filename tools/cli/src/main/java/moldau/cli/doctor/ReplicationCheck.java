@@ -1,6 +1,7 @@
 package moldau.cli.doctor;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -108,8 +109,12 @@ final class ReplicationCheck {
     }
 
     private boolean exceedsCluster(String key) {
-        boolean isFitted = Boolean.parseBoolean(broker.get("moldau.replication.fits.cluster"));
-        return !isFitted && number(broker, key) > registered;
+        return !isFitted() && number(broker, key) > registered;
+    }
+
+    /// Whether the brokers lower replication factors by themselves while the cluster is small.
+    private boolean isFitted() {
+        return Boolean.parseBoolean(broker.get("moldau.replication.fits.cluster"));
     }
 
     private static int number(Map<String, String> settings, String key) {
@@ -138,6 +143,7 @@ final class ReplicationCheck {
         }
         List<String> behind = names(topics, (_, each) -> isUnderReplicated(each));
         if (behind.isEmpty()) {
+            if (tooFewReplicas(step, topics) instanceof CheckResult found) return found;
             int count = topics.stream().mapToInt(each -> each.partitions().size()).sum();
             return CheckResult.ok(step, count == 0 ? "This client sees no topics." : "All replicas of "
                     + count(count, "partition") + " are in sync, and this client reaches the leaders.");
@@ -156,6 +162,21 @@ final class ReplicationCheck {
                 ? CheckResult.warning(step, "Replicas are out of sync for " + some(behind) + ".", fix)
                 : CheckResult.failed(step, "Writes with acks=all fail, because fewer replicas than " + MIN_ISR
                         + " are in sync for " + some(refusing) + ".", fix);
+    }
+
+    /// Current brokers accept writes once all replicas are in sync, however high the minimum is. Older ones do not.
+    ///
+    /// @return null if every topic has at least `min.insync.replicas` replicas
+    private CheckResult tooFewReplicas(String step, List<Topic> topics) {
+        if (topics.isEmpty() || isFitted()) return null;
+        var configs = requests.configs(at, Admin.TOPIC, topics.stream().filter(each -> !each.partitions().isEmpty())
+                .sorted(Comparator.comparingInt(each -> each.partitions().getFirst().replicaNodes().size()))
+                .map(Topic::name).limit(TOPICS_DESCRIBED_MAX).toList(), List.of(MIN_ISR));
+        List<String> few = names(topics, (topic, each) ->
+                each.replicaNodes().size() < number(configs.getOrDefault(topic, Map.of()), MIN_ISR));
+        return few.isEmpty() ? null : CheckResult.warning(step, "There are fewer replicas than " + MIN_ISR + " for "
+                + some(few) + ". Older brokers reject all writes with acks=all.",
+                "Raise the replication factor of these topics, or lower their " + MIN_ISR + ".");
     }
 
     private static boolean isUnderReplicated(Partition partition) {

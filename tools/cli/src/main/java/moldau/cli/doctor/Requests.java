@@ -4,6 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.base.Endpoint;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsRequest;
@@ -17,6 +20,19 @@ record Requests(Links links, int timeoutMs) {
     /// without a response does not hold up the next one.
     Response ask(Endpoint at, Request request) {
         return links.await(links.ask(at, request, Short.MAX_VALUE, timeoutMs), links.nowMs() + 2L * timeoutMs);
+    }
+
+    /// Whether another broker than `broker` responds at an address. A broker refuses to describe the settings of
+    /// another one as an invalid request. False if that cannot be told, as without the permission.
+    boolean reachesAnother(Endpoint at, int broker) {
+        var request = DescribeConfigsRequest.DEFAULT.withResources(List.of(
+                new DescribeConfigsRequest.Resource(Admin.BROKER, Integer.toString(broker), List.of("broker.id"))));
+        try {
+            return ((DescribeConfigsResponse) ask(at, request)).results().stream()
+                    .anyMatch(each -> each.errorCode() == Errors.INVALID_REQUEST);
+        } catch (Refused | Unreachable _) {
+            return false;
+        }
     }
 
     /// Returns settings by the name of their resource, without the resources that the broker does not describe.
