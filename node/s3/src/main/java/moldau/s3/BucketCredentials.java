@@ -85,7 +85,7 @@ final class BucketCredentials {
     }
 
     private static AwsCredentialsProvider file(String path) {
-        var file = new CredentialsFile(Path.of(path), ProfileFileSystemSetting.AWS_PROFILE.getStringValueOrThrow());
+        var file = new CredentialsFile(Path.of(path), value(ProfileFileSystemSetting.AWS_PROFILE, "default"));
         LOG.info("Remote storage uses the credentials in {}", path);
         return file;
     }
@@ -96,7 +96,7 @@ final class BucketCredentials {
         }
         Duration attempt = Duration.ofMillis(Math.min(bucket.attemptMs(), Integer.MAX_VALUE));
         StsClient tokens = StsClient.builder()
-                .region(Region.of(SdkSystemSetting.AWS_REGION.getStringValue().orElse(bucket.region())))
+                .region(Region.of(value(SdkSystemSetting.AWS_REGION, bucket.region())))
                 .credentialsProvider(AnonymousCredentialsProvider.create())
                 .defaultsMode(DefaultsMode.STANDARD)
                 .httpClient(UrlConnectionHttpClient.create(new AbortableConnections((int) attempt.toMillis())))
@@ -140,7 +140,12 @@ final class BucketCredentials {
     }
 
     private static boolean isSet(SystemSetting setting) {
-        return setting.getStringValue().filter(value -> !value.isBlank()).isPresent();
+        return value(setting, null) != null;
+    }
+
+    /// Compose files and charts pass a variable without a value as an empty one.
+    private static String value(SystemSetting setting, String otherwise) {
+        return setting.getStringValue().filter(value -> !value.isBlank()).orElse(otherwise);
     }
 
     private static boolean hasVariable(String name) {

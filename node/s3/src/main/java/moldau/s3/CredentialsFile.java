@@ -96,11 +96,17 @@ final class CredentialsFile implements AwsCredentialsProvider {
         if (id.isEmpty() || secret.isEmpty()) {
             throw new IllegalArgumentException(path + " must set " + idKey + " and " + secretKey);
         }
-        if (!id.matches("[!-~&&[^\"']]+")) {
-            throw new IllegalArgumentException(path + " has quotes, spaces or characters outside ASCII in " + idKey);
-        }
+        checkFitsHeader(idKey, id);
+        checkFitsHeader(tokenKey, token);
         return token.isEmpty() ? AwsBasicCredentials.create(id, secret)
                 : AwsSessionCredentials.create(id, secret, token);
+    }
+
+    /// The HTTP client would refuse such a value with a message that quotes it.
+    private void checkFitsHeader(String key, String value) {
+        if (!value.matches("[!-~&&[^\"']]*")) {
+            throw new IllegalArgumentException(path + " has quotes, spaces or characters outside ASCII in " + key);
+        }
     }
 
     private static String value(Map<?, ?> all, String key) {

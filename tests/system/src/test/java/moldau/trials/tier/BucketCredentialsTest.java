@@ -127,6 +127,7 @@ class BucketCredentialsTest {
         set("aws.webIdentityTokenFile", token.toString());
         assertTrue(assertThrows(IllegalArgumentException.class, () -> open(null, null)).getMessage()
                 .contains("AWS_ROLE_ARN"));
+        set("aws.region", "");
         set("aws.roleArn", "arn:aws:iam::123456789012:role/broker");
         try (ObjectStore store = open(null, null)) {
             assertEquals(List.of(), proofs);
@@ -187,10 +188,14 @@ class BucketCredentialsTest {
                 .contains("hunter2"));
         Files.writeString(file, "[default]\naws_access_key_id = \"one\"\naws_secret_access_key = \"secret\"\n");
         assertThrows(IllegalArgumentException.class, () -> open(file, null));
+        set("aws.profile", "");
         Files.writeString(file, "\ufeff[default]\r\naws_access_key_id = one\r\naws_secret_access_key = secret\r\n");
         try (ObjectStore store = open(file, null)) {
             assertEquals("one null", signer(store));
             Files.writeString(file, "[default]\naws_access_key_id = tw");
+            assertEquals("one null", signer(store));
+            Files.writeString(file, "[default]\naws_access_key_id = two\naws_secret_access_key = secret\n"
+                    + "aws_session_token = broken\n  line\n");
             assertEquals("one null", signer(store));
             Files.delete(file);
             assertEquals("one null", signer(store));
