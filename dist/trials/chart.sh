@@ -101,12 +101,17 @@ replicas=2                            controllers each need a pod
 replicationFactor=4                   no topic could be created
 minInSyncReplicas=3                   every restart would reject writes
 resources.limits.memory=512m          needs at least 256Mi
+resources.limits.memory=0.2Gi         needs at least 256Mi
 users.secretName=users                needs tls.secretName
 external.domain=kafka.test            needs users.secretName
 config.log.dirs=/tmp                  outside the pod's volume
 extraEnv[0].name=KAFKA_BROKER_RACK    set racks.nodeLabel
 serviceMonitor.enabled=true           needs the Prometheus Operator
 END
+  refused "must begin with a letter" helm template 1st "$CHART"
+  helm template moldau "$CHART" --namespace 123 --values - <<< 'config: {moldau.balance: off}' > "$WORK/rendered"
+  grep -q 'moldau.balance=off' "$WORK/rendered" || fail "the word off has not reached the settings"
+  ! grep -q 'namespace: 123' "$WORK/rendered" || fail "a namespace is written as a number"
   refused "have 3 different values" release --set racks.minimum=4
   refused "lacks the key tls.crt" release --set tls.secretName=users
   step "values that cannot work are refused with their cause"

@@ -19,6 +19,8 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
 {{- $inSync := int .Values.minInSyncReplicas -}}
 {{- if gt (len (include "moldau.name" .)) 48 -}}
   {{- fail "the release's name is too long: the names of pods and Services are made from it, and have at most 63 characters" -}}
+{{- else if not (regexMatch "^[a-z][-a-z0-9]*$" (include "moldau.name" .)) -}}
+  {{- fail "the release's name must begin with a letter and have no dot, because the names of Services are made from it" -}}
 {{- else if eq (mod $controllers 2) 0 -}}
   {{- fail (printf "controllers is %d, but must be odd: that many survive no more failures than %d" $controllers (sub $controllers 1)) -}}
 {{- else if gt $controllers $replicas -}}
@@ -28,8 +30,11 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
 {{- else if and (gt $inSync 1) (ge $inSync $factor) -}}
   {{- fail (printf "minInSyncReplicas is %d, but must be below replicationFactor (%d), or every restart would reject writes" $inSync $factor) -}}
 {{- end -}}
-{{- $memory := dig "limits" "memory" "" .Values.resources | toString -}}
-{{- if and (regexMatch "^[0-9]+(m|Mi?)?$" $memory) (lt (regexFind "^[0-9]+" $memory | int64) (contains "M" $memory | ternary 256 256000000)) -}}
+{{- $memory := dig "limits" "memory" "" (.Values.resources | default dict) | toString -}}
+{{- $units := dict "" 1 "m" 0.001 "k" 1e3 "Ki" 1024 "M" 1e6 "Mi" 1048576 "G" 1e9 "Gi" 1073741824 -}}
+{{- $number := regexFind "^[0-9]+(\\.[0-9]+)?(e\\+?[0-9]+)?" $memory -}}
+{{- $unit := get $units (trimPrefix $number $memory) -}}
+{{- if and $number $unit (lt (mulf $number $unit) 256e6) -}}
   {{- fail (printf "resources.limits.memory is %s, but a node needs at least 256Mi" $memory) -}}
 {{- end -}}
 {{- end -}}

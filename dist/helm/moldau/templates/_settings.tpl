@@ -16,6 +16,8 @@ restart every pod.
 {{- fail (printf "config.%s is too large for a number in YAML: put it in quotes" $key) -}}
 {{- else -}}
 {{- $text := kindIs "string" $value | ternary $value (toJson $value) -}}
+{{- /* YAML reads the word off without quotes as false. */ -}}
+{{- if and (eq $key "moldau.balance") (eq $text "false") }}{{ $text = "off" }}{{ end -}}
 {{- if kindIs "slice" $value }}{{ $text = join "," $value }}{{ end -}}
 {{ $key }}={{ $text | replace "\\" "\\\\" | replace "\n" "\\n" | replace "\r" "\\r" }}
 {{ end -}}

@@ -12,7 +12,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   name: {{ $name }}-{{ $step }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ quote .Release.Namespace }}
   labels: {{- include "moldau.labels" . | nindent 4 }}
   annotations:
     helm.sh/hook: {{ $when }}
@@ -27,6 +27,9 @@ spec:
     spec:
       {{- include "moldau.pod" . | nindent 6 }}
       restartPolicy: Never
+      {{- with .Values.priorityClassName }}
+      priorityClassName: {{ quote . }}
+      {{- end }}
       containers:
         - name: hook
           {{- include "moldau.image" . | nindent 10 }}

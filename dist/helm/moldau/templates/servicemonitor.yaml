@@ -3,7 +3,7 @@ apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor
 metadata:
   name: {{ include "moldau.name" . }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ quote .Release.Namespace }}
   labels: {{ include "moldau.labels" . | fromYaml | merge (deepCopy .Values.serviceMonitor.labels) | toJson }}
 spec:
   # The supplied alerts and dashboards expect the job to be named moldau.

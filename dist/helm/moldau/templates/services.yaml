@@ -4,7 +4,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ quote .Release.Namespace }}
   labels: {{- include "moldau.labels" . | nindent 4 }}
 spec:
   selector: {{- include "moldau.selector" . | nindent 4 }}
@@ -19,7 +19,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $name }}-pods
-  namespace: {{ .Release.Namespace }}
+  namespace: {{ quote .Release.Namespace }}
   labels: {{- include "moldau.selector" . | nindent 4 }}
 spec:
   clusterIP: None
@@ -39,7 +39,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ $pod }}-external
-  namespace: {{ $.Release.Namespace }}
+  namespace: {{ quote $.Release.Namespace }}
   labels: {{- include "moldau.labels" $ | nindent 4 }}
   {{- $dns := dict "external-dns.alpha.kubernetes.io/hostname" (printf "%s.%s" $pod $.Values.external.domain) }}
   annotations: {{ merge $dns $.Values.external.annotations | toJson }}
