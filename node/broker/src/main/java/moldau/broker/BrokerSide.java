@@ -82,6 +82,7 @@ final class BrokerSide {
     private final Failures failures;
     private final Shards shards;
     private final LogOpener opener;
+    private final ShareSessions shareSessions;
     private final List<BrokerLoop> loops = new ArrayList<>();
     private final ClientFigures clients = new ClientFigures();
     private final SchemaIds schemaIds = new SchemaIds();
@@ -142,10 +143,11 @@ final class BrokerSide {
         this.refusedTopics = new RefusedTopics(world.clock());
         var locals = new ArrayList<Local>();
         var markers = new WriteTxnMarkers(this.shards, locals);
+        this.shareSessions =
+                new ShareSessions(settings.get(ShareGroupSettings.GROUP_SHARE_MAX_SHARE_SESSIONS), world.random());
         var common = new BrokerLoop.Common(world, node, needs, directories, this.shards, opener,
                 new CheckpointWriter(dirs, world.work(), shards[0].loop(), failures::directoryFailed),
-                new CleanerSlots(), tier, locals, markers,
-                new ShareSessions(settings.get(ShareGroupSettings.GROUP_SHARE_MAX_SHARE_SESSIONS), world.random()),
+                new CleanerSlots(), tier, locals, markers, shareSessions,
                 queueRoom, refusedTopics, mirrors);
         for (int i = 0; i < shards.length; i++) {
             var loop = new BrokerLoop(common, i, followingSettings(i));
@@ -251,7 +253,8 @@ final class BrokerSide {
     /// What it counts, and how it fares.
     BrokerVitals vitals() {
         return new BrokerVitals(loops, dirs, clients, queueRoom, refusedTopics, mirrors,
-                List.of(admission::tell, hostRates::tell, throttles::tell, mirrors::tell, keptTopics::tell));
+                List.of(admission::tell, hostRates::tell, throttles::tell, mirrors::tell, keptTopics::tell,
+                        shareSessions::tell));
     }
 
     DataDirectories dirs() {

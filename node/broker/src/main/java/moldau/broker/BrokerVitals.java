@@ -14,6 +14,7 @@ import moldau.broker.connection.ConnectionFigures;
 import moldau.broker.controller.RefusedTopics;
 import moldau.broker.metrics.CleanerFigures;
 import moldau.broker.metrics.ClientFigures;
+import moldau.broker.metrics.CoordinatorLoads;
 import moldau.broker.metrics.FollowerFigures;
 import moldau.broker.metrics.GroupFigures;
 import moldau.broker.metrics.LastingFailure;
@@ -35,6 +36,8 @@ record BrokerVitals(
     private static final Metric CORDONED = directory(
             "CordonedLogDirectoryCount", "Cordoned log directories, which accept no new replicas");
     private static final Metric IS_CORDONED = directory("LogDirectoryCordoned", "1 if the log directory is cordoned");
+    private static final Metric OPENING = directory("remainingLogsToRecover",
+            "Logs that are still being opened or recovered, in all log directories");
 
     private static Metric directory(String name, String help) {
         return Metric.gauge("kafka.log", "LogManager", name, help);
@@ -42,7 +45,8 @@ record BrokerVitals(
 
     private record OfLoop(
             List<PartitionFigures> partitions, ConnectionFigures connections, GroupFigures groups,
-            Consumer<Readings> tier, FollowerFigures followers, CleanerFigures cleaner) {}
+            Consumer<Readings> tier, FollowerFigures followers, CleanerFigures cleaner, CoordinatorLoads loads,
+            int opening) {}
 
     void tell(Readings to) {
         var asked = new ArrayList<Asked<OfLoop>>();
@@ -51,7 +55,10 @@ record BrokerVitals(
             ClientConnections of = loop.connections();
             asked.add(ask(loop, () -> new OfLoop(PartitionFigures.of(shard), of.figures(),
                     loop.local().groups().figures(), loop.tierFigures(), loop.followerFigures(),
-                    loop.cleanerFigures())));
+                    loop.cleanerFigures(),
+                    new CoordinatorLoads(loop.local().groups().loadTimes(), loop.local().transactions().loadTimes()),
+                    loop.assigned().openingCount())));
+            loop.local().participation().tell(to);
             shard.traffic().tell(to);
             shard.waits().tell(to);
             of.meters().tell(to);
@@ -62,6 +69,7 @@ record BrokerVitals(
         clients.tell(to, loops.getFirst().shard().clock().nowNanos());
         PartitionFigures.tellNone(to);
         var followers = new ArrayList<FollowerFigures>();
+        var loads = new ArrayList<CoordinatorLoads>();
         var cleaners = new ArrayList<CleanerFigures>();
         for (Asked<OfLoop> each : asked) {
             OfLoop known = each.await();
@@ -70,9 +78,12 @@ record BrokerVitals(
             known.groups.tell(to);
             known.tier.accept(to);
             for (PartitionFigures partition : known.partitions) partition.tell(to);
+            to.value(OPENING, known.opening);
+            loads.add(known.loads);
             followers.add(known.followers);
             if (known.cleaner != null) cleaners.add(known.cleaner);
         }
+        CoordinatorLoads.tell(loads, to);
         FollowerFigures.tell(followers, followers.size() == loops.size(), to);
         if (cleaners.size() == loops.size()) {
             CleanerFigures.tell(cleaners, dirs.all().stream().map(LogDir::path).toList(), to);

@@ -10,6 +10,7 @@ import moldau.broker.controller.ClusterFeed;
 import moldau.broker.controller.ElectionMeters;
 import moldau.broker.controller.Membership;
 import moldau.broker.metadata.MetadataLog;
+import moldau.broker.metrics.MetadataFigures;
 import moldau.broker.metrics.QuorumFigures;
 import moldau.broker.security.ListenerNetworks;
 import moldau.state.cluster.ClusterImage;
@@ -33,6 +34,12 @@ record NodeCentre(
     public QuorumFigures quorum() {
         return QuorumFigures.of(log, settings.nodeId(), feed.appliedOffset(),
                 (clock.nowNanos() - metadata.heardNanos()) / 1_000_000);
+    }
+
+    @Override
+    public MetadataFigures metadataFigures() {
+        return MetadataFigures.of(log, feed.snapshotsLoaded(),
+                clock.wallMs() - (clock.nowNanos() - metadata.heardNanos()) / 1_000_000);
     }
 
     @Override

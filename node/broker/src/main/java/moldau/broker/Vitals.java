@@ -16,6 +16,7 @@ import moldau.broker.controller.RefusedTopics;
 import moldau.broker.metrics.ClusterFigures;
 import moldau.broker.metrics.LastingFailure;
 import moldau.broker.metrics.MemoryFigures;
+import moldau.broker.metrics.MetadataFigures;
 import moldau.broker.metrics.PartitionFigures;
 import moldau.broker.metrics.QuorumFigures;
 import moldau.broker.plugin.NodePlugins;
@@ -49,6 +50,8 @@ public final class Vitals {
     interface Centre {
         QuorumFigures quorum();
 
+        MetadataFigures metadataFigures();
+
         ClusterImage image();
 
         Standing standing();
@@ -69,7 +72,8 @@ public final class Vitals {
     record Standing(int state, String hindrance) {}
 
     private record Central(
-            QuorumFigures quorum, ClusterImage image, Standing standing, ConnectionFigures connections) {}
+            QuorumFigures quorum, MetadataFigures metadata, ClusterImage image, Standing standing,
+            ConnectionFigures connections) {}
 
     /// @param broker null without that role
     /// @param controller null without that role
@@ -111,7 +115,7 @@ public final class Vitals {
     /// Everything that is counted, as of now. What belongs to a loop that does not answer is left out.
     public Readings readings() {
         var to = new Readings();
-        var asked = ask(() -> new Central(centre.quorum(), centre.image(), centre.standing(),
+        var asked = ask(() -> new Central(centre.quorum(), centre.metadataFigures(), centre.image(), centre.standing(),
                 controller == null ? null : controller.connections()));
         if (broker != null) broker.tell(to);
         quotas.tell(to);
@@ -126,6 +130,7 @@ public final class Vitals {
         Central known = asked.await();
         if (known == null) return to;
         known.quorum.tell(to, broker != null, controller != null);
+        known.metadata.tell(to, known.image, broker != null, controller != null);
         if (controller != null) {
             ClusterFigures.tell(known.image, to);
             known.connections.tell(to);

@@ -1,7 +1,7 @@
 package moldau.base.metrics;
 
-/// The rate and the mean of what was added lately: within the last five to ten seconds. Costs two additions, and
-/// nothing while nothing comes. Not for several threads.
+/// The rate, the mean and the maximum of what was added lately: within the last five to ten seconds. Costs two
+/// additions, and nothing while nothing comes. Not for several threads.
 public final class RecentSum {
     private static final long HALF_NANOS = 5_000_000_000L;
 
@@ -11,6 +11,8 @@ public final class RecentSum {
     private long count;
     private double sumBefore;
     private long countBefore;
+    private double max;
+    private double maxBefore;
 
     public RecentSum(long nowNanos) {
         sinceNanos = nowNanos;
@@ -20,6 +22,7 @@ public final class RecentSum {
         turn(nowNanos);
         sum += value;
         count++;
+        max = Math.max(max, value);
     }
 
     public double perSecond(long nowNanos) {
@@ -33,11 +36,19 @@ public final class RecentSum {
         return countBefore + count == 0 ? 0 : (sumBefore + sum) / (countBefore + count);
     }
 
+    /// @return 0 if nothing was added lately
+    public double max(long nowNanos) {
+        turn(nowNanos);
+        return Math.max(max, maxBefore);
+    }
+
     private void turn(long nowNanos) {
         long halves = (nowNanos - sinceNanos) / HALF_NANOS;
         if (halves <= 0) return;
         sumBefore = halves == 1 ? sum : 0;
         countBefore = halves == 1 ? count : 0;
+        maxBefore = halves == 1 ? max : 0;
+        max = 0;
         sum = 0;
         count = 0;
         sinceNanos += halves * HALF_NANOS;

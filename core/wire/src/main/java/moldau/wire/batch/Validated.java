@@ -28,7 +28,14 @@ public sealed interface Validated {
     /// @param message for the producer's log
     /// @param records those to blame, in order, if single ones are; at most
     ///     [Validation#RECORD_ERRORS_MAX]
-    record Rejected(short error, String message, List<RecordError> records) implements Validated {}
+    record Rejected(short error, String message, List<RecordError> records, Flaw flaw) implements Validated {
+        public Rejected(short error, String message, List<RecordError> records) {
+            this(error, message, records, Flaw.OTHER);
+        }
+    }
+
+    /// The causes of a rejection that Kafka's metrics tell apart.
+    enum Flaw { MAGIC, CHECKSUM, OFFSETS_OR_SEQUENCE, NO_KEY, OTHER }
 
     /// A record that caused its batch to be rejected (KIP-467).
     ///

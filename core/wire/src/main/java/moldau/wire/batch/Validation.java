@@ -6,6 +6,7 @@ import java.util.List;
 import moldau.base.fault.Malformed;
 import moldau.wire.Errors;
 import moldau.wire.batch.Validated.Accepted;
+import moldau.wire.batch.Validated.Flaw;
 import moldau.wire.batch.Validated.RecordError;
 import moldau.wire.batch.Validated.Rejected;
 
@@ -75,7 +76,7 @@ public final class Validation implements AutoCloseable {
 
     private Validated checkShape(Batch batch, ByteBuffer sent, int produceVersion) {
         if (batch.isLegacy()) {
-            return rejected(Errors.INVALID_RECORD,
+            return rejected(Errors.INVALID_RECORD, Flaw.MAGIC,
                 "batch of magic " + batch.magic() + ": only magic 2 can be written");
         }
         int codec = batch.attributes() & Batch.CODEC_MASK;
@@ -102,18 +103,18 @@ public final class Validation implements AutoCloseable {
 
     private static Validated checkHeader(Batch batch, Rules rules) {
         if (batch.baseOffset() != 0) {
-            return rejected(Errors.INVALID_RECORD,
+            return rejected(Errors.INVALID_RECORD, Flaw.OFFSETS_OR_SEQUENCE,
                 "base offset " + batch.baseOffset() + ": producers send 0");
         }
         if (batch.size() > rules.batchBytesMax()) {
             return tooLarge(batch.size(), rules);
         }
         if (!batch.isIntact()) {
-            return rejected(Errors.CORRUPT_MESSAGE, "checksum does not match");
+            return rejected(Errors.CORRUPT_MESSAGE, Flaw.CHECKSUM, "checksum does not match");
         }
         int count = batch.recordCount();
         if (count <= 0 || batch.lastOffsetDelta() != count - 1) {
-            return rejected(Errors.INVALID_RECORD,
+            return rejected(Errors.INVALID_RECORD, Flaw.OFFSETS_OR_SEQUENCE,
                     "record count " + count + " does not match last offset delta " + batch.lastOffsetDelta());
         }
         if (batch.isControl()) {
@@ -125,7 +126,7 @@ public final class Validation implements AutoCloseable {
     private static Validated checkProducer(Batch batch) {
         boolean known = batch.hasProducerId();
         if (known && (batch.baseSequence() < 0 || batch.producerEpoch() < Batch.NO_PRODUCER_EPOCH)) {
-            return rejected(Errors.INVALID_RECORD, "sequence " + batch.baseSequence()
+            return rejected(Errors.INVALID_RECORD, Flaw.OFFSETS_OR_SEQUENCE, "sequence " + batch.baseSequence()
                 + " and epoch " + batch.producerEpoch() + " of producer " + batch.producerId());
         }
         if (!known && batch.isTransactional()) {
@@ -194,7 +195,8 @@ public final class Validation implements AutoCloseable {
         String more = errors.size() == RECORD_ERRORS_MAX ? " or more" : "";
         RecordError first = errors.getFirst();
         return new Rejected(Errors.INVALID_RECORD, errors.size() + more
-            + " records of the batch were rejected; record " + first.index() + ": " + first.message(), errors);
+            + " records of the batch were rejected; record " + first.index() + ": " + first.message(), errors,
+            Flaw.NO_KEY);
     }
 
     private Validated accept(Batch batch, Rules rules, long nowMs) {
@@ -248,7 +250,11 @@ public final class Validation implements AutoCloseable {
     }
 
     private static Rejected rejected(short error, String message) {
-        return new Rejected(error, message, List.of());
+        return rejected(error, Flaw.OTHER, message);
+    }
+
+    private static Rejected rejected(short error, Flaw flaw, String message) {
+        return new Rejected(error, message, List.of(), flaw);
     }
 
     @Override

@@ -138,7 +138,10 @@ final class Appends {
 
     private void take(Producing.Part part, Partition partition, ByteBuffer records, int bytes) {
         switch (validation.validate(records, partition.rules(), part.version(), shard.clock().wallMs())) {
-            case Validated.Rejected no -> part.reject(no);
+            case Validated.Rejected no -> {
+                part.reject(no);
+                shard.traffic().invalid(no.flaw());
+            }
             case Validated.Accepted yes -> {
                 ByteBuffer batch = yes.buffer();
                 batch.limit(yes.position() + yes.size()).position(yes.position());

@@ -4,6 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import moldau.base.metrics.Counter;
+import moldau.base.metrics.Histogram;
+import moldau.base.metrics.Metric;
+import moldau.base.metrics.Readings;
 import moldau.base.settings.Settings;
 import moldau.broker.config.TransactionSettings;
 import moldau.broker.coordinator.Brokers;
@@ -24,6 +28,13 @@ import moldau.wire.message.Response;
 /// A producer of today leaves it to the leader to have the partition added; an older one has done that
 /// itself, and the leader only verifies it.
 public final class Participation {
+    private static final Metric FAILURES = Metric.meter("kafka.server", "AddPartitionsToTxnManager",
+            "VerificationFailureRate", "Transactional writes whose partition could not be verified or added");
+    private static final Metric TIMES = Metric.times("kafka.server", "AddPartitionsToTxnManager",
+            "VerificationTimeMs", "Time for which the first write of a transaction waited for its coordinator");
+
+    private final Counter failures = new Counter();
+    private final Histogram times = new Histogram();
     private final Shard shard;
     private final Shards shards;
     private final List<Local> locals;
@@ -59,12 +70,14 @@ public final class Participation {
         final Writer writer;
         /// What the same producer wants to write meanwhile waits as well, and keeps its order.
         final ArrayList<Verdict> verdicts = new ArrayList<>(1);
+        final long beganNanos;
         final long deadlineNanos;
         long pauseNanos = 1_000_000;
         /// The producer's transaction ended here while the coordinator was asked.
         boolean ended;
 
-        Asking(Partition partition, Writer writer, long deadlineNanos) {
+        Asking(Partition partition, Writer writer, long beganNanos, long deadlineNanos) {
+            this.beganNanos = beganNanos;
             this.partition = partition;
             this.writer = writer;
             this.deadlineNanos = deadlineNanos;
@@ -93,8 +106,8 @@ public final class Participation {
             each.verdicts.add(verdict);
             return;
         }
-        long deadline = shard.clock().nowNanos() + patience.wholeMsMax() * 1_000_000L;
-        var asked = new Asking(partition, writer, deadline);
+        long now = shard.clock().nowNanos();
+        var asked = new Asking(partition, writer, now, now + patience.wholeMsMax() * 1_000_000L);
         asked.verdicts.add(verdict);
         asking.add(asked);
         ask(asked);
@@ -157,7 +170,15 @@ public final class Participation {
         shard.loop().atTurnEnd(() -> {
             asking.remove(asked);
             short verdict = error == Errors.NONE && asked.ended ? Errors.TRANSACTION_ABORTABLE : error;
+            times.add(now - asked.beganNanos);
+            if (verdict != Errors.NONE) failures.one();
             for (Verdict each : asked.verdicts) each.is(verdict);
         });
+    }
+
+    /// On any thread.
+    public void tell(Readings to) {
+        to.count(FAILURES, failures.count());
+        to.spread(TIMES, times);
     }
 }

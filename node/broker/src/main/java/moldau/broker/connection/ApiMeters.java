@@ -21,6 +21,7 @@ final class ApiMeters {
     final Histogram turn = new Histogram();
     final Histogram sending = new Histogram();
     final Histogram total = new Histogram();
+    final Histogram bytes = new Histogram();
     /// Only of requests that a quota concerns.
     final Histogram throttle = new Histogram();
 

@@ -49,6 +49,8 @@ public final class ClientConnection implements Connection.Events {
     /// Null where nobody logs in, and once who did may stay for good.
     private ListenerAuthentication.Login login;
     private boolean isIn;
+    /// The size of the request that is being handled.
+    private int requestBytes;
     private long inUntilNanos;
     private boolean heldBack;
     private boolean starved;
@@ -267,6 +269,7 @@ public final class ClientConnection implements Connection.Events {
     /// @param lifetimeMs after which it has to log in again; 0 for never
     public void letIn(Principal principal, long lifetimeMs) {
         this.principal = principal;
+        all.counts().authenticated(this, true);
         isIn = true;
         inUntilNanos = clock.nowNanos() + lifetimeMs * 1_000_000;
         if (lifetimeMs == 0) login = null;
@@ -275,6 +278,7 @@ public final class ClientConnection implements Connection.Events {
 
     /// Answers late, so that guessing takes long, and closes the connection.
     public void turnAway(Responder responder, Responder.Body answer, long delayMs, String why) {
+        all.counts().authenticated(this, false);
         closing = true;
         loop().at(clock.nowNanos() + delayMs * 1_000_000, () -> {
             if (closed) return;
@@ -286,6 +290,7 @@ public final class ClientConnection implements Connection.Events {
 
     /// As above for those who would not understand an answer.
     public void turnAway(long delayMs, String why) {
+        all.counts().authenticated(this, false);
         closing = true;
         loop().at(clock.nowNanos() + delayMs * 1_000_000, () -> {
             if (closed) return;
@@ -488,6 +493,7 @@ public final class ClientConnection implements Connection.Events {
         owed.addLast(mine);
         if (mine.holdsOthers()) othersOwed++;
         requestNumber++;
+        requestBytes = bytes;
         return handle(request, mine, bytes - FrameReader.SIZE_BYTES - frame.remaining());
     }
 
@@ -510,6 +516,7 @@ public final class ClientConnection implements Connection.Events {
             heldBack = true;
             return false;
         }
+        response.meters().bytes.add(requestBytes);
         response.meters().came(request.version(), Math.max(0, request.arrivedNanos() - lastActiveNanos));
         return true;
     }
@@ -520,6 +527,7 @@ public final class ClientConnection implements Connection.Events {
         if (isOfLogin || !isIn && (request.api() != Api.API_VERSIONS || login.awaitsProof())) {
             login.handle(request, responder);
         } else if (isIn && clock.nowNanos() - inUntilNanos > 0) {
+            all.counts().expired(this);
             responder.close("the SASL session expired, and the client did not re-authenticate");
         } else {
             all.apis().handle(request, responder);

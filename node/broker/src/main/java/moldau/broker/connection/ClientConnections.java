@@ -112,6 +112,10 @@ public final class ClientConnections {
         return bills;
     }
 
+    ConnectionMeters counts() {
+        return connections;
+    }
+
     Apis apis() {
         return apis;
     }

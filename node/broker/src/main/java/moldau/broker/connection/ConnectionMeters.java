@@ -14,6 +14,14 @@ final class ConnectionMeters {
             "kafka.server", "socket-server-metrics", "connection-creation-total", "Connections opened");
     private static final Metric WENT = Metric.total(
             "kafka.server", "socket-server-metrics", "connection-close-total", "Connections closed");
+    private static final Metric ACCEPTED = Metric.total("kafka.server", "socket-server-metrics",
+            "successful-authentication-total", "SASL authentications and re-authentications that succeeded");
+    private static final Metric REJECTED = Metric.total("kafka.server", "socket-server-metrics",
+            "failed-authentication-total", "SASL authentications and re-authentications that failed");
+    private static final Metric EXPIRED = Metric.total("kafka.server", "socket-server-metrics",
+            "expired-connections-killed-count", "Connections closed because their SASL session had expired");
+    private static final Metric ALL_EXPIRED = Metric.gauge("kafka.network", "SocketServer",
+            "ExpiredConnectionsKilledCount", "Connections of all listeners closed because their SASL session expired");
     private static final Metric HELD_BACK = queue(
             "RequestQueueSize", "Connections whose next request waits for an earlier response or for the authorizer");
     private static final Metric LEAVING = queue("ResponseQueueSize",
@@ -22,11 +30,14 @@ final class ConnectionMeters {
     private static final class OfListener {
         private long came;
         private long went;
+        private long accepted;
+        private long rejected;
+        private long expired;
         /// Connections that have moved here from other loops, less those that have moved away.
         private long movedIn;
     }
 
-    private record Row(String listener, long open, long came, long went) {}
+    private record Row(String listener, long open, long came, long went, long accepted, long rejected, long expired) {}
 
     private final TreeMap<String, OfListener> byListener = new TreeMap<>();
 
@@ -46,6 +57,15 @@ final class ConnectionMeters {
         of(it).went++;
     }
 
+    void authenticated(ClientConnection it, boolean isAccepted) {
+        if (isAccepted) of(it).accepted++;
+        else of(it).rejected++;
+    }
+
+    void expired(ClientConnection it) {
+        of(it).expired++;
+    }
+
     /// @param change 1 if the connection has moved here, and -1 if it has moved away
     void moved(ClientConnection it, int change) {
         of(it).movedIn += change;
@@ -55,8 +75,8 @@ final class ConnectionMeters {
     /// @param loop its number
     ConnectionFigures figures(Iterable<ClientConnection> open, int loop) {
         List<Row> rows = new ArrayList<>();
-        byListener.forEach((listener, of) ->
-                rows.add(new Row(listener, of.came - of.went + of.movedIn, of.came, of.went)));
+        byListener.forEach((listener, of) -> rows.add(new Row(listener, of.came - of.went + of.movedIn, of.came,
+                of.went, of.accepted, of.rejected, of.expired)));
         int held = 0;
         int leaving = 0;
         for (ClientConnection each : open) {
@@ -72,7 +92,11 @@ final class ConnectionMeters {
                 to.value(OPEN, each.open, tags);
                 to.value(CAME, each.came, tags);
                 to.value(WENT, each.went, tags);
+                to.value(ACCEPTED, each.accepted, tags);
+                to.value(REJECTED, each.rejected, tags);
+                to.value(EXPIRED, each.expired, tags);
             }
+            to.value(ALL_EXPIRED, rows.stream().mapToLong(Row::expired).sum());
             to.value(HELD_BACK, heldBack);
             to.value(LEAVING, sending);
         };

@@ -27,6 +27,8 @@ public final class RequestMeters {
             "TotalTimeMs", "Time from reading a request to sending the last byte of its response");
     private static final Metric THROTTLE = times(
             "ThrottleTimeMs", "Time for which a client was throttled by a quota");
+    private static final Metric BYTES = new Metric(
+            NETWORK, REQUESTS, "RequestBytes", Metric.Kind.HISTOGRAM, "Size of a request, in bytes");
     /// Behind all apis: fetches are told apart by who asks.
     private static final int BY_FOLLOWER = Byte.MAX_VALUE + 1;
 
@@ -69,6 +71,7 @@ public final class RequestMeters {
             if (of.byVersion[i] == 0) continue;
             to.count(COUNT, of.byVersion[i], "request", name, "version", Integer.toString(of.firstVersion + i));
         }
+        to.spread(BYTES, of.bytes, "request", name);
         to.spread(QUEUE, of.queue, "request", name);
         to.spread(LOCAL, of.local, "request", name);
         to.spread(REMOTE, of.remote, "request", name);

@@ -30,6 +30,7 @@ public final class ClusterFeed {
     private int published;
     private int applied;
     private long endOffset;
+    private long snapshotsLoaded;
     private volatile long appliedOffset;
 
     private record Published(int sequence, long offset) {}
@@ -56,6 +57,7 @@ public final class ClusterFeed {
         for (MetadataRecord record : snapshot) other.apply(record);
         OwnSettings.restore(other.image(), other::apply);
         fold.reset(other.image());
+        snapshotsLoaded++;
         this.endOffset = endOffset;
     }
 
@@ -139,6 +141,11 @@ public final class ClusterFeed {
     /// What is counted of leaders. On any thread.
     public ElectionMeters elections() {
         return elections;
+    }
+
+    /// On this loop.
+    public long snapshotsLoaded() {
+        return snapshotsLoaded;
     }
 
     public boolean inTransaction() {

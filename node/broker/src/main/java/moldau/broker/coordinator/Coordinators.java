@@ -5,6 +5,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import moldau.base.metrics.Durations;
 import moldau.broker.partition.Partition;
 import moldau.state.Decision;
 import moldau.state.Machine;
@@ -21,6 +22,7 @@ final class Coordinators<R, M extends Machine<R>> {
     private final int commitTimeoutMs;
     private final Hosted.Complaints complaints;
     private final TreeMap<Integer, Hosted<R, M>> byPartition = new TreeMap<>();
+    private Durations loadTimes = Durations.NONE;
 
     /// @param making a machine that knows nothing yet
     /// @param commitTimeoutMs how long answers wait for the commit of their records
@@ -44,13 +46,17 @@ final class Coordinators<R, M extends Machine<R>> {
         var hosted = new Hosted<>(partition, making.get(), format, commitTimeoutMs, complaints);
         byPartition.put(partition.name().partition(), hosted);
         first.accept(hosted);
-        hosted.start();
+        hosted.start(ms -> loadTimes = loadTimes.plus(ms));
     }
 
     void leadsNoMore(Partition partition) {
         if (!partition.name().topic().equals(topic)) return;
         var hosted = byPartition.remove(partition.name().partition());
         if (hosted != null) hosted.end();
+    }
+
+    Durations loadTimes() {
+        return loadTimes;
     }
 
     /// All of them, also those that are still loading.

@@ -2,8 +2,11 @@ package moldau.broker.coordinator;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import moldau.base.Random;
+import moldau.base.metrics.Durations;
 import moldau.broker.metrics.GroupFigures;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
@@ -16,6 +19,7 @@ import moldau.state.Transaction;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.group.GroupCoordinator;
 import moldau.state.group.common.Caller;
+import moldau.state.group.common.GroupEvent;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.GroupRecords;
@@ -31,8 +35,8 @@ import moldau.wire.message.ListGroupsResponse;
 public final class GroupCoordinators implements Component {
     private final Shard shard;
     private final Coordinators<GroupRecord, GroupCoordinator> coordinators;
-    /// Of coordinators that have ended, so that the sum never falls.
-    private long formerAssignments;
+    /// Of coordinators that have ended, so that the sums never fall.
+    private final EnumMap<GroupEvent, Long> formerEvents = new EnumMap<>(GroupEvent.class);
 
     /// Asks one coordinator.
     public interface Question<A> {
@@ -65,15 +69,14 @@ public final class GroupCoordinators implements Component {
 
     @Override
     public void leadsNoMore(Partition partition) {
-        long before = assignments();
+        var hosted = partition.name().topic().equals(CoordinatorTopics.OFFSETS)
+                ? coordinators.at(partition.name().partition()) : null;
+        if (hosted != null) addEvents(hosted.machine(), formerEvents);
         coordinators.leadsNoMore(partition);
-        formerAssignments += before - assignments();
     }
 
-    private long assignments() {
-        long count = 0;
-        for (var each : coordinators.all()) count += each.machine().streamsAssignmentCount();
-        return count;
+    private static void addEvents(GroupCoordinator machine, Map<GroupEvent, Long> to) {
+        for (GroupEvent each : GroupEvent.values()) to.merge(each, machine.count(each), Long::sum);
     }
 
     public GroupFigures figures() {
@@ -82,7 +85,9 @@ public final class GroupCoordinators implements Component {
         int active = 0;
         int loading = 0;
         int failed = 0;
+        var events = new EnumMap<>(formerEvents);
         for (var each : coordinators.all()) {
+            addEvents(each.machine(), events);
             if (each.isActive()) {
                 groups.addAll(each.machine().listGroups(ListGroupsRequest.DEFAULT).answer().groups());
                 offsets += each.machine().offsetCount();
@@ -93,7 +98,7 @@ public final class GroupCoordinators implements Component {
                 loading++;
             }
         }
-        return new GroupFigures(groups, formerAssignments + assignments(), offsets,
+        return new GroupFigures(groups, events, offsets,
                 new GroupFigures.Partitions(active, loading, failed));
     }
 
@@ -152,4 +157,9 @@ public final class GroupCoordinators implements Component {
             return true;
         }
     };
+
+    /// How long the partitions took to load, since this broker started.
+    public Durations loadTimes() {
+        return coordinators.loadTimes();
+    }
 }

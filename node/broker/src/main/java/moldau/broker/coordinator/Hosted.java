@@ -1,6 +1,7 @@
 package moldau.broker.coordinator;
 
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.broker.partition.Partition;
@@ -25,6 +26,7 @@ final class Hosted<R, M extends Machine<R>> {
     private final Complaints complaints;
     private Loop.Timer timer;
     private long timerMs = Machine.NEVER;
+    private Task afterLoad = () -> {};
     private boolean ended;
     private boolean hasFailed;
     private Task afterCommit = () -> {};
@@ -47,7 +49,11 @@ final class Hosted<R, M extends Machine<R>> {
     }
 
     /// Begins to load. What the machine is told without being asked comes before.
-    void start() {
+    ///
+    /// @param loadTimes gets the milliseconds that loading has taken
+    void start(LongConsumer loadTimes) {
+        long startedMs = shard.clock().nowMs();
+        afterLoad = () -> loadTimes.accept(shard.clock().nowMs() - startedMs);
         partition.commitListener(this::committed);
         loading.start();
     }
@@ -100,6 +106,7 @@ final class Hosted<R, M extends Machine<R>> {
             runtime.fail(Refusal.NOT_LEADER);
             return;
         }
+        afterLoad.run();
         runtime.activate(partition.log().endOffset(), shard.clock().nowMs());
         committed(partition.log().highWatermark());
     }

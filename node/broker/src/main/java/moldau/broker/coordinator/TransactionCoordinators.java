@@ -3,6 +3,7 @@ package moldau.broker.coordinator;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import moldau.base.metrics.Durations;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
@@ -127,5 +128,10 @@ public final class TransactionCoordinators implements Component {
             TransactionRecords.writeValue(record, out, shard.image().feature(Features.TRANSACTION));
             return true;
         }
+    }
+
+    /// How long the partitions took to load, since this broker started.
+    public Durations loadTimes() {
+        return coordinators.loadTimes();
     }
 }

@@ -46,6 +46,8 @@ public final class Asked {
     Throttle throttle;
     /// Whether the follower is out of sync, so that `throttle` may hold it back.
     boolean isCatchingUp;
+    /// Whether a reassignment is adding the follower's replica.
+    boolean isAdded;
     Disk.Slice records;
 
     /// In place of `records`, where they come from the tier.

@@ -151,7 +151,7 @@ public final class Fetch {
     private static void count(List<Asked> told, Shard home, boolean isFollower) {
         for (Asked each : told) {
             if (!each.hasRecords()) continue;
-            if (isFollower) home.traffic().copiedOut(each.recordBytes());
+            if (isFollower) home.traffic().copiedOut(each.recordBytes(), each.isAdded);
             else home.traffic().read(each.topic, each.recordBytes());
         }
     }

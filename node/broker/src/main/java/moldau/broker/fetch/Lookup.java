@@ -73,6 +73,7 @@ final class Lookup {
             var replica = new Leading.Follower(
                     terms.follower(), terms.reader().brokerEpoch(), asked.followerStartOffset);
             partition.fetchedBy(replica, asked.fetchOffset);
+            asked.isAdded = partition.isAdding(terms.follower());
             // It may have been sent what it cannot take.
             if (partition.leading().asksAgain(terms.follower())) {
                 shard.scrubbing().suspect(partition, asked.fetchOffset);

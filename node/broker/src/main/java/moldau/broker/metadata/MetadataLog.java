@@ -11,6 +11,7 @@ import moldau.base.Task;
 import moldau.base.World;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
+import moldau.base.metrics.Readings;
 import moldau.log.Flush;
 import moldau.log.Log;
 import moldau.log.Logs;
@@ -66,6 +67,7 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
     private final Quorum quorum;
     private final QuorumDriver driver;
     private final SnapshotWriting snapshots;
+    private final MetadataMeters meters;
     private final BatchBuilder builder = new BatchBuilder();
     private final WireWriter value = new WireWriter();
     private final Telling.Recent recent = new Telling.Recent();
@@ -84,6 +86,7 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
         this.world = world;
         this.log = log;
         loop = world.loops().controller();
+        meters = new MetadataMeters(world.clock());
         bench = new Workbench(disk, FILES_OPEN_MAX);
         log.use(bench);
         shelf = new SnapshotShelf(disk, DIRECTORY);
@@ -228,6 +231,7 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
         if (!driver.write(builder.build(Head.DEFAULT), quorum.epoch())) {
             return new Appended.Failed(Refusal.STORAGE);
         }
+        meters.appended(records.size(), log.endOffset());
         recent.add(baseOffset, List.copyOf(records));
         return new Appended.At(baseOffset + records.size() - 1);
     }
@@ -289,6 +293,30 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
 
     public OffsetAndEpoch newestSnapshot() {
         return shelf.newest();
+    }
+
+    /// The size and age of a snapshot.
+    public record SnapshotFigures(long bytes, long ageMs) {}
+
+    /// @return null if there is no snapshot
+    public SnapshotFigures newestSnapshotFigures() {
+        return shelf.newestKept() instanceof SnapshotShelf.Kept it
+                ? new SnapshotFigures(it.bytes(), Math.max(0, world.clock().wallMs() - it.frozenWallMs())) : null;
+    }
+
+    /// The node for which this one has voted in the current epoch, or -1.
+    public int votedId() {
+        if (quorum.isLeader()) return settings.nodeId();
+        return quorum.election().voted() instanceof ReplicaKey it ? it.id() : -1;
+    }
+
+    public int endEpoch() {
+        return log.latestEpoch();
+    }
+
+    /// Returns what reports the rates and latencies of this moment, on any thread.
+    public Consumer<Readings> figures() {
+        return meters.figures();
     }
 
     /// For DescribeQuorum; times on the monotonic clock.
@@ -383,7 +411,13 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
         }
 
         @Override
+        public void fetched(long records) {
+            meters.fetched(records);
+        }
+
+        @Override
         public void committed(long highWatermark) {
+            meters.committed(highWatermark);
             log.highWatermark(highWatermark);
             world.witness().saw(
                     "committedMetadata", settings.nodeId(), highWatermark, quorum.epoch());
@@ -405,12 +439,14 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
         @Override
         public void resigned(int epoch) {
             recent.clear();
+            meters.resigned();
             for (Telling telling : tellings) telling.resigned(epoch);
         }
 
         @Override
         public void leaderChanged(int epoch, int leaderId) {
             world.witness().saw("quorumLeaderKnown", settings.nodeId(), epoch, leaderId);
+            meters.leaderChanged(epoch, leaderId);
             for (Telling each : tellings) each.listener().leaderChanged(epoch, leaderId);
         }
 

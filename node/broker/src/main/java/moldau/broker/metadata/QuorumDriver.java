@@ -77,6 +77,9 @@ final class QuorumDriver {
     interface Host {
         void appended(int bytes);
 
+        /// This many records have come from the leader.
+        void fetched(long records);
+
         void committed(long highWatermark);
 
         void leads(int epoch, long startOffset);
@@ -351,6 +354,7 @@ final class QuorumDriver {
                 return;
             }
         }
+        host.fetched(log.endOffset() - before);
         if (log.endOffset() == before) {
             // Not what we asked for: the leader is asked again, but not at once.
             loop.at(world.clock().nowNanos() + NOTHING_GOOD_NANOS,

@@ -59,6 +59,11 @@ final class SnapshotShelf {
         return kept.isEmpty() ? null : kept.lastKey();
     }
 
+    /// @return null if there is none
+    Kept newestKept() {
+        return kept.isEmpty() ? null : kept.lastEntry().getValue();
+    }
+
     OffsetAndEpoch oldest() {
         return kept.isEmpty() ? null : kept.firstKey();
     }

@@ -1,19 +1,21 @@
 package moldau.broker.metrics;
 
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
+import moldau.state.group.common.GroupEvent;
 import moldau.wire.message.ListGroupsResponse;
 
 /// The groups that one loop coordinates, at one moment.
 ///
-/// @param streamsAssignments how often it has given out the tasks of a streams group
+/// @param events how often each has happened since the broker started
 /// @param offsets the committed offsets of all groups
 public record GroupFigures(
-        List<ListGroupsResponse.Group> groups, long streamsAssignments, long offsets, Partitions partitions) {
+        List<ListGroupsResponse.Group> groups, Map<GroupEvent, Long> events, long offsets, Partitions partitions) {
     private static final String SERVER = "kafka.server";
     private static final String TYPE = "group-coordinator-metrics";
     private static final String STREAMS = "streams";
@@ -24,8 +26,16 @@ public record GroupFigures(
             "Groups that this broker coordinates");
     private static final Metric STREAMS_GROUPS = Metric.attribute(
             SERVER, TYPE, "streams-group-count", "Streams groups that this broker coordinates");
-    private static final Metric REBALANCES = Metric.total(
-            SERVER, TYPE, "streams-group-rebalance-count", "Rebalances of streams groups");
+    private static final Map<GroupEvent, Metric> EVENTS = new EnumMap<>(Map.of(
+            GroupEvent.OFFSET_COMMITTED, total("offset-commit-count", "Offsets committed"),
+            GroupEvent.OFFSET_EXPIRED, total("offset-expiration-count", "Committed offsets that have expired"),
+            GroupEvent.OFFSET_DELETED, total("offset-deletion-count",
+                    "Committed offsets deleted by a request, or with their group or topic"),
+            GroupEvent.CLASSIC_REBALANCE, total("group-completed-rebalance-count",
+                    "Completed rebalances of classic groups"),
+            GroupEvent.CONSUMER_REBALANCE, total("consumer-group-rebalance-count",
+                    "Rebalances of groups with the consumer protocol"),
+            GroupEvent.STREAMS_REBALANCE, total("streams-group-rebalance-count", "Rebalances of streams groups")));
     private static final Metric CONSUMER_GROUPS = Metric.attribute(
             SERVER, TYPE, "consumer-group-count", "Groups with the consumer protocol that this broker coordinates");
     private static final Metric SHARE_GROUPS = Metric.attribute(
@@ -44,6 +54,10 @@ public record GroupFigures(
 
     /// The partitions of `__consumer_offsets`, by the state of their coordinator.
     public record Partitions(int active, int loading, int failed) {}
+
+    private static Metric total(String name, String help) {
+        return Metric.total(SERVER, TYPE, name, help);
+    }
 
     private static Metric manager(String name, String help) {
         return Metric.gauge("kafka.coordinator.group", "GroupMetadataManager", name, help);
@@ -74,6 +88,6 @@ public record GroupFigures(
                 }
             }
         }
-        to.value(REBALANCES, streamsAssignments);
+        EVENTS.forEach((event, metric) -> to.value(metric, events.getOrDefault(event, 0L)));
     }
 }

@@ -7,6 +7,7 @@ import moldau.base.metrics.Readings;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.log.Log;
+import moldau.log.LogSettings;
 import moldau.replication.isr.Replicas;
 import moldau.state.cluster.PartitionImage;
 
@@ -40,6 +41,14 @@ public record PartitionFigures(
             "The log start offset, which is the offset of the oldest record");
     private static final Metric SEGMENTS = log("NumLogSegments", "Segments in the partition's log");
     private static final Metric BYTES = log("Size", "Size of the partition's log on disk, in bytes");
+    private static final Metric RETAINED = log("RetentionSizeInPercent",
+            "Size of the partition in percent of retention.bytes, if that is set and the topic is not tiered");
+    private static final Metric TIERED_RETAINED = Metric.gauge("kafka.log.remote", "RemoteLogManager",
+            "RetentionSizeInPercent", "Whole size of a tiered partition in percent of retention.bytes, if that is set;"
+                    + " reported by the leader");
+    private static final Metric LOCALLY_RETAINED = Metric.gauge("kafka.log.remote", "RemoteLogManager",
+            "LocalRetentionSizeInPercent", "Local size of a tiered partition in percent of local.retention.bytes, if"
+                    + " that is set; reported by the leader");
 
     private static final Metric LEADERS = replicas("LeaderCount", "Partitions that this broker leads");
     private static final Metric PARTITIONS = replicas("PartitionCount", "Replicas on this broker");
@@ -58,12 +67,17 @@ public record PartitionFigures(
             "Producer ids for which this broker keeps sequence numbers");
 
     /// @param stableLag committed records behind the last stable offset
+    /// @param remoteBytes what is only in remote storage; -1 if that is not known or not needed
     public record LogFigures(
-            long start, long end, long highWatermark, long stableLag, int segments, long bytes, int producers) {
-        static LogFigures of(Log log) {
+            long start, long end, long highWatermark, long stableLag, int segments, long bytes, int producers,
+            long remoteBytes, LogSettings settings) {
+        static LogFigures of(Partition partition) {
+            Log log = partition.log();
+            // Adding up the remote segments takes time, so it is done only where a metric needs the sum.
+            boolean isLimited = partition.isLeader() && log.settings().retentionBytes() > 0;
             return new LogFigures(log.earliestOffset(), log.endOffset(), log.highWatermark(),
                     log.highWatermark() - log.lastStableOffset(), log.segmentCount(), log.sizeBytes(),
-                            log.producerCount());
+                    log.producerCount(), isLimited ? partition.tier().remoteOnlyBytes() : -1, log.settings());
         }
     }
 
@@ -86,7 +100,7 @@ public record PartitionFigures(
             PartitionImage image = shard.image().partition(each.topicId(), each.name().partition());
             all.add(new PartitionFigures(each.name().topic(), each.name().partition(), each.isGone(),
                     image != null && image.isReassigning(),
-                    each.isLeader() ? each.leading().replicas() : null, LogFigures.of(each.log())));
+                    each.isLeader() ? each.leading().replicas() : null, LogFigures.of(each)));
         }
         return all;
     }
@@ -123,6 +137,18 @@ public record PartitionFigures(
         to.value(END, log.end, tags);
         to.value(SEGMENTS, log.segments, tags);
         to.value(BYTES, log.bytes, tags);
+        if (!log.settings.tiering().isOn()) {
+            tellPercent(to, RETAINED, log.bytes, log.settings.retentionBytes(), tags);
+        } else if (replicas != null) {
+            if (log.remoteBytes >= 0) {
+                tellPercent(to, TIERED_RETAINED, log.bytes + log.remoteBytes, log.settings.retentionBytes(), tags);
+            }
+            tellPercent(to, LOCALLY_RETAINED, log.bytes, log.settings.tiering().localBytes(), tags);
+        }
+    }
+
+    private static void tellPercent(Readings to, Metric metric, long bytes, long limit, String[] tags) {
+        if (limit > 0) to.value(metric, Math.floor(100.0 * bytes / limit), tags);
     }
 
     /// A broker without partitions has none of each.

@@ -16,6 +16,7 @@ import moldau.replication.isr.Following;
 import moldau.replication.isr.Leading;
 import moldau.replication.isr.Replicas;
 import moldau.state.cluster.BrokerImage;
+import moldau.state.cluster.Ids;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batches;
@@ -53,6 +54,8 @@ public final class Partition {
     private CommitListener commitListener;
     private boolean leadingThrottled;
     private boolean followingThrottled;
+    private Ids adding = Ids.NONE;
+    private boolean isBeingAdded;
     private boolean gathered;
     /// The start that a crash would bring back while a higher one is on its way into the checkpoint.
     private long checkpointedStart = Long.MAX_VALUE;
@@ -152,6 +155,16 @@ public final class Partition {
         if (!isNew || isGone()) return;
         if (now == Durability.FSYNC) sync();
         if (leading != null && leading.durability(now)) inSyncChanged();
+    }
+
+    /// Notes the replicas that a reassignment is adding, so that their traffic is counted by itself.
+    public void adding(Ids replicas, int nodeId) {
+        adding = replicas;
+        isBeingAdded = replicas.has(nodeId);
+    }
+
+    public boolean isAdding(int replica) {
+        return adding.has(replica);
     }
 
     /// What followers that are behind read is throttled.
@@ -355,7 +368,7 @@ public final class Partition {
     /// @param batches borrowed until then
     public Appended appendCopy(ByteBuffer batches) {
         assert following != null : name;
-        shard.traffic().copiedIn(batches.remaining());
+        shard.traffic().copiedIn(batches.remaining(), isBeingAdded);
         gather(); // even of a refused piece some batches may have been taken
         return log.appendAsFollower(batches, following.epoch(), shard.wallMs());
     }

@@ -4,11 +4,13 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import moldau.base.metrics.Counter;
 import moldau.base.metrics.Histogram;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.state.share.Acknowledgement;
+import moldau.wire.batch.Validated.Flaw;
 
 /// What one shard counts of records that come and go, by topic and in all. Written on its loop, read by
 /// anybody.
@@ -20,6 +22,18 @@ public final class Traffic {
             SERVER, REPLICAS, "IsrShrinksPerSec", "Times that a replica fell behind and left the ISR");
     private static final Metric ISR_EXPANDS = Metric.meter(
             SERVER, REPLICAS, "IsrExpandsPerSec", "Times that a replica caught up and joined the ISR");
+    private static final Metric ISR_FAILURES = Metric.meter(
+            SERVER, REPLICAS, "FailedIsrUpdatesPerSec", "Changes of an ISR that the controller did not carry out");
+    private static final Metric REASSIGNMENT_IN = Metric.meter(
+            SERVER, TOPICS, "ReassignmentBytesInPerSec", "Bytes fetched for replicas that a reassignment adds");
+    private static final Metric REASSIGNMENT_OUT = Metric.meter(
+            SERVER, TOPICS, "ReassignmentBytesOutPerSec", "Bytes sent to replicas that a reassignment adds");
+    private static final Map<Flaw, Metric> INVALID = new EnumMap<>(Map.of(
+            Flaw.MAGIC, rejections("InvalidMagicNumberRecordsPerSec", "their message format is too old"),
+            Flaw.CHECKSUM, rejections("InvalidMessageCrcRecordsPerSec", "their checksum is wrong"),
+            Flaw.OFFSETS_OR_SEQUENCE, rejections("InvalidOffsetOrSequenceRecordsPerSec",
+                    "their offsets or sequence numbers are invalid"),
+            Flaw.NO_KEY, rejections("NoKeyCompactedTopicRecordsPerSec", "a record for a compacted topic has no key")));
     private static final Metric FLUSHES = new Metric("kafka.log", "LogFlushStats", "LogFlushRateAndTimeMs",
             Metric.Kind.TIMER, "Log flushes to disk (fsync) and their duration");
 
@@ -89,9 +103,18 @@ public final class Traffic {
             Acknowledgement.Kind.RENEW, new Acknowledged("Renew", new Counter())));
     private final Counter isrShrinks = new Counter();
     private final Counter isrExpands = new Counter();
+    private final Counter isrFailures = new Counter();
+    private final Counter reassignmentIn = new Counter();
+    private final Counter reassignmentOut = new Counter();
+    private final Counter[] invalid =
+            Stream.generate(Counter::new).limit(Flaw.values().length).toArray(Counter[]::new);
     private final Histogram flushes = new Histogram();
     private int fetchSessions;
     private int fetchSessionsLost;
+
+    private static Metric rejections(String name, String why) {
+        return Metric.meter(SERVER, TOPICS, name, "Batches that were rejected because " + why);
+    }
 
     private OfTopic of(String topic) {
         OfTopic known = topics.get(topic);
@@ -120,6 +143,11 @@ public final class Traffic {
         }
     }
 
+    /// A client's batch did not pass validation.
+    public void invalid(Flaw flaw) {
+        invalid[flaw.ordinal()].one();
+    }
+
     /// Somebody looked for records.
     public void lookedUp(String topic, boolean failed) {
         OfTopic of = of(topic);
@@ -143,12 +171,18 @@ public final class Traffic {
     }
 
     /// Records are sent to another broker.
-    public void copiedOut(long bytes) {
+    ///
+    /// @param isAdded whether a reassignment is adding that broker's replica
+    public void copiedOut(long bytes, boolean isAdded) {
+        if (isAdded) reassignmentOut.add(bytes);
         all.replicationOut.add(bytes);
     }
 
     /// Records came from another broker.
-    public void copiedIn(long bytes) {
+    ///
+    /// @param isAdded whether a reassignment is adding this broker's replica
+    public void copiedIn(long bytes, boolean isAdded) {
+        if (isAdded) reassignmentIn.add(bytes);
         all.replicationIn.add(bytes);
     }
 
@@ -156,6 +190,11 @@ public final class Traffic {
     public void inSyncChanged(int before, int now) {
         if (now < before) isrShrinks.one();
         else if (now > before) isrExpands.one();
+    }
+
+    /// The controller has not carried out a change of the in-sync replicas.
+    public void inSyncChangeFailed() {
+        isrFailures.one();
     }
 
     /// A log was synced.
@@ -187,6 +226,10 @@ public final class Traffic {
         }
         to.count(ISR_SHRINKS, isrShrinks.count());
         to.count(ISR_EXPANDS, isrExpands.count());
+        to.count(ISR_FAILURES, isrFailures.count());
+        to.count(REASSIGNMENT_IN, reassignmentIn.count());
+        to.count(REASSIGNMENT_OUT, reassignmentOut.count());
+        INVALID.forEach((flaw, metric) -> to.count(metric, invalid[flaw.ordinal()].count()));
         to.spread(FLUSHES, flushes);
         to.value(SESSIONS, fetchSessions);
         to.count(SESSIONS_LOST, fetchSessionsLost);

@@ -169,6 +169,10 @@ public final class Proposals implements Shard.Joins, Component {
             if (!each.isCurrent()) continue;
             AlterPartitionResponse.Partition row = answer.errorCode() == Errors.NONE
                     ? find(answer, each.partition()) : null;
+            // A reassignment that ends with this change answers it with a new leader.
+            if (row == null || row.errorCode() != Errors.NONE && row.errorCode() != Errors.NEW_LEADER_ELECTED) {
+                shard.traffic().inSyncChangeFailed();
+            }
             if (row == null) again(each);
             else heard(each, row);
         }

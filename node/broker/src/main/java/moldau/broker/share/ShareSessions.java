@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.base.Random;
+import moldau.base.metrics.Metric;
+import moldau.base.metrics.Readings;
 import moldau.state.share.SharePartitionKey;
 import moldau.wire.Errors;
 
@@ -19,6 +21,11 @@ import moldau.wire.Errors;
 /// There is one table for all loops, behind a lock: a member may come back by a connection on any of them, and the
 /// limit is the broker's.
 public final class ShareSessions {
+    private static final Metric SESSIONS = Metric.gauge("kafka.server", "ShareSessionCache", "ShareSessionsCount",
+            "Share sessions on this broker");
+    private static final Metric PARTITIONS = Metric.gauge("kafka.server", "ShareSessionCache", "SharePartitionsCount",
+            "Partitions in the share sessions on this broker");
+
     /// The epoch of a request that opens a session, and of one that closes it.
     public static final int OPENS = 0;
     public static final int CLOSES = -1;
@@ -125,5 +132,10 @@ public final class ShareSessions {
     public synchronized Set<SharePartitionKey> disconnected(Member member, Object connection) {
         Session session = sessions.get(member);
         return session == null || session.connection != connection ? Set.of() : sessions.remove(member).touched;
+    }
+
+    public synchronized void tell(Readings to) {
+        to.value(SESSIONS, sessions.size());
+        to.value(PARTITIONS, sessions.values().stream().mapToLong(each -> each.fetched.size()).sum());
     }
 }

@@ -214,6 +214,7 @@ public final class AssignedPartitions {
     private void take(Partition partition, PartitionImage now, ClusterImage image) {
         DataDirectory where = opener.directory(partition.directory());
         if (where.id().equals(now.directory(nodeId))) setOthersAside(partition.name(), where);
+        partition.adding(now.adding(), nodeId);
         assume(partition, now, image);
     }
 

@@ -16,6 +16,7 @@ import moldau.state.group.classic.Sessions;
 import moldau.state.group.common.Alarms;
 import moldau.state.group.common.Caller;
 import moldau.state.group.common.Group;
+import moldau.state.group.common.GroupEvent;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Groups;
@@ -113,6 +114,8 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     private final ShareMembers shareMembers;
     private final ShareOffsets shareOffsets;
     private final StreamsAssignments streamsAssignments;
+    private long commitCount;
+    private long consumerEpochCount;
     private final StreamsMembers streamsMembers;
     private final Topics topics;
     private boolean active;
@@ -235,9 +238,16 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         return Decision.answer(StreamsDescriptions.describe(id, groups.get(id), topics));
     }
 
-    /// How often it has given out the tasks of a streams group.
-    public long streamsAssignmentCount() {
-        return streamsAssignments.count();
+    /// How often something has happened since the coordinator was loaded.
+    public long count(GroupEvent event) {
+        return switch (event) {
+            case OFFSET_COMMITTED -> commitCount;
+            case OFFSET_EXPIRED -> expiry.count();
+            case OFFSET_DELETED -> deletions.count();
+            case CLASSIC_REBALANCE -> rebalances.count();
+            case CONSUMER_REBALANCE -> consumerEpochCount;
+            case STREAMS_REBALANCE -> streamsAssignments.count();
+        };
     }
 
     public long offsetCount() {
@@ -300,6 +310,9 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
             }
             case GroupRecord.Consumer consumer -> {
                 replay.apply(consumer);
+                if (active && consumer instanceof GroupRecord.Consumer.Epoch it && it.value() != null) {
+                    consumerEpochCount++;
+                }
                 if (groups.get(consumer.group()) == null) existsByOffsets(consumer.group());
             }
             case GroupRecord.Share share -> replay.apply(share);
@@ -309,6 +322,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
             }
             case GroupRecord.Offset committed -> {
                 offsets.apply(committed, offset);
+                if (active && committed.value() != null) commitCount++;
                 existsByOffsets(committed.key().group());
             }
         }
@@ -319,6 +333,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     public void applyTransactional(GroupRecord record, long offset, Transaction transaction) {
         if (record instanceof GroupRecord.Offset committed) {
             offsets.applyPending(committed, offset, transaction);
+            if (active) commitCount++;
             existsByOffsets(committed.key().group());
         }
     }

@@ -35,9 +35,9 @@ final class MetricList {
             Map.entry("Traffic", "brokertopicmetrics"),
             Map.entry("Topics and brokers", "^kafka_(topic|broker)"),
             Map.entry("Groups and queues", "group|share|coordinator"),
-            Map.entry("Quotas", "quota|throttl|_rate$|controllermutation|_queue_size|request_time"),
+            Map.entry("Quotas", "quota|throttl|(?<!_records)_rate$|controllermutation|_queue_size|request_time"),
             Map.entry("Partitions and logs", "^kafka_(log|cluster)_|replicamanager|fetcher(manager|lag|stats)"),
-            Map.entry("Controller and quorum", "^kafka_controller|raft|metadata"),
+            Map.entry("Controller and quorum", "^kafka_controller|raft|metadata|snapshot"),
             Map.entry("Process", "^(jvm|process|moldau_memory)_|_kafkaserver_"),
             Map.entry("Requests and connections", ""));
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import moldau.base.LogDir;
 import moldau.base.os.OsWorld;
 import moldau.broker.Node;
+import moldau.broker.Vitals;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.metadata.Directories;
 import moldau.broker.metadata.Format;
@@ -109,5 +110,9 @@ public final class RunningNode implements AutoCloseable {
     @Override
     public void close() {
         stop();
+    }
+
+    Vitals vitals() {
+        return node.vitals();
     }
 }

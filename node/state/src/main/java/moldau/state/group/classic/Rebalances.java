@@ -21,6 +21,7 @@ import moldau.wire.Errors;
 /// Whoever shows no sign of life in either is removed.
 public final class Rebalances {
     private final GroupLimits limits;
+    private long count;
 
     public Rebalances(GroupLimits limits) {
         this.limits = limits;
@@ -105,12 +106,18 @@ public final class Rebalances {
     /// The record is in the log and applied: everyone who waits for an assignment gets it.
     void settled(ClassicGroup group, Turn turn) {
         assert group.is(STABLE) : group.state();
+        count++;
         for (Member each : group.members()) {
             if (each.isSyncing()) {
                 turn.give(each.takeSync(), Answers.synced(group, each));
                 each.renew(turn.nowMs);
             }
         }
+    }
+
+    /// How many rebalances have ended with an assignment.
+    public long count() {
+        return count;
     }
 
     /// A member has asked for its assignment.

@@ -27,6 +27,7 @@ public final class Deletions {
     private final Groups groups;
     private final Offsets offsets;
     private final Topics topics;
+    private long count;
 
     public Deletions(Groups groups, Offsets offsets, Topics topics) {
         this.groups = groups;
@@ -54,7 +55,7 @@ public final class Deletions {
                         : read ? Errors.GROUP_SUBSCRIBED_TO_TOPIC
                         : Errors.NONE;
                 if (own == Errors.NONE && exists(group.id(), new Partition(name, index))) {
-                    records.add(Records.offset(group.id(), name, index, null));
+                    records.add(deletion(group.id(), new Partition(name, index)));
                 }
                 partitions.add(new OffsetDeleteResponse.Partition(index, own));
             }
@@ -100,8 +101,8 @@ public final class Deletions {
                     : group.isEmpty() && !hasShareState(group) ? Errors.NONE
                     : Errors.NON_EMPTY_GROUP;
             if (error == Errors.NONE) {
-                for (Partition each : offsets.of(id).keySet()) records.add(tombstone(id, each));
-                for (Partition each : offsets.pending(id)) records.add(tombstone(id, each));
+                for (Partition each : offsets.of(id).keySet()) records.add(deletion(id, each));
+                for (Partition each : offsets.pending(id)) records.add(deletion(id, each));
                 records.addAll(group.tombstones());
             }
             answered.add(DeleteGroupsResponse.Group.DEFAULT.withGroupId(id).withErrorCode(error));
@@ -131,11 +132,21 @@ public final class Deletions {
             for (Partition each : offsets.of(group).keySet()) {
                 boolean isGone = deleted.contains(each.topic())
                         && topics.kept(offsets.get(group, each).topicId()) == null;
-                if (isGone) records.add(tombstone(group, each));
+                if (isGone) records.add(deletion(group, each));
                 if (records.size() == GroupLimits.RECORDS_MAX) return records;
             }
         }
         return records;
+    }
+
+    /// How many offsets it has decided to delete.
+    public long count() {
+        return count;
+    }
+
+    private GroupRecord deletion(String group, Partition partition) {
+        count++;
+        return tombstone(group, partition);
     }
 
     static GroupRecord tombstone(String group, Partition partition) {

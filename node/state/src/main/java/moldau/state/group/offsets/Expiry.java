@@ -30,6 +30,7 @@ public final class Expiry {
     private final GroupLimits limits;
     private final Groups groups;
     private final Offsets offsets;
+    private long count;
 
     public Expiry(GroupLimits limits, Groups groups, Offsets offsets) {
         this.limits = limits;
@@ -47,11 +48,17 @@ public final class Expiry {
         return records;
     }
 
+    /// How many offsets it has found expired.
+    public long count() {
+        return count;
+    }
+
     private void expire(Group group, long wallMs, List<GroupRecord> records) {
         boolean allExpired = !offsets.isPending(group.id());
         for (Map.Entry<Partition, CommittedOffset> each : offsets.of(group.id()).entrySet()) {
             if (isExpired(group, each.getKey(), each.getValue(), wallMs)) {
                 records.add(Deletions.tombstone(group.id(), each.getKey()));
+                count++;
             } else {
                 allExpired = false;
             }

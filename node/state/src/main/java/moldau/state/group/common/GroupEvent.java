@@ -1,0 +1,12 @@
+package moldau.state.group.common;
+
+/// What a group coordinator counts for the metrics.
+public enum GroupEvent {
+    OFFSET_COMMITTED,
+    OFFSET_EXPIRED,
+    /// An offset was deleted by a request, with its group, or with its topic.
+    OFFSET_DELETED,
+    CLASSIC_REBALANCE,
+    CONSUMER_REBALANCE,
+    STREAMS_REBALANCE
+}
