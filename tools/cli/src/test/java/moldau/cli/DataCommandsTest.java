@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Files into topics and out of them, and SQL on topics, against a node in this process.
@@ -145,6 +147,27 @@ class DataCommandsTest {
 
         assertEquals(Exit.FAILED, said.exit());
         assertTrue(said.err().contains("line 3"), said.err());
+    }
+
+    @Test
+    void anImportThatBrokersRefuseSaysHowFarItCame() {
+        ok("", "topic", "create", "keyed", "-p", "1", "-c", "cleanup.policy=compact");
+
+        Said said = say("id,n\n,1\n,2\n", "produce", "keyed", "--csv", "--key-column", "id");
+
+        assertEquals(Exit.FAILED, said.exit());
+        assertTrue(said.err().contains("the import stopped after 0 of 2 records"), said.err());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aResultThatFindsTheDiskFullIsAnErrorInEachFormat() throws IOException {
+        Path full = Files.createSymbolicLink(directory.resolve("full"), Path.of("/dev/full"));
+        for (String format : List.of("table", "csv", "json", "parquet")) {
+            Said said = say("", "sql", "select 1", "-o", format, "--file", full.toString());
+            assertEquals(Exit.FAILED, said.exit());
+            assertTrue(said.err().contains("the result cannot be written to " + full), said.err());
+        }
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import moldau.trials.nodes.FreePort;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,10 +38,11 @@ class SqlLaunchTest {
     }
 
     private List<String> run(String commands) throws Exception {
-        var builder = new ProcessBuilder("bash", "-ec", "sql() { bash moldau sql \"$1\" -o csv -b 127.0.0.1:1; }\n"
-                + commands).directory(home.toFile()).redirectErrorStream(true);
+        var builder = new ProcessBuilder("bash", "-ec", "sql() { bash moldau sql \"$1\" -o csv; }\n" + commands)
+                .directory(home.toFile()).redirectErrorStream(true);
         builder.environment().remove("MOLDAU_LIB");
         builder.environment().putAll(Map.of("JAVA_HOME", System.getProperty("java.home"),
+                "MOLDAU_BROKERS", "127.0.0.1:" + FreePort.next(),
                 "KAFKA_OPTS", "-XX:TieredStopAtLevel=1 -Djava.io.tmpdir=" + home.resolve("tmp")));
         Process process = builder.start();
         List<String> lines = process.inputReader().lines().toList();

@@ -1,11 +1,15 @@
 package moldau.cli.sql;
 
 import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -33,23 +37,28 @@ final class ResultWriter {
     /// @param file null for `otherwise`
     void write(String format, Path file, PrintStream otherwise) {
         try {
-            if (file == null) {
-                write(format, otherwise);
-                return;
-            }
-            try (var out = new PrintStream(
-                    new BufferedOutputStream(Files.newOutputStream(file)), false, StandardCharsets.UTF_8)) {
-                write(format, out);
-                if (out.checkError()) throw LockedDatabase.failure(file + " is incomplete, because writing it failed");
-            }
+            if (file == null) write(format, otherwise);
+            else write(format, file);
         } catch (SQLException e) {
             throw LockedDatabase.failure(e);
         } catch (IOException e) {
-            throw LockedDatabase.failure("the result cannot be written: " + e);
+            throw LockedDatabase.failure("the result cannot be written" + (file == null ? "" : " to " + file) + ": "
+                    + (e instanceof FileSystemException ? e : e.getMessage()));
         }
     }
 
-    private void write(String format, PrintStream out) throws SQLException, IOException {
+    /// A part of the result would look like all of it, so a file that cannot be completed is deleted.
+    private void write(String format, Path file) throws SQLException, IOException {
+        OutputStream opened = Files.newOutputStream(file);
+        try (var out = new BufferedOutputStream(opened)) {
+            write(format, out);
+        } catch (SQLException | IOException e) {
+            if (Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) Files.delete(file);
+            throw e;
+        }
+    }
+
+    private void write(String format, OutputStream out) throws SQLException, IOException {
         try (Statement statement = database.connection().createStatement()) {
             switch (format) {
                 case "parquet" -> parquet(out);
@@ -60,23 +69,26 @@ final class ResultWriter {
         }
     }
 
-    private void parquet(PrintStream out) throws SQLException, IOException {
+    private void parquet(OutputStream out) throws SQLException, IOException {
         Path file = database.directory().resolve("result.parquet");
         database.execute("copy " + TopicQuery.RESULT + " to " + LockedDatabase.literal(file.toString()));
         Files.copy(file, out);
     }
 
-    private static void json(Statement statement, PrintStream out) throws SQLException {
+    private static void json(Statement statement, OutputStream out) throws SQLException, IOException {
         ResultSet rows = statement.executeQuery("select to_json(" + TopicQuery.RESULT + ") from " + TopicQuery.RESULT);
-        while (rows.next()) out.println(rows.getString(1));
+        while (rows.next()) println(out, rows.getString(1));
     }
 
-    private record Heading(String name, String type) {
+    private record Heading(String name, String type, boolean isNumber) {
+        Heading(String name, String type) {
+            this(name, type, type.matches("U?(TINYINT|SMALLINT|INTEGER|BIGINT|HUGEINT)|FLOAT|DOUBLE|DECIMAL.*\\)"));
+        }
+
         /// The value of a cell, as [CsvLine] wants it.
         Object typed(String text) {
             if (text == null) return null;
             if (type.equals("BOOLEAN")) return Boolean.valueOf(text);
-            boolean isNumber = type.matches("U?(TINYINT|SMALLINT|INTEGER|BIGINT|HUGEINT)|FLOAT|DOUBLE|DECIMAL.*\\)");
             return isNumber && Character.isDigit(text.charAt(text.length() - 1)) ? new BigDecimal(text) : text;
         }
     }
@@ -88,30 +100,41 @@ final class ResultWriter {
         return headings;
     }
 
-    private static void csv(Statement statement, PrintStream out) throws SQLException {
+    private static void csv(Statement statement, OutputStream out) throws SQLException, IOException {
         List<Heading> headings = headings(statement);
-        out.println(CsvLine.of(headings.stream().map(Heading::name).toList()));
+        println(out, CsvLine.of(headings.stream().map(Heading::name).toList()));
         for (ResultSet rows = statement.executeQuery(AS_TEXT); rows.next(); ) {
             var cells = new ArrayList<>();
             for (Heading each : headings) cells.add(each.typed(rows.getString(cells.size() + 1)));
-            out.println(CsvLine.of(cells));
+            println(out, CsvLine.of(cells));
         }
     }
 
-    private static void table(Statement statement, PrintStream out) throws SQLException {
+    private static void table(Statement statement, OutputStream out) throws SQLException, IOException {
         String[] names = headings(statement).stream().map(each -> Printable.escape(each.name)).toArray(String[]::new);
         var table = new Table(names);
         long count = 0;
         for (ResultSet rows = statement.executeQuery(AS_TEXT); rows.next(); count++) {
             if (count > 0 && count % TABLE_ROWS == 0) {
-                table.print(out);
-                out.println();
+                print(out, table);
+                println(out, "");
                 table = new Table(names);
             }
             var cells = new Object[names.length];
             for (int i = 0; i < cells.length; i++) cells[i] = Objects.requireNonNullElse(rows.getString(i + 1), "NULL");
             table.row(cells);
         }
-        table.print(out);
+        print(out, table);
+    }
+
+    /// A `PrintStream` would hide that the disk is full.
+    private static void print(OutputStream out, Table table) throws IOException {
+        var text = new ByteArrayOutputStream();
+        table.print(new PrintStream(text, false, StandardCharsets.UTF_8));
+        text.writeTo(out);
+    }
+
+    private static void println(OutputStream out, String line) throws IOException {
+        out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
     }
 }

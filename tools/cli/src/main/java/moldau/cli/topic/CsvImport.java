@@ -1,6 +1,7 @@
 package moldau.cli.topic;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,6 +31,7 @@ final class CsvImport implements AutoCloseable {
     private final String topic;
     private final List<Source> sources = new ArrayList<>();
     private final List<Path> copies = new ArrayList<>();
+    private long recordCount;
 
     /// @param completion adds what the command line says about every record
     CsvImport(Terminal terminal, CsvOptions options, Encodings encodings, String topic,
@@ -50,6 +52,7 @@ final class CsvImport implements AutoCloseable {
                     notice -> terminal.err().println("% " + (name == null ? "" : name + ": ") + notice));
             if (file == null) return;
             file.forEach(entry -> {
+                recordCount++;
                 byte[] value = event(entry).value();
                 if (value == null || value.length <= recordBytesMax) return;
                 throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "line " + entry.line()
@@ -67,14 +70,26 @@ final class CsvImport implements AutoCloseable {
     /// A pipe can be read only once, so it is copied to a temporary file that only this user can read.
     private Path rereadable(String name) throws IOException {
         if (name != null && Files.isRegularFile(Path.of(name))) return Path.of(name);
-        Path copy = Files.createTempFile("moldau-", ".csv");
-        copy.toFile().deleteOnExit();
-        copies.add(copy);
-        try (OutputStream out = Files.newOutputStream(copy)) {
-            if (name == null) terminal.in().transferTo(out);
-            else Files.copy(Path.of(name), out);
+        if (name == null) return copy(terminal.in());
+        try (InputStream in = Files.newInputStream(Path.of(name))) {
+            return copy(in);
         }
-        return copy;
+    }
+
+    private Path copy(InputStream in) {
+        try {
+            Path copy = Files.createTempFile("moldau-", ".csv");
+            copy.toFile().deleteOnExit();
+            copies.add(copy);
+            try (OutputStream out = Files.newOutputStream(copy)) {
+                in.transferTo(out);
+            }
+            return copy;
+        } catch (IOException e) {
+            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", "the input cannot be copied to a temporary file in "
+                    + System.getProperty("java.io.tmpdir") + ": " + e.getMessage())
+                    .hint("to need no copy", "save the input as a file, and name that file");
+        }
     }
 
     /// Sends what was checked.
@@ -82,6 +97,17 @@ final class CsvImport implements AutoCloseable {
     /// @return the number of records
     long send(Producer producer) {
         var deliveries = new Deliveries();
+        try {
+            send(producer, deliveries);
+            return deliveries.count();
+        } catch (RuntimeException e) {
+            terminal.err().println("% the import stopped after " + deliveries.written() + " of " + recordCount
+                    + " records were acknowledged; those stay in the topic, and more may have been written");
+            throw e;
+        }
+    }
+
+    private void send(Producer producer, Deliveries deliveries) {
         for (Source source : sources) {
             try {
                 source.file.forEach(entry -> {
@@ -94,7 +120,6 @@ final class CsvImport implements AutoCloseable {
         }
         producer.flush();
         deliveries.check();
-        return deliveries.count();
     }
 
     private Event event(CsvFile.Entry entry) {

@@ -2,6 +2,7 @@ package moldau.cli.topic;
 
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import moldau.client.Refused;
 import moldau.client.Sent;
 import moldau.wire.Errors;
@@ -14,6 +15,7 @@ public final class Deliveries {
 
     private volatile Throwable failure;
     private long count;
+    private final AtomicLong written = new AtomicLong();
 
     /// Notes the outcome of one event, whenever it comes.
     public void watch(CompletableFuture<Sent> sent) {
@@ -28,6 +30,7 @@ public final class Deliveries {
     void watch(CompletableFuture<Sent> sent, String file, long line) {
         count++;
         sent.whenComplete((_, why) -> {
+            if (why == null) written.incrementAndGet();
             if (why == null || failure != null) return;
             failure = why instanceof Refused refused && OF_THE_RECORD.contains(refused.code())
                     ? new Refused(refused.code(), "line " + line + (file == null ? "" : " of " + file), refused.words())
@@ -38,6 +41,11 @@ public final class Deliveries {
     /// How many events were watched with their lines.
     long count() {
         return count;
+    }
+
+    /// How many of those the brokers have acknowledged so far.
+    long written() {
+        return written.get();
     }
 
     /// @throws RuntimeException what the first failure was, if there was one

@@ -16,11 +16,13 @@ import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
 import moldau.server.Server;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A log changes between the moment when a query notes its offsets and the moment when it reads them.
+@Tag("long")
 @Timeout(120)
 class SliceReaderTest {
     private static final TopicPartition LOG = new TopicPartition("log", 0);
