@@ -214,7 +214,6 @@ public final class AssignedPartitions {
     private void take(Partition partition, PartitionImage now, ClusterImage image) {
         DataDirectory where = opener.directory(partition.directory());
         if (where.id().equals(now.directory(nodeId))) setOthersAside(partition.name(), where);
-        partition.adding(now.adding(), nodeId);
         assume(partition, now, image);
     }
 
@@ -236,6 +235,7 @@ public final class AssignedPartitions {
         } else {
             follow(partition, now, image);
         }
+        partition.adding(now.adding(), nodeId);
     }
 
     /// Its tier has kept it from leading, and may not any more.
