@@ -125,7 +125,8 @@ train() {
 find_duckdb() {
   local jar=$LIB/sql/duckdb_jdbc.jar split=$LIB/sql/split work
   DUCKDB=$LIB/sql
-  [ -e "$jar" ] || return 0
+  # In a package, the jar is split already.
+  if [ ! -e "$jar" ] || compgen -G "$LIB/sql/libduckdb*" > /dev/null; then return 0; fi
   if [ -d "$split" ] && [ ! "$jar" -nt "$split" ] && [ ! "$jar" -ot "$split" ]; then DUCKDB=$split; return; fi
   [ -z "${MOLDAU_LIB:-}" ] && [ -x "$JDK/bin/jar" ] && work=$(mktemp -d "$split.XXXXXX" 2> /dev/null) || return 0
   [ ! -d "$split" ] || rm -rf "$split"
@@ -143,7 +144,7 @@ split_duckdb() { # ABSOLUTE_PATH_OF_JAR DIRECTORY
   case $(uname -m) in x86_64) ;; aarch64 | arm64) arch=arm64 ;; *) return 1 ;; esac
   library=libduckdb_java.so_${system}_$arch
   (cd "$2" && "${jar[@]}" xf "$1" org META-INF "$library" && [ -e "$library" ] \
-    && "${jar[@]}" c0fM duckdb_classes.jar META-INF org && rm -rf META-INF org)
+    && "${jar[@]}" c0fM duckdb_jdbc.jar META-INF org && rm -rf META-INF org)
 }
 
 # MaxInlineLevel: with the default of 15 the compiler makes of one connection's turn a method of 9 KB of
