@@ -153,7 +153,7 @@ class ToolLinesTest {
                 .replaceAll("[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}", "UUID")
                 .replaceAll("(?<![\\w.-])(?!--)[\\w-]{22}(?![\\w-])", "ID")
                 .replaceAll("(HighWatermark: +|Epoch: )\\d+", "$1N")
-                .replaceAll("\\b1[67]\\d{11}\\b", "TIME")
+                .replaceAll("\\b1[6-9]\\d{11}\\b", "TIME")
                 // How long a transaction has been open.
                 .replaceAll("(TIME +\t)\\d+ +", "$1N")
                 .replaceAll("(?m)^WARN.*", "WARN")
