@@ -192,6 +192,7 @@ launch() {
   local args tty= more_jars=
   find_jdk
   find_lib
+  case ${1:-} in connect | connect-*) . "$MOLDAU_HOME/bin/worker.sh" && prepare_worker "$@" ;; esac
   # shellcheck disable=SC2206
   args=($JAVA_FLAGS)
   # A query may read millions of records, so the optimizing compiler pays there as it does in a node.

@@ -20,8 +20,15 @@
       <directory>../tools/cli/target/dist/lib</directory>
       <outputDirectory>lib</outputDirectory>
       <includes><include>**/*.jar</include></includes>
-      <!-- DuckDB is twice as large as all the rest. dist/pack adds it to the packages for one platform. -->
-      <excludes><exclude>sql/**</exclude></excludes>
+      <!-- DuckDB and the Connect worker are larger than all the rest. dist/pack adds them to the other packages. -->
+      <excludes><exclude>sql/**</exclude><exclude>connect*/**</exclude></excludes>
+      <fileMode>0644</fileMode>
+    </fileSet>
+    <fileSet>
+      <!-- With this file, Maven downloads the Connect worker into its directory. -->
+      <directory>connect</directory>
+      <outputDirectory>lib/connect</outputDirectory>
+      <includes><include>pom.xml</include></includes>
       <fileMode>0644</fileMode>
     </fileSet>
   </fileSets>

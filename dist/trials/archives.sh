@@ -1,5 +1,15 @@
 # Sourced by `try`: the archives with a runtime, unpacked by a user without rights on a bare Debian.
 
+# Apache's worker starts on the bundled runtime, joins its group, and ends with its command.
+runs_connect() {
+  local NODE LOG
+  spawn KAFKA_OPTS=-XX:TieredStopAtLevel=1 "$HOME_OF_MOLDAU/moldau" connect --set plugin.discovery=service_load
+  await_line 'The worker is ready'
+  kill "$NODE"
+  wait "$NODE" || true
+  ! compgen -G "$ROOT/tmp/moldau-connect-*" > /dev/null || fail "the worker's settings were left behind"
+}
+
 archives() {
   ROOT=$SCRATCH/archives/root USER_IDS=1234:1234 VARIABLES=(PATH=/usr/bin:/bin) HOME_OF_MOLDAU=/srv/moldau
   local node=(/srv/moldau/bin/kafka-server-start.sh /srv/moldau/config/server.properties --override log.dirs=/srv/data/logs)
@@ -31,6 +41,7 @@ archives() {
   done
   has_fitting_caches
   tour
+  runs_connect
   stop
 
   # This one is root's, as below /opt: its user can write nothing there.

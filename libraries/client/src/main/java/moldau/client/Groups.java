@@ -198,7 +198,8 @@ public final class Groups {
         return new Participants(result.groupState(), result.protocolData(), List.copyOf(all));
     }
 
-    private DescribeGroupsResponse.Group classic(String group, boolean withOperations) {
+    /// A group of the classic protocol as its coordinator describes it, with the bytes that its members have sent.
+    public DescribeGroupsResponse.Group classic(String group, boolean withOperations) {
         var request = new DescribeGroupsRequest(List.of(group), withOperations);
         var answer = ask(group, request, Short.MAX_VALUE, DescribeGroupsResponse.class);
         var result = only(group, answer.groups(), DescribeGroupsResponse.Group::groupId);

@@ -13,6 +13,8 @@ import moldau.cli.broker.Balance;
 import moldau.cli.broker.BrokerCommand;
 import moldau.cli.cluster.ClusterCommand;
 import moldau.cli.cluster.DemoCommand;
+import moldau.cli.connect.ConnectCommand;
+import moldau.cli.connect.ConnectScripts;
 import moldau.cli.doctor.DoctorCommand;
 import moldau.cli.group.Group;
 import moldau.cli.group.GroupList;
@@ -59,6 +61,7 @@ final class Commands {
             "produce",
             "consume",
             "sql",
+            "connect",
             "schema ls get add check delete config",
             "groups",
             "group describe members reset delete",
@@ -118,6 +121,7 @@ final class Commands {
             case "produce" -> Produce.run(terminal, rest);
             case "consume" -> Consume.run(terminal, rest);
             case "sql" -> SqlCommand.run(terminal, rest);
+            case "connect" -> ConnectCommand.run(terminal, rest);
             case "schema" -> SchemaCommand.run(terminal, rest);
             case "groups" -> GroupList.run(terminal, rest);
             case "group" -> Group.run(terminal, rest);
@@ -149,6 +153,7 @@ final class Commands {
             case "tour" -> Training.tour(Main::run, String.join(" ", rest));
             default -> {
                 if (first.startsWith("kafka-")) yield Scripts.run(terminal, first, rest);
+                if (first.startsWith("connect-")) yield ConnectScripts.run(terminal, first, rest);
                 if (first.startsWith("-") || first.endsWith(".properties")) yield start(terminal, words);
                 throw Failure.unknownVerb("moldau", first, List.copyOf(TABLE.keySet()));
             }

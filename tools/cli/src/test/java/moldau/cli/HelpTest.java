@@ -35,7 +35,7 @@ class HelpTest {
     private static final Pattern NOT_RUN = Pattern.compile(String.join("|",
             "moldau (server .*|cluster (up|kill|stop|start|down)|quorum (join|leave)|broker (drain|remove)|history)",
             "moldau (stream (describe|topology|reset)|txn (describe|abort)|run|demo .*|race)",
-            "moldau analytics",
+            "moldau (analytics|connect)|connect-.*",
             "moldau mirror .*",
             "moldau (backup .*|restore|topic undelete)",
             "kafka-(server-stop|delegation-tokens|console-share-consumer|cluster unregister.*)",
@@ -77,10 +77,12 @@ class HelpTest {
         while (!Files.exists(root.resolve("bin/launch.sh"))) root = root.getParent();
         try (Stream<Path> files = Files.list(root.resolve("bin"))) {
             files.map(file -> file.getFileName().toString().replace(".sh", ""))
-                    .filter(name -> name.startsWith("kafka-")).forEach(expected::add);
+                    .filter(name -> name.matches("(kafka|connect)-.*")).forEach(expected::add);
         }
         assertEquals(help(words("moldau server start")), help(words("kafka-server-start")));
         expected.remove("kafka-server-start");
+        // Apache's own programs print the help of these two.
+        expected.removeAll(List.of("connect-plugin-path", "connect-mirror-maker"));
         assertEquals(expected, new TreeSet<>(CommandText.all().stream().map(CommandText::name)
                 .filter(name -> !name.matches("kafka-\\S+ .*")).toList()));
     }

@@ -23,6 +23,7 @@ public final class Apis {
         new BalanceApi(cluster, memory).answerOn(routes);
         new TransactionApi(cluster, views).answerOn(routes);
         new MirrorApi(cluster, views).answerOn(routes);
+        new ConnectApi(cluster, views).answerOn(routes);
         new AccessApi(cluster).answerOn(routes);
         new RecordApi(cluster, views).answerOn(routes);
         new ChartApi(cluster).answerOn(routes);

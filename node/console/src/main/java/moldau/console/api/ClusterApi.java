@@ -132,6 +132,9 @@ final class ClusterApi {
             json.writeNumberProperty("groups", groups.groups().size());
             json.writeArrayPropertyStart("pages");
             for (String each : pages) json.writeString(each);
+            if (topics.topics().stream().anyMatch(each -> ConnectApi.isStatusTopic(each.name()))) {
+                json.writeString(ConnectApi.PAGE);
+            }
             json.writeEndArray();
             json.writeArrayPropertyStart("traffic");
             for (float each : traffic) json.writeNumber(Math.round(each * 10) / 10f);

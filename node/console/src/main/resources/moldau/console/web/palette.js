@@ -40,6 +40,7 @@ function everything({ summary = {}, topics = {}, groups = {}, settings = {} }) {
     });
   for (const [sign, text, href] of PAGES) things.push({ kind: 'Pages', icon: sign, text, href });
   things.push({ kind: 'Pages', icon: 'back', text: 'Recovery: undelete, backups', href: 'recovery' });
+  things.push({ kind: 'Pages', icon: 'connectors', text: 'Connectors', href: 'connectors' });
   if (summary.node !== undefined)
     things.push({ kind: 'Pages', icon: 'history', text: 'History', href: 'history' });
   for (const g of groups.groups ?? [])

@@ -115,8 +115,9 @@ export function frame(current, told = () => {}) {
     $('n-home').classList.add('warn');
     // Only a node has a history, and the pages of a demo are not a node's.
     $('n-history').parentNode.hidden = summary.node === undefined;
-    if (summary.pages.length && !$('more-pages').firstChild)
-      $('more-pages').append(
+    if (summary.pages.length > Math.max(0, $('more-pages').childElementCount - 1))
+      put(
+        $('more-pages'),
         h('div.sep'),
         ...summary.pages.map((id) => link([id, id[0].toUpperCase() + id.slice(1)])),
       );

@@ -53,7 +53,7 @@ final class CommandsPage {
         }
         page.append(SCRIPTS);
         try (Stream<Path> files = Files.list(Page.ROOT.resolve("bin"))) {
-            files.map(file -> file.getFileName().toString()).filter(name -> name.startsWith("kafka-")).sorted()
+            files.map(file -> file.getFileName().toString()).filter(name -> name.matches("(kafka|connect)-.*")).sorted()
                     .forEach(name -> page.append("- `").append(name).append("`\n"));
         }
         return page.toString();

@@ -25,6 +25,7 @@ import moldau.trials.nodes.JavaCommand;
 final class PageSession implements AutoCloseable {
     private static final Path LIB = Page.ROOT.resolve("tools/cli/target/dist/lib");
     private static final Duration PATIENCE = Duration.ofSeconds(90);
+    private static final Duration PAUSE = Duration.ofMillis(500);
     /// A `for` loop, or a line with the lines that continue it.
     private static final Pattern COMMAND = Pattern.compile("(?ms)^for .*?^done$|^\\S(?:[^\n]*\\\\\n)*[^\n]*");
     private static final Pattern FILE_NAME = Pattern.compile("# (\\S+\\.properties)\n");
@@ -34,6 +35,7 @@ final class PageSession implements AutoCloseable {
     private final int controllerPort = FreePort.next();
     private final Map<String, String> environment = new HashMap<>(
             Map.of("MOLDAU_LIB", LIB.toString(), "JAVA_HOME", System.getProperty("java.home")));
+    private final Map<String, String> replacements = new HashMap<>();
     private final List<Run> runs = new ArrayList<>();
     /// The assignments to shell variables so far. Each command has a shell of its own, which repeats them.
     private String assignments = "";
@@ -67,8 +69,23 @@ final class PageSession implements AutoCloseable {
         environment.put(variable, withFreePorts(value));
     }
 
+    /// Replaces another default port in the files that are saved from now on.
+    void replace(String port, String freePort) {
+        replacements.put(port, freePort);
+    }
+
+    /// Saves the files of a page without running its commands.
+    void saveFiles(Page page) throws IOException {
+        for (Page.Block block : page.blocks()) {
+            var name = FILE_NAME.matcher(block.text());
+            if (name.lookingAt()) save(name.group(1), block.text());
+        }
+    }
+
     void save(String name, String text) throws IOException {
-        Files.writeString(home.resolve(name), withFreePorts(text));
+        String replaced = text;
+        for (var each : replacements.entrySet()) replaced = replaced.replace(each.getKey(), each.getValue());
+        Files.writeString(home.resolve(name), withFreePorts(replaced));
     }
 
     /// Saves the files and runs the commands of a page, in their order.
@@ -82,7 +99,7 @@ final class PageSession implements AutoCloseable {
 
     /// Runs a command and expects it to succeed. Nodes and example programs go on running, as in another terminal.
     void type(String command) throws Exception {
-        if (command.matches("\\w+=\".*\"")) {
+        if (command.matches("(export )?\\w+=\".*\"")) {
             assignments += command + "\n";
         } else if (command.equals("./moldau")) {
             start(command, command + " --port " + port);
@@ -99,6 +116,27 @@ final class PageSession implements AutoCloseable {
             if (command.startsWith("./moldau server stop")) stop("./moldau run ");
             assertEquals(0, exitStatus(command), () -> command + "\n" + transcript());
         }
+    }
+
+    /// Starts a command that starts slowly and goes on running, and waits until it has printed a text.
+    void startUntil(String command, String expected) throws Exception {
+        start(command, command);
+        awaitOutput(command, expected, PATIENCE.multipliedBy(3));
+    }
+
+    /// Runs a command again and again until it succeeds and prints a text.
+    void repeatUntil(String command, String expected) throws Exception {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        while (exitStatus(command) != 0 || !output(command).contains(expected)) {
+            assertTrue(System.nanoTime() < deadline, () -> command + " never printed " + expected + transcript());
+            runs.removeLast();
+            Thread.sleep(PAUSE);
+        }
+    }
+
+    /// The process of the latest command that contains `part`.
+    ProcessHandle process(String part) {
+        return latest(part).process().toHandle();
     }
 
     int exitStatus(String command) throws Exception {
@@ -128,8 +166,12 @@ final class PageSession implements AutoCloseable {
     }
 
     void awaitOutput(String part, String expected) throws InterruptedException {
+        awaitOutput(part, expected, PATIENCE);
+    }
+
+    private void awaitOutput(String part, String expected, Duration patience) throws InterruptedException {
         Run run = latest(part);
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + patience.toNanos();
         while (!read(run).contains(expected)) {
             boolean hasEnded = run.process().waitFor(50, TimeUnit.MILLISECONDS);
             assertTrue(hasEnded ? read(run).contains(expected) : System.nanoTime() < deadline,

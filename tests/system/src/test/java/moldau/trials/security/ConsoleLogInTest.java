@@ -56,6 +56,7 @@ class ConsoleLogInTest {
     private static NodeProcess node;
     private static String pages;
     private static String schemas;
+    private static Map<String, String> asNode;
 
     @BeforeAll
     @Timeout(180)
@@ -66,7 +67,7 @@ class ConsoleLogInTest {
         int controllers = FreePort.next();
         String brokers = "127.0.0.1:" + FreePort.next();
         String users = MODULE + "username=\"node\" password=\"n\" user_node=\"n\" user_bob=\"b\" user_ann=\"a\""
-                + " user_admin=\""
+                + " user_eve=\"e\" user_admin=\""
                 + PASSWORD.replace("\"", "\\\\\"") + "\";";
         var lines = new ArrayList<>(List.of(
                 "listeners=SASL_SSL://" + brokers + ",CONTROLLER://127.0.0.1:" + controllers,
@@ -86,6 +87,7 @@ class ConsoleLogInTest {
         var settings = new HashMap<>(pems.trust());
         settings.putAll(Map.of("bootstrap.servers", brokers, "security.protocol", "SASL_SSL", "sasl.mechanism", "PLAIN",
                 "sasl.jaas.config", MODULE + "username=\"node\" password=\"n\";"));
+        asNode = settings;
         try (Admin admin = Admin.open(settings)) {
             admin.createTopic(new Admin.NewTopic("orders", 1, (short) 1, Map.of()), false);
             admin.createTopic(new Admin.NewTopic("sales", 1, (short) 1, Map.of()), false);
@@ -132,6 +134,13 @@ class ConsoleLogInTest {
             return http.send(HttpRequest.newBuilder(URI.create(pages + path)).build(), BodyHandlers.ofString());
         }
 
+        /// Asks until the answer contains a text, because the console's view of the topics follows with a delay.
+        String await(String path, String expected) throws Exception {
+            String body = get(path).body();
+            for (; !body.contains(expected); body = get(path).body()) Thread.sleep(100);
+            return body;
+        }
+
         HttpResponse<String> post(String path, String origin, String body) throws Exception {
             return http.send(HttpRequest.newBuilder(URI.create(pages + path)).header("Origin", origin)
                     .header("Content-Type", "application/json").header("X-Moldau-Token", token)
@@ -155,6 +164,33 @@ class ConsoleLogInTest {
         @Override
         public void close() {
             http.close();
+        }
+    }
+
+    /// The first connector is further back in the status topic than the console's first range reaches.
+    @Test
+    void connectorsAreShownOnlyToWhoMayReadTheStatusTopic() throws Exception {
+        String topic = "etl-connect-status";
+        try (Admin admin = Admin.open(asNode); Producer producer = Producer.open(asNode)) {
+            admin.createTopic(new Admin.NewTopic(topic, 1, (short) 1, Map.of()), false);
+            for (int i = 0; i <= 2_100; i++) {
+                producer.send(Event.of(topic, ("status-connector-" + (i == 0 ? "first" : "busy")).getBytes(),
+                        ("{\"state\":\"FAILED\",\"worker_id\":\"w:1\",\"trace\":\"t" + i + "\"}").getBytes()));
+            }
+            producer.flush();
+            admin.links().askAny(new CreateAclsRequest(List.of(new CreateAclsRequest.Creation(ResourceType.TOPIC.code(),
+                    topic, PatternType.LITERAL.code(), "User:eve", "*", AclOperation.DESCRIBE.code(),
+                    AclPermission.ALLOW.code()))), CreateAclsResponse.class);
+        }
+        try (var bob = new Visitor(); var eve = new Visitor(); var admin = new Visitor()) {
+            bob.logIn("bob", "b");
+            eve.logIn("eve", "e");
+            admin.logIn("admin", PASSWORD);
+
+            String all = admin.await("/api/connectors", "\"isWhole\":true");
+            assertTrue(all.contains("\"t0\"") && all.contains("\"t2100\"") && all.contains("\"down\""), all);
+            assertFalse(eve.await("/api/connectors", "\"denied\"").contains("busy"));
+            assertFalse(bob.get("/api/connectors?topic=" + topic).body().contains(topic));
         }
     }
 

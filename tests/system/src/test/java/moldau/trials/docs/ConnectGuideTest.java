@@ -1,0 +1,119 @@
+package moldau.trials.docs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import moldau.trials.node.Browser;
+import moldau.trials.nodes.FreePort;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The guide to Kafka Connect works with Apache's worker, Debezium and PostgreSQL. The node requires TLS and a
+/// password, of which no command of the guide is told.
+@Tag("long")
+class ConnectGuideTest {
+    /// `.ci/run` downloads the worker into this directory, and runs the guide's `mvn` commands there.
+    private static final Path DOWNLOADS = Path.of("target/connect").toAbsolutePath();
+    static final Path WORKER_JARS = DOWNLOADS.resolve("worker");
+    private static final Page GUIDE = Page.of("docs/develop/kafka-connect.md");
+    private static final String WORKER = "./moldau connect";
+    private static final String ORDERS = "psql shop -At -c \"select id, item from orders\"";
+
+    @TempDir
+    Path home;
+
+    private final int consolePort = FreePort.next();
+
+    @Test
+    void rowsBecomeRecordsAndRecordsBecomeRows() throws Exception {
+        assumeTrue(Files.exists(WORKER_JARS.resolve("connect-runtime.jar")) && archives().size() == 2,
+                "the Connect worker and Debezium are not downloaded; .ci/run downloads them");
+        try (var postgres = new Postgres(); var reader = new PageSession(home)) {
+            postgres.start();
+            postgres.environment().forEach(reader::export);
+            reader.export("MOLDAU_CONNECT_LIB", WORKER_JARS.toString());
+            reader.export("KAFKA_OPTS", "-XX:TieredStopAtLevel=1");
+            reader.export("KAFKA_MOLDAU_HTTP_LISTENERS", "https://127.0.0.1:" + consolePort);
+            reader.replace("5432", Integer.toString(postgres.port()));
+            reader.startUntil("./moldau --secure --port " + FreePort.next(), "ready in");
+            follow(reader);
+
+            List<String> changes = reader.output("consume shop.public").lines().toList();
+            assertTrue(changes.get(0).contains("\"after\":{\"id\":1,\"name\":\"Ann\"}"), changes.toString());
+            assertTrue(changes.get(1).contains("\"after\":{\"id\":2,\"name\":\"Bob\"}"), changes.toString());
+            reader.type("echo '{\"id\": 1, \"item\": \"čaj\"}' | ./moldau produce orders");
+            reader.repeatUntil(ORDERS, "1|čaj\n");
+
+            ProcessHandle command = reader.process(WORKER);
+            ProcessHandle worker = command.children().findFirst().orElseThrow();
+            Path settings = Path.of(List.of(worker.info().arguments().orElseThrow()).getLast());
+            keepsThePasswordsSecret(reader, worker, settings);
+            failsTheSink(reader);
+
+            command.destroyForcibly();
+            // The worker of a killed command deletes its settings and leaves its group.
+            reader.repeatUntil("test ! -e " + settings + " && ./moldau group describe moldau-connect", "Empty");
+            Browser.walk(home, "connectors.mjs", "https://127.0.0.1:" + consolePort, password());
+        }
+    }
+
+    private static List<Path> archives() throws Exception {
+        try (Stream<Path> files = Files.list(DOWNLOADS)) {
+            return files.filter(each -> each.toString().endsWith(".tar.gz")).toList();
+        }
+    }
+
+    private void follow(PageSession reader) throws Exception {
+        for (Path each : archives()) Files.createSymbolicLink(home.resolve(each.getFileName()), each);
+        reader.saveFiles(GUIDE);
+        for (String command : PageSession.commands(GUIDE)) {
+            if (command.startsWith(WORKER)) {
+                reader.startUntil(command + " --port " + FreePort.next(), "The worker is ready");
+            } else if (command.contains("insert into customers values (2")) {
+                // The second row is to arrive as a change, after the connector has copied the table.
+                reader.repeatUntil("./moldau consume shop.public.customers --from-beginning --exit", "Ann");
+                reader.type(command);
+            } else if (command.equals(ORDERS)) {
+                reader.repeatUntil(command, "1|tea\n");
+            } else if (!command.startsWith("mvn ")) {
+                reader.type(command);
+            }
+        }
+    }
+
+    private String password() throws Exception {
+        Matcher found = Pattern.compile("password=\"(.*?)\"")
+                .matcher(Files.readString(home.resolve("moldau-secure/client.properties")));
+        assertTrue(found.find());
+        return found.group(1);
+    }
+
+    private void keepsThePasswordsSecret(PageSession reader, ProcessHandle worker, Path settings) throws Exception {
+        assertTrue(Files.readString(settings).contains(password()));
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(settings)));
+        String arguments = String.join(" ", worker.info().arguments().orElseThrow());
+        assertFalse(arguments.contains("moldau-cli.jar"), arguments);
+        reader.type("./moldau consume moldau-connect-configs --from-beginning --exit");
+        assertTrue(reader.output("moldau-connect-configs").contains("${env:CONNECT_SECRET_SHOP}"));
+        for (String text : List.of(arguments, reader.output(WORKER), reader.output("moldau-connect-configs"))) {
+            assertFalse(text.contains(password()) || text.contains("choose-one"), text);
+        }
+    }
+
+    /// Leaves the sink's task failed, two records before the end of its topic.
+    private static void failsTheSink(PageSession reader) throws Exception {
+        reader.repeatUntil("./moldau group describe connect-orders -o json", "\"lag\":0");
+        reader.type("printf '%s\\n' '<b>no JSON</b>' '{\"id\": 2, \"item\": \"milk\"}' | ./moldau produce orders");
+        reader.repeatUntil("./moldau consume moldau-connect-status --from-beginning --exit", "\"FAILED\"");
+    }
+}

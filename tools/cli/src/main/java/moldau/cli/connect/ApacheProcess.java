@@ -1,0 +1,134 @@
+package moldau.cli.connect;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Stream;
+import moldau.cli.local.SecretFile;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+
+/// One of Apache's programs in a JVM of its own, which shares this process's output and never outlives it.
+/// Its settings are in a temporary directory that only this user can enter.
+final class ApacheProcess implements AutoCloseable {
+    /// A worker waits five seconds for its tasks, and then leaves its group.
+    private static final Duration STOPPING = Duration.ofSeconds(60);
+    /// The shell becomes the program, and leaves a watcher behind that waits for the end of its input. That input is a
+    /// pipe from this process, so even after `kill -9` the program is stopped and its settings are deleted.
+    private static final String WATCHED = """
+            exec 3<&0 < /dev/null
+            { read -r _ <&3; kill $$; rm -rf -- "$0"; } > /dev/null 2>&1 &
+            exec "$@" 3<&-
+            """;
+    private static final String LOGGING = """
+            appender.out.type=Console
+            appender.out.name=out
+            appender.out.layout.type=PatternLayout
+            appender.out.layout.pattern=[%d] %p %X{connector.context}%m (%c)%n
+            rootLogger.appenderRef.out.ref=out
+            logger.jersey.name=org.glassfish.jersey
+            logger.jersey.level=ERROR
+            rootLogger.level=""";
+
+    private final ApacheJars jars;
+    private final Map<String, String> environment;
+    private final Path directory;
+    private Process process;
+    private boolean isClosed;
+
+    ApacheProcess(ApacheJars jars, Map<String, String> environment) {
+        this.jars = jars;
+        this.environment = environment;
+        try {
+            directory = Files.createTempDirectory("moldau-connect-").toAbsolutePath();
+        } catch (IOException e) {
+            throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", "cannot create a temporary directory: " + e);
+        }
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close, "stop"));
+    }
+
+    /// Writes settings for the program, and returns the name of their file.
+    String save(Map<String, String> settings) {
+        var properties = new Properties();
+        properties.putAll(settings);
+        var text = new StringWriter();
+        try {
+            properties.store(text, null);
+        } catch (IOException impossible) {
+            throw new AssertionError(impossible);
+        }
+        // Apache reads the file as ISO 8859-1, so every other character needs its escape.
+        var ascii = new StringBuilder();
+        for (char each : text.toString().toCharArray()) {
+            if (each < 127) ascii.append(each);
+            else ascii.append("\\u%04x".formatted((int) each));
+        }
+        return write("worker.properties", ascii.toString());
+    }
+
+    private String write(String name, String text) {
+        SecretFile.write(directory.resolve(name), text);
+        return directory.resolve(name).toString();
+    }
+
+    /// @param logLevel applies unless the user names a Log4j configuration
+    synchronized void start(String mainClass, List<String> arguments, String logLevel) {
+        if (isClosed) throw failed("it was stopped before it had started");
+        var command = new ArrayList<>(List.of("/bin/sh", "-c", WATCHED, directory.toString(),
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
+        // The launcher collects them from KAFKA_HEAP_OPTS, KAFKA_OPTS and the like.
+        String options = environment.getOrDefault("MOLDAU_CONNECT_JVM", "");
+        Stream.of(options.split("\\s+")).filter(each -> !each.isEmpty()).forEach(command::add);
+        if (!options.matches("(?s).*-Dlog4j2?\\.configuration.*")) {
+            command.add("-Dlog4j2.configurationFile=" + write("log4j2.properties", LOGGING + logLevel + "\n"));
+        }
+        command.addAll(List.of("-cp", jars.classPath(), mainClass));
+        command.addAll(arguments);
+        try {
+            process = new ProcessBuilder(command).inheritIO().redirectInput(ProcessBuilder.Redirect.PIPE).start();
+        } catch (IOException e) {
+            throw failed(e.getMessage());
+        }
+    }
+
+    private static Failure failed(String why) {
+        return Failure.of(Exit.FAILED, "M-2171 CONNECT_FAILED", "cannot run Apache's program: " + why);
+    }
+
+    /// Waits at most this long, and returns whether the program has ended.
+    boolean endsWithin(Duration time) {
+        try {
+            return process.waitFor(time);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw failed("the wait for it was interrupted");
+        }
+    }
+
+    /// Waits for the program's end, and returns its exit status.
+    int awaitExit() {
+        return process.onExit().join().exitValue();
+    }
+
+    @Override
+    public synchronized void close() {
+        if (isClosed) return;
+        isClosed = true;
+        // Unlike Process.destroy, this leaves the pipe open, so the settings stay until the program has ended.
+        if (process != null && process.toHandle().destroy() && !endsWithin(STOPPING)) process.destroyForcibly();
+        try (Stream<Path> files = Files.list(directory)) {
+            for (Path each : files.toList()) Files.deleteIfExists(each);
+            Files.deleteIfExists(directory);
+        } catch (IOException | UncheckedIOException _) {
+            // The watcher is deleting the same files.
+        }
+    }
+}

@@ -1,0 +1,82 @@
+package moldau.cli.connect;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.base.fault.Malformed;
+import moldau.base.settings.PropertiesText;
+import moldau.base.settings.SavedText;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.registry.json.PlainJson;
+
+/// A connector's settings from a file: properties, a JSON object of settings, or the JSON that `POST /connectors`
+/// takes. References such as `${env:NAME}` stay as they are, for the worker to resolve.
+record ConnectorFile(String file, Map<String, String> settings) {
+    private static final String NAME = "name";
+
+    String name() {
+        return settings.get(NAME);
+    }
+
+    /// @throws Failure if the file cannot be read or describes no connector
+    static ConnectorFile read(String file) {
+        String text = text(file);
+        Map<String, String> settings;
+        try {
+            boolean isJson = text.stripLeading().startsWith("{") || file.endsWith(".json");
+            settings = new LinkedHashMap<>(isJson ? ofJson(PlainJson.read(text)) : PropertiesText.parse(text));
+        } catch (IllegalArgumentException | Malformed e) {
+            throw invalid(file, e.getMessage());
+        }
+        for (String key : List.of(NAME, "connector.class")) {
+            if (settings.getOrDefault(key, "").isBlank()) throw invalid(file, "the setting " + key + " is missing");
+            settings.put(key, settings.get(key).strip());
+        }
+        return new ConnectorFile(file, settings);
+    }
+
+    /// Reads a file that the user has named, in whatever encoding it was saved.
+    static String text(String file) {
+        try {
+            return SavedText.of(Files.readAllBytes(Path.of(file)));
+        } catch (NoSuchFileException _) {
+            throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", file + " does not exist");
+        } catch (IOException | Malformed e) {
+            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    private static Map<String, String> ofJson(Object json) {
+        if (!(json instanceof Map<?, ?> outer)) throw new IllegalArgumentException("expected a JSON object");
+        if (!(outer.get("config") instanceof Map<?, ?> config)) return flat(outer);
+        if (outer.containsKey("initial_state")) {
+            throw new IllegalArgumentException("initial_state is not supported here; use the REST API for it");
+        }
+        Map<String, String> settings = flat(config);
+        if (outer.get(NAME) instanceof String name && !settings.computeIfAbsent(NAME, _ -> name).equals(name)) {
+            throw new IllegalArgumentException("the connector has two different names");
+        }
+        return settings;
+    }
+
+    private static Map<String, String> flat(Map<?, ?> object) {
+        var settings = new LinkedHashMap<String, String>();
+        object.forEach((key, value) -> settings.put((String) key, switch (value) {
+            case String text -> text;
+            case BigDecimal number -> number.toPlainString();
+            case Boolean flag -> flag.toString();
+            case null, default -> throw new IllegalArgumentException(key + " must be a text, a number or a boolean");
+        }));
+        return settings;
+    }
+
+    private static Failure invalid(String file, String why) {
+        return Failure.of(Exit.FAILED, "M-2002 INVALID_SETTINGS", file + " describes no connector: " + why);
+    }
+}

@@ -1,0 +1,97 @@
+package moldau.cli.connect;
+
+import static moldau.cli.connect.WorkerSettings.BROKERS;
+import static moldau.cli.connect.WorkerSettings.PROTOCOL;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+import moldau.base.fault.Malformed;
+import moldau.base.settings.PropertiesText;
+import moldau.cli.local.NodeFolders;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+
+/// Finds the cluster of a worker as every command does, and completes the worker's settings for it.
+final class WorkerSetup {
+    /// The worker's files, in the directory where it is started.
+    static final Path DIRECTORY = Path.of("moldau-connect");
+    static final Path PLUGINS = DIRECTORY.resolve("plugins");
+    static final String NAME = "moldau";
+
+    private final Terminal terminal;
+    private final WorkerSettings settings;
+    private final Map<String, String> connection;
+    /// Whether the worker's own settings say how to connect. They may name classes and providers that only it has.
+    private final boolean connectsByItself;
+
+    /// @param chosen the worker settings that the user has given
+    WorkerSetup(Terminal terminal, Arguments given, Map<String, String> chosen) {
+        this.terminal = terminal;
+        Map<String, String> client = Session.settings(terminal, given);
+        String brokers = client.remove(BROKERS);
+        var own = new LinkedHashMap<>(chosen);
+        // The address in the worker's file beats the variable MOLDAU_BROKERS, but not the command line.
+        boolean isTyped = given.has("--brokers") || given.pairs("-X").containsKey(BROKERS);
+        if (!isTyped && !own.getOrDefault(BROKERS, "").isBlank()) brokers = own.get(BROKERS).strip();
+        if (brokers.isEmpty()) brokers = Session.withPorts(NodeFolders.addressHere());
+        own.put(BROKERS, brokers);
+        for (String key : client.keySet()) {
+            if (WorkerSettings.isOfConnection(key)) continue;
+            terminal.err().println("warning " + key + " is no connection setting, so the worker does not get it");
+        }
+        connectsByItself = own.containsKey(PROTOCOL) || brokers.contains("${");
+        // ClusterClients adds the saved credentials of the secure node in this directory, if that is the address.
+        connection = connectsByItself ? client : new ClusterClients(brokers, client).settings();
+        settings = new WorkerSettings(own).connectedBy(connection).withDefaults();
+        if (Files.isDirectory(PLUGINS)) settings.orElse(WorkerSettings.PLUGINS, PLUGINS.toAbsolutePath().toString());
+    }
+
+    /// Reads a worker's file. Its references to configuration providers stay, for the worker to resolve.
+    static Map<String, String> read(String file) {
+        try {
+            return new LinkedHashMap<>(PropertiesText.parse(ConnectorFile.text(file)));
+        } catch (Malformed e) {
+            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + e.getMessage());
+        }
+    }
+
+    /// @param name of the Connect cluster, from which its group and its topics get theirs
+    /// @param isPatient whether to wait for a cluster that is still starting, as Apache's scripts do
+    WorkerSettings distributed(String name, boolean isPatient) {
+        return settings.distributed(name + "-connect", () -> connectsByItself ? -1 : countBrokers(isPatient));
+    }
+
+    /// Brokers that are down count too, because the topics keep their replication factor for good.
+    private int countBrokers(boolean isPatient) {
+        Map<String, String> shared = connection.entrySet().stream()
+                .filter(each -> WorkerSettings.isOfConnection(each.getKey()))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+        return Session.run(settings.get(BROKERS), shared, cluster -> {
+            if (isPatient) cluster.patient(terminal.err(), -1);
+            return Math.max(1, cluster.admin().describeCluster(true).brokers().size());
+        });
+    }
+
+    WorkerSettings standalone() {
+        String key = "offset.storage.file.filename";
+        if (settings.get(key).isEmpty()) createDirectory(DIRECTORY);
+        return settings.orElse(key, DIRECTORY.resolve("standalone.offsets").toAbsolutePath().toString());
+    }
+
+    private static void createDirectory(Path directory) {
+        try {
+            Files.createDirectories(directory);
+        } catch (IOException _) {
+            throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", "cannot create " + directory.toAbsolutePath())
+                    .hint("elsewhere", "set offset.storage.file.filename in the worker's file");
+        }
+    }
+}
