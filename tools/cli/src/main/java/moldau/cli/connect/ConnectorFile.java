@@ -38,6 +38,9 @@ record ConnectorFile(String file, Map<String, String> settings) {
             if (settings.getOrDefault(key, "").isBlank()) throw invalid(file, "the setting " + key + " is missing");
             settings.put(key, settings.get(key).strip());
         }
+        if (settings.get(NAME).contains("/")) {
+            throw invalid(file, "its name contains '/', which the worker's REST API cannot address");
+        }
         return new ConnectorFile(file, settings);
     }
 

@@ -38,6 +38,7 @@ class ConnectorFileTest {
     @Test
     void aFileThatDescribesNoConnectorIsRefusedWithItsCause() {
         Map.of("", "name is missing",
+                "name=a/b\nconnector.class=C", "name contains '/'",
                 "name=a", "connector.class is missing",
                 "{\"name\": \"a\",\n oops", "line 2",
                 "{\"name\": \"a\", \"topics\": [\"b\"]}", "topics must be a text",
