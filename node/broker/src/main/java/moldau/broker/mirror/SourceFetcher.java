@@ -40,6 +40,10 @@ final class SourceFetcher {
     private static final long REFRESH_MS = 2_000;
     private static final long URGENT_REFRESH_MS = 250;
     private static final long HELD_NANOS = 20_000_000L;
+    /// A mirror that is level with a busy source would fetch nearly every batch by itself, which costs both clusters
+    /// more than the bytes do. After an answer below this size, it lets batches gather for a moment.
+    private static final int SMALL_ANSWER_BYTES = 256 << 10;
+    private static final long GATHER_NANOS = 10_000_000L;
     /// Each raise makes all partitions of a topic change their epoch, so it leaves room for some elections.
     private static final int EPOCH_ROOM = 10;
 
@@ -203,16 +207,18 @@ final class SourceFetcher {
                 return;
             }
             portion.arrived();
+            long bytes = 0;
             for (FetchResponse.Topic topic : answer.responses()) {
                 String prefix = version >= IDS_SINCE ? topic.topicId() + "/" : topic.topic() + ' ';
                 for (FetchResponse.Partition row : topic.partitions()) {
                     MirroredPartition of = byKey.get(prefix + row.partitionIndex());
                     if (of == null || of.fetch != this || !of.isCurrent()) continue;
                     of.fetch = null;
+                    if (row.records() != null) bytes += row.records().remaining();
                     take(of, row);
                 }
             }
-            end(0);
+            end(bytes > 0 && bytes < SMALL_ANSWER_BYTES ? GATHER_NANOS : 0);
         }
 
         @Override
