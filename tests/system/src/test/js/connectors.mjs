@@ -23,14 +23,18 @@ await connector('customers').locator('.task', { hasText: 'unassigned' }).waitFor
 await connector('customers').getByRole('link', { name: 'shop.public.customers' }).waitFor()
 await connector('orders').getByRole('link', { name: /^lag 2 records/ }).waitFor()
 await connector('orders').locator('.task', { hasText: /failed.*is down/ }).waitFor()
-assert.deepEqual(await page.locator('.connector b').allTextContents(), ['orders', 'customers'])
+await page.waitForFunction(
+  () => [...document.querySelectorAll('.connector b')].map(each => each.textContent).join() === 'orders,customers')
 
-await page.keyboard.press('j')
-await page.keyboard.press('j')
-await page.keyboard.press('Enter')
-await connector('orders').locator('pre').waitFor()
+// On a busy machine, the page may replace the list by a notice between two keys.
+const trace = connector('orders').locator('pre')
+for (let tries = 0; !await trace.isVisible(); tries++) {
+  assert.ok(tries < 10, 'the keyboard does not unfold the stack trace')
+  await connector('orders').getByRole('link', { name: /^lag/ }).press('j')
+  await page.keyboard.press('Enter')
+}
 assert.match(await connector('orders').locator('summary').textContent(), /Unexpected character \('<'/)
-assert.match(await connector('orders').locator('pre').textContent(), /JsonConverter/)
+assert.match(await trace.textContent(), /JsonConverter/)
 if (process.env.SCREENSHOTS) await page.screenshot({ path: `${process.env.SCREENSHOTS}/connectors.png` })
 
 await page.locator('#topic').fill('orders')

@@ -188,7 +188,8 @@ class ConsoleLogInTest {
             admin.logIn("admin", PASSWORD);
 
             String all = admin.await("/api/connectors", "\"isWhole\":true");
-            assertTrue(all.contains("\"t0\"") && all.contains("\"t2100\"") && all.contains("\"down\""), all);
+            assertTrue(all.contains("\"t0\"") && all.contains("\"t2100\""), all);
+            admin.await("/api/connectors", "\"presence\":\"down\"");
             assertFalse(eve.await("/api/connectors", "\"denied\"").contains("busy"));
             assertFalse(bob.get("/api/connectors?topic=" + topic).body().contains(topic));
         }

@@ -38,8 +38,8 @@ record ConnectorFile(String file, Map<String, String> settings) {
             if (settings.getOrDefault(key, "").isBlank()) throw invalid(file, "the setting " + key + " is missing");
             settings.put(key, settings.get(key).strip());
         }
-        if (settings.get(NAME).contains("/")) {
-            throw invalid(file, "its name contains '/', which the worker's REST API cannot address");
+        if (settings.get(NAME).chars().anyMatch(each -> each == '/' || each == '%')) {
+            throw invalid(file, "its name contains '/' or '%', which the worker's REST API cannot address");
         }
         return new ConnectorFile(file, settings);
     }

@@ -39,6 +39,7 @@ class ConnectorFileTest {
     void aFileThatDescribesNoConnectorIsRefusedWithItsCause() {
         Map.of("", "name is missing",
                 "name=a/b\nconnector.class=C", "name contains '/'",
+                "name=5%\nconnector.class=C", "name contains '/' or '%'",
                 "name=a", "connector.class is missing",
                 "{\"name\": \"a\",\n oops", "line 2",
                 "{\"name\": \"a\", \"topics\": [\"b\"]}", "topics must be a text",
