@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import moldau.base.settings.Secret;
 import moldau.base.tls.Authority;
@@ -86,10 +87,19 @@ class MirrorCommandsTest {
         }
     }
 
-    private static String get(Server server, String path) throws IOException {
-        try (InputStream in = URI.create(server.consoleAddress().orElseThrow()).resolve(path).toURL().openStream()) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
+    /// Returns the page once it has `text`. On a busy machine the console may answer in part, or with an error.
+    private static String awaitPage(Server server, String path, String text) throws Exception {
+        URI page = URI.create(server.consoleAddress().orElseThrow()).resolve(path);
+        var last = new AtomicReference<String>();
+        await(() -> text + " in " + last, () -> {
+            try (InputStream in = page.toURL().openStream()) {
+                last.set(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            } catch (IOException failed) {
+                last.set(failed.toString());
+            }
+            return last.get().contains(text);
+        });
+        return last.get();
     }
 
     @Test
@@ -147,10 +157,7 @@ class MirrorCommandsTest {
         var refused = assertThrows(ExecutionException.class, () -> write(target, "orders", 1, "too early"));
         assertTrue(refused.getMessage().contains("mirror old copies it"), refused.getMessage());
         assertEquals(1, target.moldau("topic", "alter", "orders", "--unset", "moldau.mirror").exit());
-        assertTrue(get(copy, "/metrics").contains("moldau_server_mirror_lag{"), () -> "no lag among the metrics");
-        String shown = get(copy, "/api/mirrors");
-        assertTrue(shown.contains("\"lag\":0"), shown);
-        shown += status + everythingShown(copy, target);
+        String shown = status + everythingShown(copy, target);
         assertTrue(shown.contains("259200000") && !shown.contains(PASSWORD), "retention is copied, the secret hidden");
 
         try (Admin admin = source.admin()) {
@@ -173,14 +180,16 @@ class MirrorCommandsTest {
     }
 
     /// What the protocol, the console, the log, a backup and a dump of the metadata log say about the settings.
-    private String everythingShown(Server server, MirrorSide side) throws IOException {
+    private String everythingShown(Server server, MirrorSide side) throws Exception {
         var shown = new StringBuilder(side.moldau("cluster", "extensions").text());
         try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", side.address()))) {
             shown.append(admin.configs(moldau.client.Admin.BROKER, "", null))
                     .append(admin.configs(moldau.client.Admin.BROKER, "1", null))
                     .append(admin.configs(moldau.client.Admin.TOPIC, "orders", null));
         }
-        shown.append(get(server, "/metrics")).append(get(server, "/api/settings"));
+        shown.append(awaitPage(server, "/metrics", "moldau_server_mirror_lag{"))
+                .append(awaitPage(server, "/api/mirrors", "\"lag\":0"))
+                .append(awaitPage(server, "/api/settings", "\"settings\":"));
         side.moldau("backup", home.resolve("backup").toString()).orFail();
         try (Stream<Path> manifests = Files.list(home.resolve("backup/backups"))) {
             shown.append(Files.readString(manifests.findFirst().orElseThrow()));
