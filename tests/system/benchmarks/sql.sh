@@ -25,7 +25,9 @@ awk -v count="$records" 'BEGIN {
 }' | "$moldau" produce orders
 
 timed() { /usr/bin/time -f "$1: %e s, CPU %U s + %S s, peak memory %M KB" "${@:2}"; }
-for _ in 1 2 3; do
+# The first query of an installation unpacks DuckDB.
+"$moldau" sql 'select 1' > /dev/null
+for _ in 1 2 3 4 5; do
   timed 'moldau sql' "$moldau" sql 'select country, count(*) from orders group by 1 order by 1' -o csv > sql.csv
 done
 # shellcheck disable=SC2016

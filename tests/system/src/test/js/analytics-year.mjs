@@ -4,6 +4,8 @@ import { chromium } from 'playwright-core'
 const [address, executablePath, password] = process.argv.slice(2)
 const browser = await chromium.launch({ executablePath, args: ['--disable-gpu', '--disable-background-networking'] })
 const page = await browser.newPage({ httpCredentials: { username: 'anybody', password } })
+// The browser's own start is not part of the time. This page leaves nothing in its cache.
+await page.goto(`${address}/health`)
 for (let i = 0; i < 3; i++) {
   await page.goto(`${address}/analytics?period=12mo`)
   const shown = await page.waitForFunction(() => document.querySelector('.metric') && performance.now(),

@@ -256,6 +256,30 @@ class DataCommandsTest {
     }
 
     @Test
+    void keysHeadersTombstonesAndCompressionChangeNoRow() {
+        fill("parts", "");
+        var expected = new StringBuilder("_offset,n,ms\n");
+        int offset = 0;
+        for (String codec : List.of("none", "lz4")) {
+            try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers",
+                    server.bootstrapServers(), "compression.type", codec, "linger.ms", "10000"),
+                    new StringSerializer(), new StringSerializer())) {
+                for (int i = 0; i < 100; i++, offset++) {
+                    long timeMs = 1_000_000 + (i % 2 == 0 ? 999 : -999) * i;
+                    var record = new ProducerRecord<>("parts", 0, timeMs, i % 3 == 0 ? null : "k".repeat(i),
+                            i % 7 == 0 ? null : "{\"pad\":\"" + "x".repeat(i) + "\",\"n\":" + i + "}");
+                    if (i % 5 == 0) record.headers().add("source", new byte[i % 2]);
+                    producer.send(record);
+                    if (offset >= 3) expected.append(offset + "," + (i % 7 == 0 ? "" : i) + "," + timeMs + "\n");
+                }
+            }
+        }
+
+        assertEquals(expected.toString(),
+                sql("select _offset, n, epoch_ms(_timestamp) ms from parts where _offset >= 3 order by 1"));
+    }
+
+    @Test
     void protobufsLongNumbersAreNumbers() throws IOException {
         register("meters-value", "meter.proto", "syntax = \"proto3\"; message Meter { string id = 1; int64 wh = 2; }");
         fill("meters", "id,wh\n7,9007199254740993\n8,2\n", "--csv", "--encode");

@@ -1,5 +1,8 @@
 package moldau.cli.sql;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
@@ -31,10 +34,25 @@ final class FieldScanner {
     private static final byte[] TRUE = {'t', 'r', 'u', 'e'};
     private static final byte[] FALSE = {'f', 'a', 'l', 's', 'e'};
     private static final byte[] NULL = {'n', 'u', 'l', 'l'};
+    private static final VarHandle WORDS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    /// The lowest and the highest bit of each byte of a word.
+    private static final long ONES = 0x0101010101010101L;
+    private static final long HIGHS = ONES << 7;
 
-    /// @param lead the bytes between the brace or comma before a field and its value
+    /// @param lead the bytes between the brace or comma before a field and its value, padded with zeros to whole words
     /// @param position of the field's cell, or [#UNWANTED]
-    private record Member(byte[] lead, int position) {}
+    private record Member(byte[] lead, int length, int position) {
+        /// Compares eight bytes at a time.
+        boolean isAt(byte[] json, int at, int end) {
+            if (length > end - at || lead.length > json.length - at) return false;
+            int last = lead.length - Long.BYTES;
+            for (int i = 0; i < last; i += Long.BYTES) {
+                if ((long) WORDS.get(lead, i) != (long) WORDS.get(json, at + i)) return false;
+            }
+            long difference = (long) WORDS.get(lead, last) ^ (long) WORDS.get(json, at + last);
+            return difference << Byte.SIZE * (lead.length - length) == 0;
+        }
+    }
 
     private final ColumnType[] types;
     private final Map<String, Integer> positions;
@@ -56,11 +74,11 @@ final class FieldScanner {
         int missing = positions.size();
         for (int index = 0, at = from + 1; index < members.length; index++, at++) {
             Member member = members[index];
-            if (member == null || !isAt(member.lead, json, at, end)) {
+            if (member == null || !member.isAt(json, at, end)) {
                 member = members[index] = member(json, at, end);
                 if (member == null) return false;
             }
-            int start = spaceEnd(json, at + member.lead.length, end);
+            int start = spaceEnd(json, at + member.length, end);
             int stop = valueEnd(json, start, end, 0);
             if (stop == UNUSUAL) return false;
             at = spaceEnd(json, stop, end);
@@ -83,7 +101,10 @@ final class FieldScanner {
         if (colon == end || json[colon] != ':') return null;
         String name = new String(json, start + 1, stop - start - 2, StandardCharsets.UTF_8);
         if (expected != null && !expected.contains(name)) return null;
-        return new Member(Arrays.copyOfRange(json, from, colon + 1), positions.getOrDefault(name, UNWANTED));
+        int length = colon + 1 - from;
+        var lead = new byte[Math.ceilDiv(length, Long.BYTES) * Long.BYTES];
+        System.arraycopy(json, from, lead, 0, length);
+        return new Member(lead, length, positions.getOrDefault(name, UNWANTED));
     }
 
     /// @return null to give up
@@ -171,7 +192,25 @@ final class FieldScanner {
     }
 
     private static int textEnd(byte[] json, int start, int end) {
-        int at = start + 1;
+        int at = plainEnd(json, start + 1, end);
+        return at < end && json[at] == '"' ? at + 1 : restOfTextEnd(json, at, end);
+    }
+
+    /// Passes printable ASCII characters other than a quote or a backslash, eight at a time. It may stop early.
+    private static int plainEnd(byte[] json, int start, int end) {
+        int at = start;
+        while (at < end && at <= json.length - Long.BYTES) {
+            long word = (long) WORDS.get(json, at);
+            // Subtracting sets the high bit of the first byte that is too small.
+            long stops = (word | word - ONES * ' ' | (word ^ ONES * '"') - ONES | (word ^ ONES * '\\') - ONES) & HIGHS;
+            if (stops != 0) return Math.min(end, at + Long.numberOfTrailingZeros(stops) / Byte.SIZE);
+            at += Long.BYTES;
+        }
+        return Math.min(end, at);
+    }
+
+    private static int restOfTextEnd(byte[] json, int start, int end) {
+        int at = start;
         while (at < end) {
             byte next = json[at];
             if (next == '"') return at + 1;
@@ -221,13 +260,21 @@ final class FieldScanner {
 
     private static int digitsEnd(byte[] json, int start, int end) {
         int at = start;
+        if (end - start >= Long.BYTES) {
+            long values = (long) WORDS.get(json, start) ^ ONES * '0';
+            // Adding sets the high bit of the first byte that is above 9.
+            long stops = (values | values + ONES * (0x80 - 10)) & HIGHS;
+            at += Long.numberOfTrailingZeros(stops) / Byte.SIZE;
+            if (stops != 0) return at == start ? UNUSUAL : at;
+        }
         while (at < end && isDigit(json[at])) at++;
         return at == start ? UNUSUAL : at;
     }
 
     private static int spaceEnd(byte[] json, int start, int end) {
+        if (start == end || json[start] > ' ') return start;
         int at = start;
-        while (at < end && json[at] <= ' ' && isSpace(json[at])) at++;
+        while (at < end && isSpace(json[at])) at++;
         return at;
     }
 
@@ -240,7 +287,7 @@ final class FieldScanner {
     }
 
     private static boolean hasEscape(byte[] json, int start, int stop) {
-        for (int at = start; at < stop; at++) {
+        for (int at = plainEnd(json, start + 1, stop); at < stop - 1; at++) {
             if (json[at] == '\\') return true;
         }
         return false;

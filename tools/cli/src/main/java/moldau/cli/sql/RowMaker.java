@@ -3,6 +3,7 @@ package moldau.cli.sql;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import moldau.cli.sql.TopicColumns.Column;
+import moldau.cli.sql.TopicColumns.Own;
 import moldau.client.Received;
 import moldau.client.Shape;
 import moldau.client.TopicPartition;
@@ -23,43 +25,73 @@ import moldau.wire.batch.Header;
 import moldau.wire.batch.Records;
 
 /// Turns records into the cells that a query uses, where their bytes lie. For one thread.
-final class RowMaker implements Shape<RowMaker.Row> {
-    /// @param cells null for a record outside the query's times
-    /// @param isUnstructured whether fields were wanted of a value that has none
-    record Row(long offset, Object[] cells, boolean isUnstructured) {}
-
-    private final List<Column> wanted;
+final class RowMaker {
+    /// For each cell, the part of the record that it shows; null for a field.
+    private final Own[] own;
+    private final boolean wantsFields;
+    private final boolean needsOnlyFields;
     private final FieldReader fields;
     private final ScanBounds.Range timesMs;
     private final RecordDecoder decoder;
+    private long unstructured;
     private ParsedSchema lastSchema;
     private Set<String> numbersOfLastSchema;
 
     RowMaker(List<Column> wanted, FieldReader fields, ScanBounds.Range timesMs, RecordDecoder decoder) {
-        this.wanted = wanted;
+        this.own = wanted.stream().map(Column::own).toArray(Own[]::new);
+        this.wantsFields = fields.wantsAny();
+        this.needsOnlyFields =
+                Arrays.stream(own).noneMatch(each -> each == Own.KEY || each == Own.VALUE || each == Own.HEADERS);
         this.fields = fields;
         this.timesMs = timesMs;
         this.decoder = decoder;
     }
 
-    @Override
-    public Row of(TopicPartition partition, Batch batch, Records at) {
-        if (!timesMs.contains(at.timestamp())) return new Row(at.offset(), null, false);
-        var cells = new Object[wanted.size()];
-        boolean isUnstructured = fields.wantsAny() && at.hasValue() && !readFields(partition, batch, at, cells);
+    /// Whether [#scan] can make rows, because the query uses neither keys, headers nor whole values.
+    boolean needsOnlyFields() {
+        return needsOnlyFields;
+    }
+
+    boolean wantsTime(long timestampMs) {
+        return timesMs.contains(timestampMs);
+    }
+
+    /// The fast path, for values that are ordinary JSON.
+    ///
+    /// @return null if the record needs [#read]
+    Object[] scan(TopicPartition partition, PlainRecords at) {
+        var cells = new Object[own.length];
+        boolean hasFields = wantsFields && at.valueSize >= 0;
+        if (hasFields && !fields.scan(at.bytes, at.valuePosition, at.valueSize, cells)) return null;
         for (int i = 0; i < cells.length; i++) {
-            TopicColumns.Own own = wanted.get(i).own();
-            if (own == null) continue;
-            cells[i] = switch (own) {
-                case TIMESTAMP -> micros(at.timestamp());
-                case PARTITION -> (long) partition.partition();
-                case OFFSET -> at.offset();
-                case KEY -> utf8(text(decoder.key(RECEIVED.of(partition, batch, at)), at.key()));
-                case VALUE -> utf8(text(decoder.value(RECEIVED.of(partition, batch, at)), at.value()));
+            if (own[i] != null) cells[i] = place(own[i], partition, at.offset, at.timestampMs);
+        }
+        return cells;
+    }
+
+    Object[] read(TopicPartition partition, Batch batch, Records at) {
+        var cells = new Object[own.length];
+        if (wantsFields && at.hasValue() && !readFields(partition, batch, at, cells)) unstructured++;
+        for (int i = 0; i < cells.length; i++) {
+            if (own[i] == null) continue;
+            cells[i] = switch (own[i]) {
+                case KEY -> utf8(text(decoder.key(Shape.RECEIVED.of(partition, batch, at)), at.key()));
+                case VALUE -> utf8(text(decoder.value(Shape.RECEIVED.of(partition, batch, at)), at.value()));
                 case HEADERS -> utf8(headers(at.headers()));
+                default -> place(own[i], partition, at.offset(), at.timestamp());
             };
         }
-        return new Row(at.offset(), cells, isUnstructured);
+        return cells;
+    }
+
+    /// How many of the records had a value without fields, where fields were wanted.
+    long unstructured() {
+        return unstructured;
+    }
+
+    private static Long place(Own column, TopicPartition partition, long offset, long timestampMs) {
+        if (column == Own.TIMESTAMP) return micros(timestampMs);
+        return column == Own.OFFSET ? offset : partition.partition();
     }
 
     /// @return null for no time, and for one that SQL cannot hold
@@ -74,7 +106,7 @@ final class RowMaker implements Shape<RowMaker.Row> {
         int from = window.hasArray() ? window.arrayOffset() + at.valuePosition() : 0;
         // A header may name the schema of a value that happens to begin like JSON.
         if (length == 0 || bytes[from] != '{' || at.headerCount() > 0) {
-            Received record = RECEIVED.of(partition, batch, at);
+            Received record = Shape.RECEIVED.of(partition, batch, at);
             if (answered(decoder.value(record)) instanceof Decoded.Text decoded) {
                 byte[] json = decoded.searched().getBytes(StandardCharsets.UTF_8);
                 boolean hasSchema = !decoded.format().equals("CBOR") && !decoded.format().equals("MSGPACK");

@@ -1,6 +1,8 @@
 package moldau.cli.sql;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -8,53 +10,81 @@ import moldau.cli.sql.TopicSource.Slice;
 import moldau.client.Consumer;
 import moldau.client.Refused;
 import moldau.wire.Errors;
+import moldau.wire.batch.Batch;
 
 /// Reads slices of partitions as rows, for one thread at a time. Several readers may take from one queue.
 final class SliceReader implements AutoCloseable {
     /// The number of rows that DuckDB takes at once.
     static final int ROWS_MAX = 2048;
+    /// Enough to make a poll cheap, also if each record is a batch.
+    private static final int BATCHES_MAX = 256;
     private static final Duration POLL = Duration.ofMillis(20);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     private final Queue<Slice> slices;
+    private final RowMaker maker;
+    private final BatchRows current;
     private final Consumer consumer;
-    private final List<Object[]> rows = new ArrayList<>(ROWS_MAX);
+    private final Queue<Batch> batches = new ArrayDeque<>();
+    /// Holds the batches of one poll, because the consumer uses its own buffers again.
+    private ByteBuffer copies = ByteBuffer.allocate(0);
     private Slice slice;
-    private long records;
-    private long unstructured;
     private long deleted;
 
     SliceReader(TopicSource source, RowMaker maker, Queue<Slice> slices) {
         this.slices = slices;
-        this.consumer = source.consumer(maker, ROWS_MAX);
+        this.maker = maker;
+        this.current = new BatchRows(maker);
+        this.consumer = source.consumer((_, batch) -> copy(batch), BATCHES_MAX);
     }
 
-    /// @return the next rows, valid until the next call; empty once there are no more
+    private Batch copy(Batch batch) {
+        if (copies.remaining() < batch.size()) copies = ByteBuffer.allocate(2 * copies.position() + batch.size());
+        int start = copies.position();
+        copies.put(start, batch.buffer(), batch.position(), batch.size()).position(start + batch.size());
+        return new Batch().wrap(copies.slice(start, batch.size()));
+    }
+
+    /// @return the next rows; empty once there are no more
     List<Object[]> next() {
-        rows.clear();
+        // Lists that were kept would end up side by side, and the threads would contend for the collector's card table.
+        var rows = new ArrayList<Object[]>(ROWS_MAX);
+        while (rows.size() < ROWS_MAX) {
+            if (current.hasMore()) current.fill(rows, ROWS_MAX);
+            else if (!batches.isEmpty()) current.begin(slice, batches.remove());
+            else if (!rows.isEmpty() || !fetch()) break;
+        }
+        return rows;
+    }
+
+    /// @return false if all slices are read
+    private boolean fetch() {
+        copies.clear();
         long reached = -1;
         long deadlineNanos = 0;
-        while (rows.isEmpty() && (slice != null || beginSlice())) {
-            poll();
+        while (batches.isEmpty()) {
             // Markers, aborted records and compaction leave offsets without rows, so only the position shows the end.
-            long position = consumer.position(slice.partition());
-            if (position >= slice.to()) {
-                slice = null;
+            long position = slice == null ? -1 : consumer.position(slice.partition());
+            if (slice == null || position >= slice.to()) {
+                if (!beginSlice()) return false;
                 reached = -1;
-            } else if (position != reached) {
+                continue;
+            }
+            if (position != reached) {
                 reached = position;
                 deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
             } else if (System.nanoTime() - deadlineNanos > 0) {
                 throw LockedDatabase.failure(slice.partition() + " has returned nothing for " + PATIENCE.toSeconds()
                         + " s at offset " + position + ". " + consumer.waitingFor());
             }
+            poll();
         }
-        return rows;
+        return true;
     }
 
     private void poll() {
         try {
-            consumer.poll(POLL, (_, row) -> take((RowMaker.Row) row));
+            consumer.poll(POLL, (_, batch) -> batches.add((Batch) batch));
         } catch (Refused e) {
             if (e.code() != Errors.OFFSET_OUT_OF_RANGE) throw e;
             passDeleted();
@@ -83,20 +113,13 @@ final class SliceReader implements AutoCloseable {
         return true;
     }
 
-    private void take(RowMaker.Row row) {
-        if (row.offset() >= slice.to()) return;
-        records++;
-        if (row.isUnstructured()) unstructured++;
-        if (row.cells() != null) rows.add(row.cells());
-    }
-
     long records() {
-        return records;
+        return current.records();
     }
 
     /// How many of the records had a value without fields, where fields were wanted.
     long unstructured() {
-        return unstructured;
+        return maker.unstructured();
     }
 
     /// How many offsets were deleted before this reader came to them.
@@ -107,5 +130,6 @@ final class SliceReader implements AutoCloseable {
     @Override
     public void close() {
         consumer.close();
+        current.close();
     }
 }

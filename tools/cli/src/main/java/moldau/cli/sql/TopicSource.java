@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import moldau.cli.session.ClusterClients;
 import moldau.client.Admin;
 import moldau.client.Consumer;
-import moldau.client.Shape;
 import moldau.client.TopicPartition;
+import moldau.client.WholeBatches;
 import moldau.registry.record.RecordDecoder;
 import moldau.registry.rest.RegistryClient;
 import moldau.wire.message.MetadataResponse;
@@ -22,6 +22,10 @@ final class TopicSource {
     record Slice(TopicPartition partition, long from, long to) {
         long size() {
             return to - from;
+        }
+
+        boolean contains(long offset) {
+            return offset >= from && offset < to;
         }
     }
 
@@ -70,9 +74,9 @@ final class TopicSource {
         return slices;
     }
 
-    synchronized Consumer consumer(Shape<?> shape, int recordsMax) {
+    synchronized Consumer consumer(WholeBatches<?> shape, int batchesMax) {
         return cluster.consumer(Map.of("isolation.level", "read_committed", "auto.offset.reset", "none",
-                "enable.auto.commit", "false", "max.poll.records", Integer.toString(recordsMax)), shape);
+                "enable.auto.commit", "false", "max.poll.records", Integer.toString(batchesMax)), shape);
     }
 
     /// For one thread.

@@ -3,6 +3,7 @@ package moldau.cli.sql;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +17,7 @@ import org.duckdb.DuckDBFunctions;
 /// One topic as a view in DuckDB, with the records that were committed when the query began.
 final class TopicTable {
     private static final int SAMPLE_OFFSETS = 1_000;
+    private static final int FIRST_OFFSETS = 20;
     private static final int SAMPLE_PARTITIONS = 8;
 
     final String topic;
@@ -40,9 +42,18 @@ final class TopicTable {
                 new Slice(each.partition(), each.from(), Math.min(each.to(), each.from() + SAMPLE_OFFSETS))));
         whole.stream().limit(SAMPLE_PARTITIONS).filter(each -> !sample.contains(each)).forEach(each -> sample.add(
                 new Slice(each.partition(), Math.max(each.from(), each.to() - SAMPLE_OFFSETS), each.to())));
-        var fields = new FieldReader(columns, List.of(), Set.of());
-        try (var reader = new SliceReader(
-                source, new RowMaker(List.of(), fields, new ScanBounds.Range(), source.decoder()), sample)) {
+        if (sample.isEmpty()) return;
+        // The first few records need a parser. Most of the others then fit the columns, which is quick to see.
+        Slice first = sample.element();
+        learn(List.of(new Slice(first.partition(), first.from(), Math.min(first.to(), first.from() + FIRST_OFFSETS))));
+        learn(sample);
+    }
+
+    private void learn(Collection<Slice> sample) {
+        List<Column> known = columns.fix().stream().filter(each -> each.own() == null).toList();
+        var fields = new FieldReader(columns, known, known.stream().map(Column::name).collect(Collectors.toSet()));
+        var maker = new RowMaker(known, fields, new ScanBounds.Range(), source.decoder());
+        try (var reader = new SliceReader(source, maker, new ArrayDeque<>(sample))) {
             while (!reader.next().isEmpty()) {
                 // The fields are noted while the rows are made.
             }

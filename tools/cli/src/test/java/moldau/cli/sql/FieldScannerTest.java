@@ -70,7 +70,7 @@ class FieldScannerTest {
                 if (random.nextInt(10) == 0) Collections.shuffle(shuffled, random);
                 byte[] json = damaged(object(shuffled).getBytes(UTF_8));
                 // The bytes around a value belong to other records, and would complete one that is cut short.
-                byte[] window = ("{" + " ".repeat(json.length) + "\"}").getBytes(UTF_8);
+                byte[] window = ("{" + " ".repeat(json.length) + "\"}        ").getBytes(UTF_8);
                 System.arraycopy(json, 0, window, 1, json.length);
                 var scanned = new Object[wanted.size()];
                 if (!scanning.scan(window, 1, json.length, scanned)) continue;

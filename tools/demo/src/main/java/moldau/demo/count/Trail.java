@@ -33,6 +33,7 @@ final class Trail {
     private static final int HAS_CENTS = 1 << TEXTS;
     private static final int ORIGIN_TEXTS = 0b000011100;
     private static final int PROFILE_TEXTS = 0b111100000;
+    private static final RecentTexts RECENT = new RecentTexts();
 
     private final byte[] bytes;
 
@@ -118,7 +119,7 @@ final class Trail {
             for (int i = 0; i < TEXTS; i++) {
                 if ((changed & 1 << i) == 0) continue;
                 int length = in.getShort();
-                texts[i] = length == 0 ? "" : new String(bytes, in.position(), length, UTF_8);
+                texts[i] = length == 0 ? "" : RECENT.decode(bytes, in.position(), length);
                 in.position(in.position() + length);
             }
             long cents = (changed & HAS_CENTS) == 0 ? 0 : in.getLong();

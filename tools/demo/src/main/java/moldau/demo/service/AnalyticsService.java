@@ -21,6 +21,8 @@ import moldau.demo.report.Funnel;
 /// `moldau analytics`: the Streams program, a public listener that takes page views, a listener for the dashboard, and
 /// the followers of access logs.
 public final class AnalyticsService implements AutoCloseable {
+    /// With fewer page views, even the first report is quick.
+    private static final long WARM_UP_PAGE_VIEWS = 200_000;
     /// For all clients together, unless the limit for one is higher.
     private static final int EVENTS_PER_MINUTE_MAX = 300_000;
     private static final String DEFAULT_PERIOD = "30d";
@@ -89,6 +91,7 @@ public final class AnalyticsService implements AutoCloseable {
         var pages = new Dashboard(new Dashboard.Content(sites, settings.zone(), settings.topics().deadLetters(), false),
                 counting, () -> new Dashboard.Intake(beacons.refused(), sender.lost(),
                         followers.stream().map(LogFollower::problem).toList()));
+        counting.whenCounted(WARM_UP_PAGE_VIEWS, pages::warmUp);
         var password = new DashboardPassword(serving.password, settings.proxies());
         // The routes accept any host name, as they must behind a reverse proxy. The password protects them.
         Routes routes = withoutConsoleToken().open("GET", "/health", pages::health)

@@ -21,6 +21,7 @@ import moldau.demo.count.SiteAnalytics;
 import moldau.demo.count.StoreQueries;
 import moldau.streams.KafkaStreams;
 import moldau.streams.StreamsConfig;
+import moldau.streams.errors.InvalidStateStoreException;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -70,6 +71,19 @@ public final class Counting implements AutoCloseable {
         streams.start();
         watch.scheduleWithFixedDelay(this::measureBacklog, 0, 1, TimeUnit.SECONDS);
         watch.scheduleWithFixedDelay(this::checkHeap, 1, 1, TimeUnit.SECONDS);
+    }
+
+    /// Runs a task once, as soon as the stores can be read and have counted so many page views.
+    void whenCounted(long pageViews, Runnable task) {
+        if (watch.isShutdown()) return;
+        watch.schedule(() -> {
+            try {
+                if (stores.totals().people() >= pageViews) task.run();
+                else whenCounted(pageViews, task);
+            } catch (InvalidStateStoreException e) {
+                whenCounted(pageViews, task);
+            }
+        }, 1, TimeUnit.SECONDS);
     }
 
     public StoreQueries stores() {

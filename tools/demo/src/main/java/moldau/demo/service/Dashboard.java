@@ -1,6 +1,7 @@
 package moldau.demo.service;
 
 import java.io.IOException;
+import java.io.Writer;
 import java.time.ZoneId;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -25,6 +26,8 @@ import moldau.demo.report.ReportPeriod;
 import moldau.demo.report.ReportRequest;
 import moldau.streams.errors.InvalidStateStoreException;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /// The dashboard's files, and the two JSON routes from which it is drawn. Every route only reads.
 public final class Dashboard {
@@ -71,6 +74,18 @@ public final class Dashboard {
         CONSOLE_FILES.forEach(name -> get.accept("/" + name, shared));
         get.accept("/api/analytics/status", this::status);
         get.accept("/api/analytics/report", this::report);
+    }
+
+    /// Computes a report that nobody reads, because the first one takes several times as long while the JVM compiles.
+    void warmUp() {
+        long nowMs = System.currentTimeMillis();
+        for (SiteView site : content.sites) {
+            var year = new ReportRequest(site.name, ReportPeriod.parse("12mo", nowMs, content.zone),
+                    new EnumMap<>(Dimension.class), EnumSet.allOf(Dimension.class), site.funnel, ROWS, "");
+            try (var json = new JsonFactory().createGenerator(ObjectWriteContext.empty(), Writer.nullWriter())) {
+                year.answer(counting.stores(), nowMs).accept(json);
+            }
+        }
     }
 
     private SiteView site(Call call) {

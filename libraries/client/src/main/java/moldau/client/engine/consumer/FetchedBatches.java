@@ -10,6 +10,7 @@ import moldau.base.fault.Malformed;
 import moldau.client.Refused;
 import moldau.client.Shape;
 import moldau.client.TopicPartition;
+import moldau.client.WholeBatches;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
@@ -204,7 +205,13 @@ public final class FetchedBatches<R> {
         }
         leaderEpoch = batch.leaderEpoch();
         if (isLeftOut(batch, records)) return;
-        read(batch, startOffset, records);
+        if (shape instanceof WholeBatches<R> whole) {
+            opened.add(whole.of(partition, batch));
+            offsets[0] = batch.lastOffset();
+            bytesOpened += batch.size();
+        } else {
+            read(batch, startOffset, records);
+        }
     }
 
     /// Gives the records of a batch their shape, from an offset on.
