@@ -102,6 +102,8 @@ final class SliceReader implements AutoCloseable {
                     + " offset " + position + "; run the query again");
         }
         deleted += Math.min(first, slice.to()) - position;
+        // The first batch that remains may begin with deleted records.
+        slice = new Slice(slice.partition(), first, slice.to());
         consumer.seek(slice.partition(), first);
     }
 
