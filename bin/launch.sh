@@ -99,8 +99,11 @@ progress() {
 # The AOT caches: classes loaded and linked beforehand, one for a server and one for every other command,
 # which should not map a broker to print three lines. They belong to one JDK build and these jars; the JVM
 # ignores one that does not fit, and we start a little slower.
-find_cache() {
-  CACHE=$LIB/moldau-${MOLDAU_ROLE:-tool}-$JDK_BUILD.aot
+find_cache() { # [COMMAND]
+  local role=${MOLDAU_ROLE:-tool}
+  # Formatting a directory takes a server's classes.
+  [ "${1:-}" != kafka-storage ] || role=server
+  CACHE=$LIB/moldau-$role-$JDK_BUILD.aot
   if [ -e "$CACHE" ] || [ -n "${MOLDAU_LIB:-}" ]; then return; fi
   # Another JDK than the one of the build, or a distribution's first run: made beside this command.
   if [ -w "$LIB" ] && [ ! -e "$LIB/.training" ]; then ( train & ) > /dev/null 2>&1 < /dev/null; fi
@@ -200,7 +203,7 @@ launch() {
   elif [ "${MOLDAU_ROLE:-}" != server ] && [ "${1:-}" != analytics ]; then args+=(-XX:TieredStopAtLevel=1); fi
   # Web analytics keeps its state stores on the heap.
   if [ "${1:-}" = analytics ]; then jvm_options 2g; else jvm_options; fi
-  find_cache
+  find_cache "${1:-}"
   find_letters
   # The JVM refuses the cache beside the options of class data sharing.
   [ -e "$CACHE" ] && [[ ! $GIVEN =~ -Xshare|-XX:(Shared|AOTCache|AOTConfiguration|ArchiveClasses|DumpLoaded) ]] \

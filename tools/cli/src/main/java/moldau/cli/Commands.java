@@ -149,7 +149,7 @@ final class Commands {
             case "help", "-h", "--help" -> help(terminal, rest);
             case "version", "-V", "--version" -> version(terminal, rest);
             case "prepare-pod" -> PodPreparation.run(terminal, rest);
-            case "train" -> Training.serve(rest);
+            case "train" -> Training.serve(Main::run, rest);
             case "tour" -> Training.tour(Main::run, String.join(" ", rest));
             default -> {
                 if (first.startsWith("kafka-")) yield Scripts.run(terminal, first, rest);

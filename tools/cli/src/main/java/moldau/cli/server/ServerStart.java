@@ -22,6 +22,7 @@ import moldau.broker.metadata.NewerMetadata;
 import moldau.cli.local.NodeFile;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
@@ -39,7 +40,17 @@ public final class ServerStart {
     private ServerStart() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Arguments given = NodeOptions.grammar(USAGE)
+        Arguments given = grammar().read(words);
+        if (given.has("--help")) {
+            terminal.out().print(given.grammar().help());
+            return Exit.OK;
+        }
+        RuntimeException why = launch(terminal, given).node().broken().join();
+        throw Failure.of(Exit.FAILED, "M-2005 NODE_BROKEN", "the node failed: " + why.getMessage());
+    }
+
+    static Grammar grammar() {
+        return NodeOptions.grammar(USAGE)
                 .value("--listen", "host", "create a cluster that other machines can join at this address; its files"
                         + " go to ./" + NodeFolders.JOINED)
                 .flag("--secure", "require TLS and a password; creates a CA and the user admin in ./"
@@ -47,12 +58,11 @@ public final class ServerStart {
                 .value("--join", "host:port", "join the cluster of this node, or restart after joining; with --secure,"
                         + " use the address that `moldau server invite` prints")
                 .value("--token-file", "file", "read the join token from this file (default: prompt for it)")
-                .flag("--format", "format empty log directories with the cluster id in the variable CLUSTER_ID")
-                .read(words);
-        if (given.has("--help")) {
-            terminal.out().print(given.grammar().help());
-            return Exit.OK;
-        }
+                .flag("--format", "format empty log directories with the cluster id in the variable CLUSTER_ID");
+    }
+
+    /// Returns when clients can use the node.
+    static Server launch(Terminal terminal, Arguments given) {
         check(given);
         Map<String, String> environment = terminal.environment();
         Securing securing = Securing.isMeant(given) ? new Securing(terminal, given) : null;
@@ -75,8 +85,7 @@ public final class ServerStart {
         if (!undelete.isEmpty()) DevelopmentUndelete.remember(settings);
         QuorumEntry.ifWished(server, file);
         if (!isTold) FirstScreen.print(terminal, server, securing, isDevelopment, started.tookMs());
-        RuntimeException why = server.node().broken().join();
-        throw Failure.of(Exit.FAILED, "M-2005 NODE_BROKEN", "the node failed: " + why.getMessage());
+        return server;
     }
 
     /// What would have to be passed over is not taken.

@@ -12,9 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import moldau.broker.config.NodeSettings;
-import moldau.broker.logging.LogLevels;
-import moldau.broker.logging.LogProvider;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
@@ -33,6 +30,8 @@ public final class Training {
             "kafka-console-consumer --topic tour --from-beginning --max-messages 2",
             "kafka-consumer-groups --describe --group app");
 
+    private static final String CLUSTER_ID = "bW9sZGF1LXRyYWluaW5nLQ";
+
     /// Runs a command, as `moldau.cli.Main` does.
     public interface Commands {
         int run(Terminal terminal, List<String> words);
@@ -43,17 +42,16 @@ public final class Training {
     private static Terminal silent() {
         var nowhere = new PrintStream(OutputStream.nullOutputStream());
         var lines = new ByteArrayInputStream("one\ntwo\n".getBytes(StandardCharsets.UTF_8));
-        return new Terminal(lines, nowhere, nowhere, Map.of(), false, false, false);
+        return new Terminal(lines, nowhere, System.err, Map.of(), false, false, false);
     }
 
     /// Starts a node, then `command` with the node's address as its last word.
-    public static int serve(List<String> command) {
-        LogProvider.install();
-        LogLevels.ofProcess().obey(Map.of("KAFKA_LOG4J_ROOT_LOGLEVEL", "WARN"));
+    public static int serve(Commands commands, List<String> command) {
         Path folder = null;
         try {
             folder = Files.createTempDirectory("moldau-train");
-            return serve(folder, command);
+            int exit = startConfigured(commands, folder);
+            return exit != Exit.OK ? exit : serve(folder, command);
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2012 NO_TRAINING", "training did not start: " + e.getMessage());
         } catch (InterruptedException e) {
@@ -64,12 +62,22 @@ public final class Training {
         }
     }
 
+    /// Formats and starts a node as operators do, from a file and with a TLS listener.
+    private static int startConfigured(Commands commands, Path folder) throws IOException {
+        String file = TrainingFiles.write(folder).toString();
+        int exit = commands.run(silent(),
+                List.of("kafka-storage", "format", "--standalone", "-t", CLUSTER_ID, "-c", file));
+        if (exit == Exit.OK) start("-c", file).close();
+        return exit;
+    }
+
+    private static Server start(String... words) {
+        return ServerStart.launch(silent(), ServerStart.grammar().read(List.of(words)));
+    }
+
     private static int serve(Path folder, List<String> command) throws IOException, InterruptedException {
-        var words = List.of("--port", "0", "--set", "log.dirs=" + folder.resolve("data"),
-                "--set", "moldau.http.listeners=");
-        var given = NodeOptions.grammar("").read(words);
-        NodeSettings settings = NodeOptions.read(given, Map.of());
-        try (Server server = Server.start(settings)) {
+        try (Server server = start("--port", "0", "--set", "log.dirs=" + folder.resolve("data"),
+                "--set", "moldau.http.listeners=http://127.0.0.1:0")) {
             var visit = new ArrayList<>(command);
             visit.add(server.bootstrapServers());
             return new ProcessBuilder(visit).inheritIO().start().waitFor();
