@@ -104,9 +104,11 @@ final class NodeListeners {
             this.may = may;
         }
 
+        /// The port is known only once the socket listens. A client that comes in between waits too.
         @Override
         public long pauseNanos() {
-            return may.state() == Future.State.SUCCESS ? backend.admission.waitNanos(name) : UNREADY_NANOS;
+            boolean isReady = listener.get() != null && may.state() == Future.State.SUCCESS;
+            return isReady ? backend.admission.waitNanos(name) : UNREADY_NANOS;
         }
 
         @Override
@@ -125,11 +127,9 @@ final class NodeListeners {
             backend.admission.leaves(name, peer);
         }
 
-        /// The port is known only once we listen: whoever comes before that is closed and comes again.
         @Override
         public Network.Connection.Events accepted(Endpoint peer) {
-            BoundListener through = listener.get();
-            return through == null ? null : backend.welcome(through, peer);
+            return backend.welcome(listener.get(), peer);
         }
     }
 
