@@ -10,7 +10,7 @@ bare_debian() {
   local ID= VERSION_CODENAME= depends
   . /etc/os-release
   [ "$ID" = debian ] || VERSION_CODENAME=stable
-  depends=$(dpkg-deb --field "$PACKAGES"/*.deb Depends | tr -d ' ')
+  depends=$(dpkg-deb --field "$PACKAGES"/*.deb Depends | sed 's/([^)]*)//g' | tr -d ' ')
   unshare -m mmdebstrap --variant=essential --include="$depends" --dpkgopt=force-unsafe-io --aptopt='Acquire::Languages "none"' \
     "$VERSION_CODENAME" "$SCRATCH/bare.new" > "$SCRATCH/bare.log" 2>&1 && mv "$SCRATCH/bare.new" "$SCRATCH/bare"
 }
