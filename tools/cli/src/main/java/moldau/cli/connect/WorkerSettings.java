@@ -54,9 +54,9 @@ final class WorkerSettings {
                 .toList();
         connection.forEach((key, value) -> {
             if (!isOfConnection(key)) return;
-            String translated = forApache(key, value);
-            settings.putIfAbsent(key, translated);
-            if (!key.equals(BROKERS)) clients.forEach(each -> settings.putIfAbsent(each + key, translated));
+            settings.putIfAbsent(key, forApache(key, value));
+            // The worker's own value counts, so that connectors never get a stronger login than the worker has.
+            if (!key.equals(BROKERS)) clients.forEach(each -> settings.putIfAbsent(each + key, settings.get(key)));
         });
         return this;
     }

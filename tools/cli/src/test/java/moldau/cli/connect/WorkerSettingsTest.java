@@ -36,6 +36,16 @@ class WorkerSettingsTest {
     }
 
     @Test
+    void connectorsGetTheLoginThatTheUserChoseForTheWorker() {
+        String limited = LOGIN.replace("a=", "limited=");
+        WorkerSettings settings = new WorkerSettings(Map.of("sasl.jaas.config", limited)).connectedBy(CONNECTION);
+
+        for (String client : List.of("", "producer.", "consumer.", "admin.")) {
+            assertEquals(limited, settings.get(client + "sasl.jaas.config"));
+        }
+    }
+
+    @Test
     void loginModulesGetApachesNames() {
         for (String module : List.of("ScramLoginModule", "moldau.client.common.security.scram.ScramLoginModule")) {
             assertEquals(LOGIN, new WorkerSettings(Map.of())
