@@ -57,9 +57,11 @@ public final class MirrorRules {
     /// Adds what a request that replaces all settings of a resource has left out, but must not remove: its sender
     /// cannot read a mirror's credentials, and may know nothing of mirrors.
     static void carryOver(ConfigResource resource, Map<String, String> before, Map<String, String> after) {
-        boolean isMirrored = resource.type() == ConfigResource.TOPIC && TopicMirror.of(before::get) != null;
+        boolean isTopic = resource.type() == ConfigResource.TOPIC;
+        boolean isMirrored = isTopic && TopicMirror.of(before::get) != null;
         before.forEach((key, value) -> {
-            boolean stays = isMirrored ? TopicMirror.MANAGED.contains(key) || TopicMirror.LASTING.contains(key)
+            boolean stays = isTopic
+                    ? TopicMirror.LASTING.contains(key) || isMirrored && TopicMirror.MANAGED.contains(key)
                     : resource.equals(ConfigResource.ALL_BROKERS) && key.startsWith(MirrorDefinition.PREFIX);
             if (stays) after.putIfAbsent(key, value);
         });

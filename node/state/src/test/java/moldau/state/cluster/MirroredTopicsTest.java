@@ -128,6 +128,17 @@ final class MirroredTopicsTest {
     }
 
     @Test
+    void replacingAllSettingsOfAPromotedTopicKeepsWhatAFailbackNeeds() {
+        close();
+        assertTrue(alters(ORDERS, TopicMirror.NAME, null, TopicMirror.CLOSING, null));
+
+        stage.ask(it -> it.alterConfigs(AlterConfigsRequest.DEFAULT.withResources(
+                List.of(new AlterConfigsRequest.Resource(ORDERS.type(), ORDERS.name(), List.of())))));
+
+        assertTrue(stage.image().config(ORDERS).toMap().keySet().containsAll(TopicMirror.LASTING));
+    }
+
+    @Test
     void aMirrorIsDeletedOnlyWithoutTopics() {
         assertFalse(alters(CLUSTER, SOURCE, null, STATE, null));
         delete();
