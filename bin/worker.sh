@@ -3,7 +3,8 @@
 
 download_worker() { # DIRECTORY
   JAVA_HOME=$JDK MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow" \
-    mvn -B -ntp -q -Dstyle.color=never -f "$MOLDAU_HOME/dist/connect/pom.xml" -Ddirectory="$1" >&2
+    mvn -B -ntp -q -Dstyle.color=never -f "$MOLDAU_HOME/dist/connect/pom.xml" -Ddirectory="$1" \
+    ${MAVEN_REPOSITORY:+"-Dmaven.repo.local=$MAVEN_REPOSITORY"} >&2
 }
 
 # A clone downloads the worker when it is first needed, so that no other build or command waits for it.
