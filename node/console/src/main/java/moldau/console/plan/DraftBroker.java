@@ -12,6 +12,7 @@ final class DraftBroker {
     /// Brokers in the same rack have the same number.
     final int rack;
     final boolean isAssignable;
+    final boolean keepsDeletedTopics;
     /// Whether the broker may get new replicas and leaderships.
     boolean takesReplicas;
 
@@ -38,6 +39,7 @@ final class DraftBroker {
         List<Disk> known = source.disks();
         this.disks = known.isEmpty() ? new Disk[] {new Disk("", ClusterLayout.UNKNOWN, ClusterLayout.UNKNOWN,
                 0, false, false)} : known.toArray(Disk[]::new);
+        this.keepsDeletedTopics = known.stream().anyMatch(each -> each.keptBytes() > 0);
         this.arriving = new long[disks.length];
         this.leaving = new long[disks.length];
         this.held = new int[disks.length];

@@ -135,8 +135,9 @@ final class PlacementDraft {
 
     /// As [#accepts], for a move that can wait. Such a move is no reason to purge a deleted topic early.
     boolean acceptsForEvening(DraftBroker target, DraftPartition partition, double use) {
-        return accepts(target, partition, use) && (layout.sharesOneDisk() || original(target, partition) != null
-                || target.hasRoomBesideKept(target.diskFor(partition.bytes), partition.bytes, use));
+        if (!accepts(target, partition, use)) return false;
+        return !target.keepsDeletedTopics || layout.sharesOneDisk() || original(target, partition) != null
+                || target.hasRoomBesideKept(target.diskFor(partition.bytes), partition.bytes, use);
     }
 
     /// The replica that the broker has before the plan, or null.
