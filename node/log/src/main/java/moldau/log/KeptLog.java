@@ -62,6 +62,11 @@ public record KeptLog(Uuid topicId, TopicPartition partition) {
 
     /// Renames a log that a start found and that nobody has opened.
     public void takeFound(Disk disk, Path found, OpeningHints hints) {
+        // This marks a start that Apache Kafka has left in the checkpoint, so that an undelete does not believe it.
+        long firstLocal = disk.list(found).stream()
+                .mapToLong(each -> SegmentFiles.offset(each.name(), SegmentFiles.LOG))
+                .filter(base -> base >= 0).min().orElse(0);
+        TierStartFile.deletedBefore(disk, found, TierStartFile.read(disk, found), hints.startOffset(), firstLocal);
         note(disk, found, hints);
         Removal.deleteTree(disk, directory());
         disk.rename(found, directory());
@@ -89,7 +94,8 @@ public record KeptLog(Uuid topicId, TopicPartition partition) {
                 Long.parseLong(note.group(1)), Long.parseLong(note.group(2)), Long.parseLong(note.group(3)),
                 Long.parseLong(note.group(4)), nowMs);
         // A crash before the next checkpoint must not bring back records that DeleteRecords removed.
-        if (hints.startOffset() > Math.max(0, TierStartFile.read(disk, directory()))) {
+        if (hints.startOffset() > Math.max(0, TierStartFile.read(disk, directory()))
+                && !TierStartFile.isIgnored(disk, directory(), hints.startOffset())) {
             TierStartFile.write(disk, directory(), hints.startOffset());
         }
         // Closing a log does not flush this file, but whoever opens the log takes what it reads for durable.

@@ -95,8 +95,8 @@ final class Opening {
         if (!clean) recover();
         long storedStart = names.contains(TierStartFile.NAME)
             ? TierStartFile.read(disk, directory) : TierStartFile.NONE;
-        long deletedBefore =
-            TierStartFile.deletedBefore(storedStart, Math.max(0, hints.startOffset()), segments.first().baseOffset);
+        long deletedBefore = TierStartFile.deletedBefore(
+            disk, directory, storedStart, Math.max(0, hints.startOffset()), segments.first().baseOffset);
         log.tier().opened(deletedBefore, storedStart);
         long start = Math.max(Math.max(deletedBefore, hints.startOffset()), segments.first().baseOffset);
         if (start > endOffset) {

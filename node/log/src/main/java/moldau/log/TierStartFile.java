@@ -21,6 +21,7 @@ final class TierStartFile {
     static final String NAME = "moldau-tier-start";
     static final long NONE = -1;
 
+    private static final String IGNORED = "moldau-ignored-start-";
     private static final String HEAD = "version: 0\nstart_offset: ";
     private static final Pattern TEXT = Pattern.compile(HEAD + "(\\d{1,18})\n");
 
@@ -49,14 +50,30 @@ final class TierStartFile {
         return true;
     }
 
-    /// The offset below which the records of a log that is being opened were deleted on purpose.
+    /// The offset below which the records of a log that is not open were deleted on purpose. Blocks.
     ///
     /// @param stored what this file says, or [#NONE]
     /// @param checkpoint what `log-start-offset-checkpoint` says, or 0
     /// @param firstLocal the base offset of the first segment on this disk
-    static long deletedBefore(long stored, long checkpoint, long firstLocal) {
+    static long deletedBefore(Disk disk, Path directory, long stored, long checkpoint, long firstLocal) {
+        if (stored == NONE || checkpoint <= stored) return Math.max(stored, checkpoint);
+        if (isIgnored(disk, directory, checkpoint)) return stored;
         // Only a broker that serves the remote part of the log writes a checkpoint below its own first segment.
-        boolean isCheckpointTrusted = stored == NONE || checkpoint < firstLocal;
-        return isCheckpointTrusted ? Math.max(stored, checkpoint) : stored;
+        if (checkpoint < firstLocal) return checkpoint;
+        ignore(disk, directory, checkpoint);
+        return stored;
+    }
+
+    /// Whether this entry of the checkpoint was found not to be the start of the log.
+    static boolean isIgnored(Disk disk, Path directory, long checkpoint) {
+        return disk.exists(directory.child(IGNORED + checkpoint));
+    }
+
+    /// The entry stays in the checkpoint for a while, and segments leave the disk meanwhile. After a crash it would
+    /// then be below the first segment, and so be believed. The mark is an empty file, which needs no block.
+    private static void ignore(Disk disk, Path directory, long checkpoint) {
+        for (Path each : disk.list(directory)) if (each.name().startsWith(IGNORED)) disk.delete(each);
+        disk.open(directory.child(IGNORED + checkpoint), Disk.Mode.CREATE).close();
+        disk.syncDirectory(directory);
     }
 }

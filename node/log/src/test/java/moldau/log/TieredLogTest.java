@@ -369,6 +369,37 @@ final class TieredLogTest {
     }
 
     @Test
+    void aCheckpointOfApacheKafkaIsStillIgnoredWhenTheDiskHasMovedPastIt() {
+        fill();
+        tend();
+        long apaches = log.startOffset();
+        restart(apaches);
+        fill();
+        tend();
+        assertTrue(log.startOffset() > apaches);
+
+        restart(apaches);
+
+        assertEquals(0, log.earliestOffset());
+    }
+
+    @Test
+    void anUndeleteDoesNotBelieveTheCheckpointOfApacheKafka() {
+        fill();
+        tend();
+        long end = log.endOffset();
+        var apaches = new OpeningHints(true, end, log.startOffset(), end, nowMs);
+        var kept = new KeptLog(new Uuid(1, 2), log.partition());
+        Written.close(log);
+
+        kept.takeFound(disk, log.directory(), apaches);
+        log = Written.reopened(disk, log.settings(), kept.bringBack(disk, log.partition(), nowMs));
+
+        assertEquals(0, log.earliestOffset());
+        assertTrue(log.startOffset() > 0);
+    }
+
+    @Test
     void aCheckpointBelowTheDiskComesFromABrokerThatServesTheTier() {
         fill();
         tend();
