@@ -4,6 +4,7 @@
 #
 #   tests/simulator/mutants.sh [NAME...]   needs patch(1); prints one line a mutant, exits with 1 if one survived
 #   MUTANTS_AT_ONCE=2                      how many are tried at a time; by default one for each processor
+#   MUTANTS_RECORD=1                       writes the seeds that found the mutants into their patches
 #
 # A mutant is a patch. Its text before the first `---` says what the bug is and what has to find it:
 #
@@ -14,6 +15,7 @@
 #   # without: F6,F11  kinds of faults to leave out, because they were added later and would change these seeds.
 #
 #   # test: MODULE CLASS   or a test, such as `node/log moldau.log.LogTest`, where no seed is known to find the bug.
+#                          CLASS#METHOD names one test of a slow class.
 set -u
 MOLDAU_HOME=$(cd -P "${BASH_SOURCE[0]%/*}/../.." && pwd)
 MOLDAU_COMMAND=$0
@@ -30,26 +32,27 @@ of() { # KEY PATCH: what a mutant says of itself
   sed -n "s/^# $1: //p" "$2"
 }
 
-mutate() { # PATCH DIR: builds the classes it changes into DIR/classes
+mutate() { # PATCH DIR: puts the sources that it changes into DIR/src
   local file
-  mkdir -p "$2/src" "$2/classes"
+  mkdir -p "$2/src" && cp "$1" "$2/patch" || return 1
   for file in $(sed -n 's|^+++ b/||p' "$1"); do
     mkdir -p "$2/src/${file%/*}" && cp "$MOLDAU_HOME/$file" "$2/src/$file" || return 1
   done
-  (cd "$2/src" && patch -s -p1) < "$1" || return 1
-  find "$2/src" -name '*.java' > "$2/sources"
-  "$JDK/bin/javac" -nowarn -proc:none -parameters --release 25 -cp "$TRIALS:$LIB/s3/*" -d "$2/classes" "@$2/sources"
+  (cd "$2/src" && patch -s -f -p1) < "$1"
 }
 
-# A few seeds are over before the second compiler's work pays.
-swarm() { # CLASSPATH ARGS...: lines of JSON; fails unless every seed held
+# These runs are over before the second compiler's work pays.
+run_java() { # ARGS...
   # shellcheck disable=SC2086
-  "$JDK/bin/java" $JAVA_FLAGS -Dmoldau.checks=all -XX:TieredStopAtLevel=1 -Xmx2g -XX:+UseSerialGC -cp "$1" \
-    moldau.trials.command.Simulate swarm --shrink no "${@:2}"
+  "$JDK/bin/java" $JAVA_FLAGS -Dmoldau.checks=all -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "$@"
 }
 
-broken() { # CLASSPATH ARGS...: a line for each broken seed
-  swarm "$@" | grep '"broken":"'
+hunt_by_seeds() { # DIR...: prints one line for each
+  printf 'Premain-Class: moldau.trials.command.ClassSwap\nCan-Retransform-Classes: true\n' > "$work/manifest"
+  "$JDK/bin/jar" --create --file "$work/agent.jar" --manifest "$work/manifest" || return 1
+  run_java -Xmx2g -XX:ReservedCodeCacheSize=200m "-javaagent:$work/agent.jar" -cp "$TRIALS" \
+    moldau.trials.command.MutantHunt "$@" | tee "$work/seeds"
+  return "${PIPESTATUS[0]}"
 }
 
 # Compiles the tests that the mutants name, and fetches the program that runs them.
@@ -68,14 +71,13 @@ build_tests() { # MODULE...
 }
 
 run_test() { # CLASSES MODULE CLASS: prints JUnit's summary; fails unless every test of the class passed
-  local classes=$1
+  local classes=$1 selected=class
+  [[ $3 != *#* ]] || selected=method
   # With the command in its jar, system tests would start their nodes from that jar, and so without the mutant.
   [ "$2" != tests/system ] || classes+=:$MOLDAU_HOME/tools/cli/target/classes
-  # shellcheck disable=SC2086
-  (cd "$2" && "$JDK/bin/java" $JAVA_FLAGS -Dmoldau.checks=all -XX:TieredStopAtLevel=1 -Xmx1g -XX:+UseSerialGC \
-    -cp "$classes:target/test-classes:target/classes:$(cat target/test.classpath):$junit" \
+  (cd "$2" && run_java -Xmx1g -cp "$classes:target/test-classes:target/classes:$(cat target/test.classpath):$junit" \
     org.junit.platform.console.ConsoleLauncher execute --disable-banner --disable-ansi-colors --details=summary \
-    --fail-fast --fail-if-no-tests --include-classname '.*' --select-class "$3" 2>&1 < /dev/null)
+    --fail-fast --fail-if-no-tests --include-classname '.*' "--select-$selected" "$3" 2>&1 < /dev/null)
 }
 
 hunt_by_test() { # DIR MODULE CLASS: prints one line; the test is added to $work/tests
@@ -84,20 +86,6 @@ hunt_by_test() { # DIR MODULE CLASS: prints one line; the test is added to $work
   if [ -z "$failed" ]; then echo "LIVED ${1##*/}: $3 does not fail"; return 1; fi
   echo "found ${1##*/}: ${failed#*Jupiter:}"
   echo "$2 $3" >> "$work/tests"
-}
-
-hunt() { # PATCH DIR: prints one line; the seed that found it is added to $work/found-SHAPE
-  local name=${2##*/} shape seeds from seen without module class found=
-  shape=$(of shape "$1"); seeds=$(of seeds "$1"); from=$(of from "$1"); seen=$(of seen "$1")
-  without=$(of without "$1")
-  if ! mutate "$1" "$2"; then echo "STALE $name: the patch does not fit any more"; return 1; fi
-  if read -r module class < <(of test "$1"); then hunt_by_test "$2" "$module" "$class"; return; fi
-  [ -n "$seen" ] && found=$(broken "$2/classes:$TRIALS" --shape "$shape" --without "$without" --only "$seen")
-  [ -n "$found" ] || found=$(broken "$2/classes:$TRIALS" --shape "$shape" --without "$without" \
-      --from "${from:-0}" --seeds "$seeds" --broken 1)
-  if [ -z "$found" ]; then echo "LIVED $name: not found in $seeds seeds of shape $shape"; return 1; fi
-  echo "found $name: $(printf '%s\n' "$found" | head -n 1 | cut -c1-240)"
-  printf '%s\n' "$found" | head -n 1 | sed -n 's/.*"seed":"\([^"]*\)".*/\1/p' >> "$work/found-$shape"
 }
 
 patches=(tests/simulator/src/mutants/*.patch)
@@ -111,21 +99,43 @@ fi
 mapfile -t modules < <(sed -n 's/^# test: \([^ ]*\).*/\1/p' "${patches[@]}" | sort -u)
 [ ${#modules[@]} = 0 ] || build_tests "${modules[@]}"
 
-free=${MUTANTS_AT_ONCE:-$(nproc 2> /dev/null || echo 1)}
+dirs=()
 for patch in "${patches[@]}"; do
   name=${patch##*/}; name=${name%.patch}
+  if mutate "$patch" "$work/$name"; then
+    dirs+=("$work/$name")
+  else
+    echo "STALE $name: the patch does not fit any more"; touch "$work/lived"
+  fi
+done
+run_java -cp "$TRIALS:$LIB/s3/*:$LIB/adapter/*" moldau.trials.command.MutantCompiler "${dirs[@]}" || exit 1
+
+by_seeds=() by_test=()
+for dir in "${dirs[@]}"; do
+  if [ ! -e "$dir/classes" ]; then echo "STALE ${dir##*/}: it does not compile"; touch "$work/lived"
+  elif [ -n "$(of test "$dir/patch")" ]; then by_test+=("$dir")
+  else by_seeds+=("$dir")
+  fi
+done
+
+free=${MUTANTS_AT_ONCE:-$(nproc 2> /dev/null || echo 1)}
+if [ ${#by_seeds[@]} -gt 0 ]; then
+  free=$((free - 1))
+  { hunt_by_seeds "${by_seeds[@]}" || touch "$work/lived"; } &
+fi
+for dir in "${by_test[@]}"; do
   if [ "$free" -gt 0 ]; then free=$((free - 1)); else wait -n; fi
-  { hunt "$patch" "$work/$name" || touch "$work/lived"; } &
+  read -r module class < <(of test "$dir/patch")
+  { hunt_by_test "$dir" "$module" "$class" || touch "$work/lived"; } &
 done
 wait
 
-for seeds in "$work"/found-*; do
-  [ -e "$seeds" ] || continue
-  shape=${seeds##*/found-}
-  if ! found=$(swarm "$TRIALS" --shape "$shape" --only "$(sort -u "$seeds" | paste -sd ,)"); then
-    printf '%s\n' "$found" | cut -c1-240 | sed 's/^/BROKEN without a mutant: /'; touch "$work/lived"
-  fi
-done
+if [ -n "${MUTANTS_RECORD:-}" ] && [ -e "$work/seeds" ]; then
+  sed -n 's/^found \([^:]*\): seed \([^ ]*\) .*/\1 \2/p' "$work/seeds" | while read -r name seed; do
+    awk -v seed="$seed" '!/^# seen: / { print } /^# seeds: / { print "# seen: " seed }' "$work/$name/patch" \
+      > "tests/simulator/src/mutants/$name.patch"
+  done
+fi
 [ ! -e "$work/tests" ] || sort -u "$work/tests" | while read -r module class; do
   run_test "$work/none" "$module" "$class" > /dev/null || { echo "BROKEN without a mutant: $class"; touch "$work/lived"; }
 done

@@ -35,6 +35,7 @@ import moldau.broker.mirror.MirrorBoard;
 import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
 import moldau.broker.security.Guards;
+import moldau.broker.share.QueueRoom;
 import moldau.broker.storage.DataDirectory;
 import moldau.replication.raft.VoterSet;
 import moldau.state.cluster.ClusterImage;
@@ -424,6 +425,17 @@ public final class Node {
     /// Who votes on metadata. As [#image].
     public VoterSet voters() {
         return metadataLog.voters();
+    }
+
+    /// The partitions for which the health check reports a missing object store. Only for a broker, and only where
+    /// nothing else runs: [Vitals#ailments] waits for the event loops, which a simulation cannot do.
+    public List<String> partitionsWithoutStore() {
+        return broker.vitals().loops().stream().flatMap(each -> each.partitionsWithoutStore().stream()).toList();
+    }
+
+    /// The memory of a broker's queues, and the limits that they have reached. On any thread.
+    public QueueRoom queueRoom() {
+        return broker.vitals().queueRoom();
     }
 
     /// Completes if the node cannot go on, with the reason: stop it then.

@@ -374,7 +374,7 @@ final class TieredLogTest {
         tend();
         long apaches = log.startOffset();
         restart(apaches);
-        fill();
+        for (int i = 0; i < 30; i++) append("k=" + i, Head.DEFAULT.withProducer(6, (short) 0, i));
         tend();
         assertTrue(log.startOffset() > apaches);
 

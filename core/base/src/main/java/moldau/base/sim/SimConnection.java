@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import moldau.base.Buffers;
 import moldau.base.Disk;
 import moldau.base.Endpoint;
@@ -33,6 +34,8 @@ final class SimConnection implements Network.Connection {
     private SimConnection other;
     /// Null on the connecting end.
     private Consumer<byte[]> tap;
+    /// Null unless this end has connected, and its host changes what it sends.
+    private UnaryOperator<ByteBuffer> rewriter;
     private Pipe in;
     private Pipe out;
     private State state = State.NEW;
@@ -67,6 +70,7 @@ final class SimConnection implements Network.Connection {
         client.in = out;
         client.out = in;
         tap = fabric.newTap();
+        client.rewriter = client.host().newRewriter();
         other = client;
         client.other = this;
         fabric.opened(this);
@@ -215,13 +219,19 @@ final class SimConnection implements Network.Connection {
     @Override
     public void send(ByteBuffer bytes) {
         if (mayNotSend()) return;
-        outgoing.add(bytes, bytes.remaining());
+        ByteBuffer sent = rewriter == null ? bytes : rewriter.apply(bytes);
+        outgoing.add(sent, sent.remaining());
         sendLater();
     }
 
     @Override
     public void send(Buffers.Lease lease) {
         if (mayNotSend()) {
+            lease.release();
+            return;
+        }
+        if (rewriter != null) {
+            send(ByteBuffer.allocate(lease.bytes().remaining()).put(lease.bytes()).flip());
             lease.release();
             return;
         }

@@ -1,7 +1,10 @@
 package moldau.base.sim;
 
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import moldau.base.LogDir;
 
 /// A machine: its disks, its clock, and the one process that may run on it.
@@ -15,6 +18,8 @@ public final class SimHost {
     private int lives;
     private SimWorld life;
     private RemoteService service;
+    /// Null while its connections send what they are given.
+    private Supplier<UnaryOperator<ByteBuffer>> rewriters;
     private boolean powered = true;
     private long stalledUntilNanos;
     private long pausedUntilNanos;
@@ -69,6 +74,17 @@ public final class SimHost {
     /// @return null if there is none
     RemoteService service() {
         return service;
+    }
+
+    /// Gives each connection that this host opens from now on a function that changes what it sends. This is how our
+    /// own code stands in for another program. Null ends that.
+    public void rewriteSent(Supplier<UnaryOperator<ByteBuffer>> rewriters) {
+        this.rewriters = rewriters;
+    }
+
+    /// @return null if nothing is changed
+    UnaryOperator<ByteBuffer> newRewriter() {
+        return rewriters == null ? null : rewriters.get();
     }
 
     /// The process that was started last, or null.

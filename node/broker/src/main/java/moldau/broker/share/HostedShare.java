@@ -132,6 +132,7 @@ final class HostedShare {
         machine = new SharePartition(stored, roomBytes, memory);
         machine.resume(formerDelays, terms().rules());
         formerDelays = List.of();
+        shard.witness().saw("servesShare", machine, key.partition(), leaderEpoch);
         changed();
     }
 

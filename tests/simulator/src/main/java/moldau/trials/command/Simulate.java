@@ -8,6 +8,7 @@ import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.trials.scale.ScaleTrial;
 import moldau.trials.scale.TrafficTrial;
+import moldau.trials.simulation.Focus;
 import moldau.trials.simulation.Plan;
 import moldau.trials.simulation.Profile;
 import moldau.trials.simulation.Report;
@@ -28,6 +29,7 @@ import moldau.trials.simulation.Trace;
 ///   scale --clients N [--loops 1,4,16]       the traffic that brokers carry with so many event loops
 ///         [--brokers N] [--partitions N] [--spread PARTITIONS_PER_REQUEST] [--megabytes N]
 ///   else: --shape single|brokers|quorum|changing|voting|tended|transacting|everything|mirroring|undeleting
+///                |migrating|foreign|backlogged|filling
 ///                                             which cluster; else the seed draws it
 ///        --faults 3,8                        of the seed's faults these only
 ///        --without F18,F20                   of the seed's faults none of these kinds
@@ -39,7 +41,7 @@ public final class Simulate {
 
     private final Options options;
 
-    private Simulate(String[] args) {
+    Simulate(String[] args) {
         options = new Options(args);
     }
 
@@ -59,12 +61,12 @@ public final class Simulate {
     }
 
     /// Nodes write their log only for who asks: KAFKA_LOG4J_ROOT_LOGLEVEL says how much.
-    private static void quiet() {
+    static void quiet() {
         LogProvider.install();
         if (System.getenv("KAFKA_LOG4J_ROOT_LOGLEVEL") == null) LogLevels.ofProcess().silence();
     }
 
-    private int run() {
+    int run() {
         if (options.text("shape", "").equals("mirroring")) return new MirrorSwarm(options).run();
         return switch (options.word("run, shrink, swarm or scale")) {
             case "run" -> repeat();
@@ -106,6 +108,10 @@ public final class Simulate {
             case "transacting" -> Profile.Shape.transacting(seed);
             case "undeleting" -> Profile.Shape.undeleting(seed);
             case "everything" -> Profile.Shape.everything(seed);
+            case "migrating" -> Profile.Shape.focused(Focus.MIGRATING, seed);
+            case "foreign" -> Profile.Shape.focused(Focus.FOREIGN, seed);
+            case "backlogged" -> Profile.Shape.focused(Focus.BACKLOGGED, seed);
+            case "filling" -> Profile.Shape.focused(Focus.FILLING, seed);
             default -> throw new IllegalArgumentException("no shape " + options.text("shape", ""));
         };
         Plan plan = without(Plan.of(seed, Profile.drawn(seed, shape)));

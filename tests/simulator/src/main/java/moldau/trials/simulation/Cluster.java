@@ -121,13 +121,14 @@ final class Cluster {
             settings.put("moldau.scrub.interval.ms", SCRUB_MS);
             settings.put("moldau.scrub.bytes.per.second", SCRUB_BYTES_PER_SECOND);
         }
-        if (shape.isTended() || shape.isTransacting()) settings.putAll(UPKEEP);
+        if (shape.isTended() || shape.isTransacting() || shape.hasFocus()) settings.putAll(UPKEEP);
         if (shape.isTransacting()) {
             settings.put("transaction.state.log.num.partitions", "2");
             settings.put("transaction.state.log.replication.factor", "" + storage.replicas());
             settings.put("transaction.state.log.min.isr", "" + storage.inSyncMin());
         }
-        if (shape.isEverything()) EverythingProfile.settings(seed, storage, settings);
+        if (shape.hasFocus()) FocusProfile.settings(seed, profile, settings);
+        else if (shape.isEverything()) EverythingProfile.settings(seed, storage, settings);
         if (shape.isUndeleting()) {
             settings.put("moldau.topic.undelete.hours", "1");
             settings.put("moldau.topic.undelete.min.free.percent", "0");

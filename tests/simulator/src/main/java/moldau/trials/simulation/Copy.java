@@ -2,6 +2,7 @@ package moldau.trials.simulation;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.sim.SimDisk;
@@ -33,6 +34,12 @@ record Copy(long[] records, long[] batches) {
         }
         return new Copy(Arrays.copyOf(reading.records, reading.end),
                 Arrays.copyOf(reading.batches, reading.end));
+    }
+
+    /// The first offsets of the segments in a log's directory, in ascending order; none if it does not exist.
+    static List<Long> segmentBases(SimDisk disk, Path directory) {
+        return disk.list(directory).stream().map(Path::name).filter(name -> name.endsWith(".log"))
+                .map(name -> Long.valueOf(name.substring(0, name.indexOf('.')))).sorted().toList();
     }
 
     int end() {

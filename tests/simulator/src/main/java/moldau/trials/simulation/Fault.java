@@ -109,7 +109,7 @@ public record Fault(int number, FaultKind kind, long atNanos, long lastsNanos, i
     }
 
     static boolean isRotten(long seed, Profile profile) {
-        return profile.storage().replicas() > 2 && !profile.shape().isEverything()
+        return profile.storage().replicas() > 2 && !profile.shape().isEverything() && !profile.shape().hasFocus()
                 && new Chance(seed, "rotten", 0).below(ROTTEN_ONE_IN) == 0;
     }
 

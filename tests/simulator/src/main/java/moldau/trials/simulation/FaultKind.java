@@ -108,7 +108,12 @@ public enum FaultKind {
     /// All clients get low quotas for a while.
     THROTTLE("F57", 3, On.CLUSTER),
     /// A topic in use is deleted, and undeleted a moment later. Drawn apart, see [Undeleter].
-    DELETE_BY_MISTAKE("F90", 1, On.CLUSTER);
+    DELETE_BY_MISTAKE("F90", 1, On.CLUSTER),
+    /// A node runs as Apache Kafka for a while, see [ApacheStandIn]. This and the next one are drawn apart, for the
+    /// [Migration].
+    RUN_APACHE("F91", 3, On.CLUSTER),
+    /// A broker runs for a while without the settings of its object store, see [StorelessBroker].
+    OMIT_STORE("F92", 1, On.CLUSTER);
 
     /// What is drawn for [Profile.Shape#isChanging] clusters only, with draws of its own.
     static final List<FaultKind> CHANGES = List.of(RECREATE, REASSIGN, MOVE, LOSE_DISK, OLD_DISK);
@@ -126,7 +131,7 @@ public enum FaultKind {
     /// What befalls the object store and the quotas, with draws of its own.
     static final List<FaultKind> OF_SERVICES = List.of(FAIL_STORE, STALL_STORE, SLOW_STORE, THROTTLE);
     private static final List<FaultKind> APART = List.of(AMBUSH, EXILE, CHANGE_VOTERS, RECONFIGURE, UPGRADE,
-            RETIRE, ROT, FLOOD, DELETE_BY_MISTAKE);
+            RETIRE, ROT, FLOOD, DELETE_BY_MISTAKE, RUN_APACHE, OMIT_STORE);
 
     /// Whom it befalls.
     enum On { MACHINE, ANY_HOST, TWO_HOSTS, ALL, CLUSTER }

@@ -23,15 +23,17 @@ final class Harm {
     private final DiskHarm disks;
     private final Flood flood;
     private final Operators operators;
+    private final Scenarios scenarios;
     private final List<Fault> done = new ArrayList<>();
 
     /// @param residents machines and clients, in a fixed order
-    Harm(Stage stage, Cluster cluster, List<Resident> residents, Operators operators) {
+    Harm(Stage stage, Cluster cluster, List<Resident> residents, Operators operators, Scenarios scenarios) {
         this.stage = stage;
         this.universe = stage.universe();
         this.cluster = cluster;
         this.residents = residents;
         this.operators = operators;
+        this.scenarios = scenarios;
         this.budget = new Budget(stage, cluster, operators::name);
         this.aftermath = new Aftermath(stage, budget);
         this.network = new NetworkHarm(stage, cluster, residents, aftermath);
@@ -101,6 +103,7 @@ final class Harm {
     }
 
     private boolean change(Fault fault) {
+        if (FocusProfile.isOwn(fault)) return scenarios.happen(fault, aftermath);
         if (EverythingProfile.isOwn(fault)) return operators.everything().happen(fault, aftermath);
         if (operators.accountsOperator() != null && fault.isTending()) {
             return operators.accountsOperator().happen(fault);

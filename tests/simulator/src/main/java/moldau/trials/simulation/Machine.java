@@ -3,6 +3,7 @@ package moldau.trials.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import moldau.base.LogDir;
 import moldau.base.Path;
@@ -37,12 +38,16 @@ final class Machine implements Resident {
     private final SimHost host;
     /// One for each life, in turn.
     private final List<NodeSettings> settings;
+    private final List<Map<String, String>> texts;
     private final List<LogDir> dirs;
     private final int loops;
     private Node node;
     private int lives;
     private int ends;
     private boolean wanted;
+    /// Of its latest life, and of the next one.
+    private Disguise disguise = Disguise.NONE;
+    private Disguise nextDisguise = Disguise.NONE;
 
     /// @param settings of its lives, in turn; they differ in addresses only
     Machine(Stage stage, SimHost host, List<Map<String, String>> settings, int disks, int loops) {
@@ -52,6 +57,7 @@ final class Machine implements Resident {
         this.host = host;
         this.dirs = dirs(disks);
         this.loops = loops;
+        this.texts = settings;
         this.settings = settings.stream().map(Machine::read).toList();
     }
 
@@ -166,10 +172,15 @@ final class Machine implements Resident {
     @Override
     public void start() {
         wanted = true;
+        if (disguise != nextDisguise) {
+            disguise.takeOff();
+            disguise = nextDisguise;
+            disguise.putOn();
+        }
         SimWorld world = host.boot(loops);
         try {
             format(world);
-            node = Node.launch(world, settings.get(lives++ % settings.size()), "");
+            node = Node.launch(world, settingsOf(lives++), "");
         } catch (DiskFault sick) {
             reached.saw("a node could not start");
             giveUp(world);
@@ -184,13 +195,40 @@ final class Machine implements Resident {
         });
     }
 
+    private NodeSettings settingsOf(int life) {
+        if (disguise == Disguise.NONE) return settings.get(life % settings.size());
+        var changed = new TreeMap<>(texts.get(life % texts.size()));
+        changed.putAll(disguise.settings());
+        return read(changed);
+    }
+
+    /// Ends its node, and starts it again in another disguise.
+    ///
+    /// @param isClean whether the node is asked to stop, and not killed
+    void restartAs(Disguise next, boolean isClean) {
+        nextDisguise = next;
+        if (isClean && isReady()) stop();
+        else end();
+        revive();
+    }
+
+    /// Of its latest life.
+    Disguise disguise() {
+        return disguise;
+    }
+
+    /// Its node, while it [#isReady].
+    Node node() {
+        return node;
+    }
+
     private void format(SimWorld world) {
         var directories = new Directories(world, dirs, DIR);
         if (directories.isUnformatted()) reached.saw("a node was formatted");
         else if (disk().exists(new Path("meta.properties"))) return;
         // Without a checkpoint a controller begins with the newest features, which the seeds of other shapes rely on.
         Profile.Shape shape = stage.profile().shape();
-        boolean hasCheckpoint = shape.isVoting() || shape.isEverything() && isController();
+        boolean hasCheckpoint = shape.isVoting() || (shape.isEverything() || shape.hasFocus()) && isController();
         new Format(world, new Format.Wish(CLUSTER, id(), hasCheckpoint, quorum(),
                 stage.plan().release().bootstrap(), true)).run(directories);
     }

@@ -12,8 +12,8 @@ import java.util.Set;
 public record Plan(long seed, Profile profile, List<Fault> faults, long untilNanos) {
 
     public static Plan of(long seed, Profile profile) {
-        List<Fault> faults = profile.shape().isEverything() ? EverythingProfile.faults(seed, profile)
-                : faults(seed, profile);
+        List<Fault> faults = profile.shape().hasFocus() ? FocusProfile.faults(seed, profile)
+                : profile.shape().isEverything() ? EverythingProfile.faults(seed, profile) : faults(seed, profile);
         faults.sort(Comparator.comparingLong(Fault::atNanos));
         return new Plan(seed, profile, List.copyOf(faults), Long.MAX_VALUE);
     }
@@ -38,7 +38,7 @@ public record Plan(long seed, Profile profile, List<Fault> faults, long untilNan
 
     /// Whether somebody changes what the cluster is; also if the changes are left out.
     boolean hasOperator() {
-        if (profile.shape().isEverything()) return false;
+        if (profile.shape().isEverything() || profile.shape().hasFocus()) return false;
         return profile.shape().isChanging() || profile.shape().isVoting() || Fault.isConfigured(seed)
                 || release().isOld();
     }

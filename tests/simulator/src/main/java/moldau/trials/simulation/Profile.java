@@ -22,9 +22,10 @@ public record Profile(
     /// @param isTransacting whether a topic is written in transactions, see [Accounts]
     /// @param isEverything whether all other features are on as well, see [Everything]
     /// @param isUndeleting whether topics in use are also deleted and undeleted, see [Undeleter]
+    /// @param focus the rare situation that its runs bring about
     public record Shape(
             int controllers, int brokers, boolean combined, int disks, boolean isTended, boolean isTransacting,
-            boolean isEverything, boolean isUndeleting) {
+            boolean isEverything, boolean isUndeleting, Focus focus) {
         /// One node that is everything.
         public static final Shape SINGLE = new Shape(1, 1, true, 1, false);
         /// One controller, three brokers.
@@ -45,6 +46,18 @@ public record Profile(
         /// One without transactions.
         public Shape(int controllers, int brokers, boolean combined, int disks, boolean isTended) {
             this(controllers, brokers, combined, disks, isTended, false, false, false);
+        }
+
+        /// One without a focus.
+        Shape(int controllers, int brokers, boolean combined, int disks, boolean isTended, boolean isTransacting,
+                boolean isEverything, boolean isUndeleting) {
+            this(controllers, brokers, combined, disks, isTended, isTransacting, isEverything, isUndeleting,
+                    Focus.NONE);
+        }
+
+        /// The cluster of a seed that has this focus.
+        public static Shape focused(Focus focus, long seed) {
+            return FocusProfile.shape(focus, seed);
         }
 
         public static Shape drawn(long seed) {
@@ -80,6 +93,10 @@ public record Profile(
         public static Shape undeleting(long seed) {
             Shape of = everything(seed);
             return new Shape(of.controllers, of.brokers, of.combined, of.disks, true, true, true, true);
+        }
+
+        boolean hasFocus() {
+            return focus != Focus.NONE;
         }
 
         /// Whether topics, replicas and disks come and go.
@@ -150,11 +167,13 @@ public record Profile(
 
     /// How soon its nodes lose patience.
     Tempo tempo(long seed) {
+        if (shape.hasFocus()) return FocusProfile.tempo(seed);
         return shape.isEverything() ? EverythingProfile.tempo(seed) : Tempo.drawn(seed, weather);
     }
 
     /// The profile of a seed.
     public static Profile drawn(long seed, Shape shape) {
+        if (shape.hasFocus()) return FocusProfile.drawn(seed, shape);
         if (shape.isEverything()) return EverythingProfile.drawn(seed, shape);
         var chance = new Chance(seed, "profile", 0);
         int replicas = Math.min(3, shape.brokers());

@@ -19,7 +19,7 @@ record Release(short metadataVersion, boolean isOld, boolean hasOldTransactions)
     private static final int OLD_TRANSACTIONS_ONE_IN = 3;
 
     static Release drawn(long seed, Profile profile) {
-        if (profile.shape().isEverything()) {
+        if (profile.shape().isEverything() || profile.shape().hasFocus()) {
             boolean hasOldTransactions = new Chance(seed, "release", 0).below(OLD_TRANSACTIONS_ONE_IN) == 0;
             return new Release(Features.METADATA_LATEST, false, hasOldTransactions);
         }

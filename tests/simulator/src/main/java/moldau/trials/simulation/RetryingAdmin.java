@@ -2,6 +2,7 @@ package moldau.trials.simulation;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import moldau.base.Endpoint;
@@ -15,6 +16,8 @@ import moldau.state.cluster.ClusterImage;
 import moldau.wire.Errors;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.CreateTopicsResponse;
+import moldau.wire.message.IncrementalAlterConfigsRequest;
+import moldau.wire.message.IncrementalAlterConfigsResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 
@@ -40,6 +43,12 @@ final class RetryingAdmin {
         var texts = Map.of("bootstrap.servers", stage.bootstrap(), "client.id", host.name(),
                 "request.timeout.ms", "" + stage.profile().load().requestTimeoutMs());
         links = Links.of(host.boot(1), Settings.parse(AdminSettings.TABLE, texts).orThrow(), TIMEOUT_MS);
+    }
+
+    /// Drops all connections, so that the next request does not wait behind one that has not been answered.
+    void restart() {
+        host.kill();
+        start();
     }
 
     Links links() {
@@ -83,15 +92,32 @@ final class RetryingAdmin {
         }, next);
     }
 
+    /// Changes settings of a group or of brokers, and runs `next` when the controller has them.
+    ///
+    /// @param type as in [ConfigResource]
+    void configure(byte type, String name, Map<String, String> settings, Runnable next) {
+        List<IncrementalAlterConfigsRequest.Config> changes = new TreeMap<>(settings).entrySet().stream()
+                .map(each -> new IncrementalAlterConfigsRequest.Config(each.getKey(), (byte) 0, each.getValue()))
+                .toList();
+        var resource = new IncrementalAlterConfigsRequest.Resource(type, name, changes);
+        insist(IncrementalAlterConfigsRequest.DEFAULT.withResources(List.of(resource)),
+                IncrementalAlterConfigsResponse.class,
+                answer -> answer.responses().getFirst().errorCode() == Errors.NONE, next);
+    }
+
     /// Runs `task` after the pause between two attempts.
     void later(Task task) {
         stage.universe().after(AGAIN_NANOS, task);
     }
 
     private Endpoint anyBroker() {
-        Machine broker = cluster.brokers().get(chance.below(cluster.brokers().size()));
+        return endpoint(cluster.brokers().get(chance.below(cluster.brokers().size())).id());
+    }
+
+    /// Where a broker listens, as far as that is known.
+    Endpoint endpoint(int broker) {
         ClusterImage image = cluster.image();
-        boolean isRegistered = image != null && image.broker(broker.id()) != null;
-        return isRegistered ? Cluster.endpoint(image, broker.id()) : cluster.endpoint(broker);
+        boolean isRegistered = image != null && image.broker(broker) != null;
+        return isRegistered ? Cluster.endpoint(image, broker) : cluster.endpoint(cluster.machine(broker));
     }
 }

@@ -36,7 +36,8 @@ final class Sender implements Resident {
         this.number = number;
         this.host = stage.universe().host("sender" + number);
         this.chance = new Chance(stage.plan().seed(), "sender", number);
-        this.last = stage.profile().shape().isEverything() ? new LastRecords() : null;
+        Profile.Shape shape = stage.profile().shape();
+        this.last = shape.isEverything() || shape.hasFocus() ? new LastRecords() : null;
     }
 
     @Override

@@ -45,6 +45,7 @@ public final class Simulation {
     private final List<Reader> readers = new ArrayList<>();
     private final List<Resident> residents = new ArrayList<>();
     private final Operators operators;
+    private final Scenarios scenarios;
     private final Harm harm;
     private final ReplicaLedger replicas;
     private final Presidents presidents;
@@ -69,7 +70,8 @@ public final class Simulation {
         this.operators = Operators.of(stage, cluster, replicas);
         if (operators.accounts() != null) residents.addAll(operators.accounts().clients());
         if (operators.everything() != null) residents.addAll(operators.everything().clients());
-        this.harm = new Harm(stage, cluster, residents, operators);
+        this.scenarios = new Scenarios(stage, cluster, replicas, residents);
+        this.harm = new Harm(stage, cluster, residents, operators, scenarios);
         var quorum = new QuorumLedger(stage.verdict(), cluster);
         this.presidents = new Presidents(stage, cluster);
         var images = new ImageLedger(stage, cluster, replicas);
@@ -84,6 +86,7 @@ public final class Simulation {
                 if (operators.accounts() != null) operators.accounts().saw(what, subject, a, b);
                 operators.look();
                 if (operators.everything() != null) operators.everything().saw(what, subject, a, b);
+                scenarios.saw(what, subject, a, b);
                 harm.ambush().saw(what, subject, a, b);
             }
         });
@@ -126,6 +129,7 @@ public final class Simulation {
             cluster.start(universe);
             founder.start();
             operators.start();
+            scenarios.start();
             guest.start(universe, stage.bootstrap());
             for (Resident each : residents) if (!(each instanceof Machine)) each.start();
         });
@@ -154,6 +158,7 @@ public final class Simulation {
             harm.heal();
             for (Sender each : senders) each.quiet();
             operators.quiet();
+            scenarios.quiet();
         });
     }
 
@@ -179,6 +184,7 @@ public final class Simulation {
         if (universe.nowNanos() >= end) return;
         presidents.look(LOOK_NANOS / 1_000_000);
         if (operators.everything() != null) operators.everything().look();
+        scenarios.look();
         if (done.getAsBoolean()) over[0] = true;
         else universe.after(LOOK_NANOS, () -> look(done, over, end));
     }
@@ -215,6 +221,7 @@ public final class Simulation {
             }
         }
         String missing = operators.whatIsMissing();
+        if (missing.isEmpty()) missing = scenarios.whatIsMissing();
         if (missing.isEmpty()) missing = guest.whatIsMissing();
         if (!missing.isEmpty()) return missing;
         if (missing.isEmpty()) missing = harm.whatIsRotten();

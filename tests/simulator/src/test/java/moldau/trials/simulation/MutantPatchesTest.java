@@ -70,8 +70,8 @@ class MutantPatchesTest {
         var complaints = new ArrayList<String>();
         for (Path each : patches()) {
             List<String> files = applied(each);
-            // The client for S3 is not on this class path; mutants.sh compiles against it.
-            if (files.isEmpty() || files.getFirst().contains("/node/s3/")) continue;
+            // These modules are not on this class path; mutants.sh compiles against them.
+            if (files.isEmpty() || files.getFirst().matches(".*/node/(s3|server|plugins)/.*")) continue;
             var arguments = new ArrayList<>(List.of("-nowarn", "-proc:none", "-d", work.resolve("classes").toString(),
                     "-cp", System.getProperty("java.class.path")));
             arguments.addAll(files);

@@ -1,0 +1,15 @@
+package moldau.trials.simulation;
+
+/// A situation that faults at random times would seldom or never bring about, and that a shape of its own arranges in
+/// every run. [FocusProfile] has the clusters and faults, and [Scenarios] has the clients and checks.
+public enum Focus {
+    NONE,
+    /// Nodes of a cluster with tiered topics run as Apache Kafka for a while, or without their object store.
+    MIGRATING,
+    /// Clients behave as other libraries do: they pad requests, and do not wait for the answer to a first batch.
+    FOREIGN,
+    /// Thousands of jobs wait in a queue that has little room, and a replica catches up under a low throttle.
+    BACKLOGGED,
+    /// [Everything] is on, and a disk fills again and again while transactions abort and topics come and go.
+    FILLING
+}

@@ -1,0 +1,51 @@
+package moldau.trials.simulation;
+
+import java.util.List;
+
+/// All scenarios of a run, as one. A shape without a [Focus] has none.
+final class Scenarios implements FocusScenario {
+    private final List<FocusScenario> all;
+
+    /// @param residents the machines and the usual clients
+    Scenarios(Stage stage, Cluster cluster, ReplicaLedger replicas, List<Resident> residents) {
+        this.all = switch (stage.profile().shape().focus()) {
+            case NONE -> List.of();
+            case MIGRATING -> List.of(new Migration(stage, cluster, replicas));
+            case FOREIGN -> List.of(new RequestPadding(stage, residents), new EagerProducers(stage, cluster),
+                    new FeatureProbe(stage, cluster));
+            case BACKLOGGED -> List.of(new WaitingJobs(stage, cluster), new ThrottledReplica(stage, cluster, replicas));
+            case FILLING -> List.of(new TopicChurn(stage, cluster));
+        };
+    }
+
+    @Override
+    public void start() {
+        all.forEach(FocusScenario::start);
+    }
+
+    @Override
+    public boolean happen(Fault fault, Aftermath aftermath) {
+        for (FocusScenario each : all) if (each.happen(fault, aftermath)) return true;
+        return false;
+    }
+
+    @Override
+    public void saw(String what, Object subject, long a, long b) {
+        for (FocusScenario each : all) each.saw(what, subject, a, b);
+    }
+
+    @Override
+    public void look() {
+        all.forEach(FocusScenario::look);
+    }
+
+    @Override
+    public void quiet() {
+        all.forEach(FocusScenario::quiet);
+    }
+
+    @Override
+    public String whatIsMissing() {
+        return all.stream().map(FocusScenario::whatIsMissing).filter(each -> !each.isEmpty()).findFirst().orElse("");
+    }
+}

@@ -1,0 +1,49 @@
+package moldau.trials.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import moldau.broker.logging.LogLevels;
+import moldau.broker.logging.LogProvider;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// One seed of each shape with a [Focus]. More run with `./moldau simulate swarm --shape NAME`.
+@Tag("long")
+class FocusTest {
+    @BeforeAll
+    static void quiet() {
+        LogProvider.install();
+        LogLevels.ofProcess().silence();
+    }
+
+    /// @param situations what the run must bring about, since it proves nothing otherwise
+    private static void assertHolds(Focus focus, long seed, String... situations) {
+        Report report = Simulation.run(Plan.of(seed, Profile.drawn(seed, Profile.Shape.focused(focus, seed))));
+
+        assertTrue(report.held(), report::toString);
+        for (String each : situations) assertTrue(report.reached().containsKey(each), () -> each + "\n" + report);
+    }
+
+    @Test
+    void nothingIsLostWhileNodesRunAsApacheKafka() {
+        assertHolds(Focus.MIGRATING, 1, "Apache Kafka led and announced the start of its disk",
+                "Apache Kafka left a setting out of a snapshot", "an object was read");
+    }
+
+    @Test
+    void clientsOfOtherLibrariesAreServed() {
+        assertHolds(Focus.FOREIGN, 0, "a request was padded", "an early batch was refused");
+    }
+
+    @Test
+    void backlogsStayWithinTheirLimits() {
+        assertHolds(Focus.BACKLOGGED, 2, "a replica waited for its throttle", "a dead letter was read");
+    }
+
+    @Test
+    void everyFeatureRecoversFromFullDisks() {
+        assertHolds(Focus.FILLING, 0, "fault " + FaultKind.FILL_DISK.code(), "a transaction was aborted",
+                "a topic was deleted in haste");
+    }
+}
