@@ -141,7 +141,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
                 new ClassicMembers(consumerLimits, groups, topics, fences, downgrades, alarms, random);
         joins = new Joins(limits, groups, rebalances, alarms, classicMembers, random);
         sessions = new Sessions(groups, rebalances, classicMembers, alarms);
-        commits = new Commits(limits, groups, topics);
+        commits = new Commits(limits, groups, topics, keptOffsets);
         fetches = new Fetches(groups, offsets, topics);
         deletions = new Deletions(groups, offsets, topics);
         expiry = new Expiry(limits, groups, offsets);

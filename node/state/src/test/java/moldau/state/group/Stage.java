@@ -49,6 +49,9 @@ final class Stage implements Topics {
     static final long START_WALL_MS = 1_700_000_000_000L;
 
     final Map<String, Integer> topics = new TreeMap<>(Map.of("orders", 3, "bills", 2));
+    /// The ids of topics that do not have the usual one for their name.
+    final Map<String, Uuid> ids = new TreeMap<>();
+    final Map<Uuid, Kept> kept = new TreeMap<>();
     final FakeLog<GroupRecord> log = new FakeLog<>();
     GroupLimits limits = GroupLimits.DEFAULT;
     ConsumerLimits consumerLimits = ConsumerLimits.DEFAULT;
@@ -349,7 +352,12 @@ final class Stage implements Topics {
 
     @Override
     public Uuid id(String name) {
-        return topics.containsKey(name) ? new Uuid(7, name.hashCode()) : Uuid.ZERO;
+        return topics.containsKey(name) ? ids.getOrDefault(name, new Uuid(7, name.hashCode())) : Uuid.ZERO;
+    }
+
+    @Override
+    public Kept kept(Uuid id) {
+        return kept.get(id);
     }
 
     @Override

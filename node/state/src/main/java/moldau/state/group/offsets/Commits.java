@@ -41,11 +41,13 @@ public final class Commits {
     private final GroupLimits limits;
     private final Groups groups;
     private final Topics topics;
+    private final KeptOffsets kept;
 
-    public Commits(GroupLimits limits, Groups groups, Topics topics) {
+    public Commits(GroupLimits limits, Groups groups, Topics topics, KeptOffsets kept) {
         this.limits = limits;
         this.groups = groups;
         this.topics = topics;
+        this.kept = kept;
     }
 
     /// Whether someone may commit: for all partitions, or for those it has had for long enough. A commit of an older
@@ -65,6 +67,8 @@ public final class Commits {
         for (OffsetCommitRequest.Topic topic : request.topics()) {
             answered.add(commit(caller, request, topic, right, records));
         }
+        List<GroupRecord> first = kept.beforeCommitOf(records);
+        if (!first.isEmpty()) return Decision.first(first, () -> commit(caller, request));
         return Decision.of(records, OffsetCommitResponse.DEFAULT.withTopics(answered));
     }
 
@@ -224,6 +228,8 @@ public final class Commits {
             answered.add(new TxnOffsetCommitResponse.Topic(
                     topic.name(), topic.topicId(), partitions));
         }
+        List<GroupRecord> first = kept.beforeCommitOf(records);
+        if (!first.isEmpty()) return Decision.first(first, () -> commit(caller, request));
         var producer = new Transaction(request.producerId(), request.producerEpoch());
         return Decision.of(records, TxnOffsetCommitResponse.DEFAULT.withTopics(answered))
                 .withTransaction(producer);

@@ -147,7 +147,7 @@ public final class Fetches {
         var answered = new ArrayList<OffsetFetchResponse.GroupTopic>();
         String current = null;
         List<OffsetFetchResponse.GroupPartition> partitions = List.of();
-        for (Map.Entry<Partition, CommittedOffset> each : offsets.of(group).entrySet()) {
+        for (Map.Entry<Partition, CommittedOffset> each : KeptOffsets.asIfMoved(offsets, topics, group).entrySet()) {
             Partition partition = each.getKey();
             if (KeptOffsets.isKept(partition)) continue;
             Uuid id = version >= TOPIC_IDS_SINCE ? topics.id(partition.topic()) : Uuid.ZERO;

@@ -3,6 +3,7 @@ package moldau.state.group.offsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Records;
@@ -54,6 +55,42 @@ public final class KeptOffsets {
             if (matches && (newest == null || it.recordOffset() > newest.recordOffset())) newest = it;
         }
         return newest;
+    }
+
+    /// The records that save the offsets of kept topics from `commits` for a topic that has taken their name. There are
+    /// some only if the log has refused the [#moves], or this coordinator has just taken over.
+    List<GroupRecord> beforeCommitOf(List<GroupRecord> commits) {
+        var saves = new ArrayList<GroupRecord>(0);
+        for (GroupRecord each : commits) {
+            var commit = (GroupRecord.Offset) each;
+            save(commit.key().group(), new Partition(commit.key().topic(), commit.key().partition()),
+                    commit.value().topicId(), saves);
+        }
+        return saves;
+    }
+
+    private void save(String group, Partition partition, Uuid topicId, List<GroupRecord> to) {
+        CommittedOffset there = offsets.get(group, partition);
+        if (there == null || !there.isOfAnother(topicId) || topics.kept(there.topicId()) == null) return;
+        String aside = PREFIX + there.topicId();
+        CommittedOffset saved = offsets.get(group, new Partition(aside, partition.index()));
+        if (saved != null && saved.value().equals(there.value())) return;
+        to.add(Records.offset(group, aside, partition.index(), there.value()));
+    }
+
+    /// A group's offsets, with those of undeleted topics under their names even if the [#moves] are not written yet.
+    static Map<Partition, CommittedOffset> asIfMoved(Offsets offsets, Topics topics, String group) {
+        Map<Partition, CommittedOffset> all = offsets.of(group);
+        for (var each : offsets.of(group).tailMap(new Partition(PREFIX, 0)).entrySet()) {
+            if (!isKept(each.getKey())) break;
+            Uuid id = each.getValue().topicId();
+            if (topics.name(id) == null) continue;
+            var home = new Partition(topics.name(id), each.getKey().index());
+            if (all.containsKey(home) && !all.get(home).isOfAnother(id)) continue;
+            if (all == offsets.of(group)) all = new TreeMap<>(offsets.of(group));
+            all.put(home, each.getValue());
+        }
+        return all;
     }
 
     /// Whether the last call of [#moves] left an offset in place until a transaction has ended.
