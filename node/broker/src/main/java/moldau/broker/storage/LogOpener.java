@@ -42,8 +42,8 @@ public final class LogOpener {
     /// A partition that should be here and is not open yet.
     ///
     /// @param directory the id the metadata names, perhaps a reserved one: any will do then
-    /// @param counts whether an earlier life may have left what others count on: the replica is complete, and
-    ///     something has happened to the partition since it was made
+    /// @param counts whether an earlier life may have left what others count on: the replica is complete or
+    ///     leads as the last resort, and something has happened to the partition since it was made
     /// @param taken by one of the jobs that look for what is left to do
     record Wanted(
             TopicPartition name, Uuid topicId, Uuid directory, boolean counts, TopicTuning tuning,
