@@ -41,7 +41,7 @@ mutate() { # PATCH DIR: puts the sources that it changes into DIR/src
   (cd "$2/src" && patch -s -f -p1) < "$1"
 }
 
-# These runs are over before the second compiler's work pays.
+# Most of these runs are over before the second compiler's work pays.
 run_java() { # ARGS...
   # shellcheck disable=SC2086
   "$JDK/bin/java" $JAVA_FLAGS -Dmoldau.checks=all -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "$@"
@@ -50,7 +50,7 @@ run_java() { # ARGS...
 hunt_by_seeds() { # DIR...: prints one line for each
   printf 'Premain-Class: moldau.trials.command.ClassSwap\nCan-Retransform-Classes: true\n' > "$work/manifest"
   "$JDK/bin/jar" --create --file "$work/agent.jar" --manifest "$work/manifest" || return 1
-  run_java -Xmx2g -XX:ReservedCodeCacheSize=200m "-javaagent:$work/agent.jar" -cp "$TRIALS" \
+  run_java -Xmx2g -XX:TieredStopAtLevel=4 "-javaagent:$work/agent.jar" -cp "$TRIALS" \
     moldau.trials.command.MutantHunt "$@" | tee "$work/seeds"
   return "${PIPESTATUS[0]}"
 }

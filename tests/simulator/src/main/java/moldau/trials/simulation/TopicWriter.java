@@ -39,6 +39,8 @@ final class TopicWriter {
         producer = Producer.open(world, Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "batch.size", "" + batchBytes,
+                // A restarted broker recognizes only the last batch of a producer, and refuses to repeat earlier ones.
+                "max.in.flight.requests.per.connection", "1",
                 "request.timeout.ms", "" + stage.profile().load().requestTimeoutMs(),
                 "delivery.timeout.ms", LONGER_THAN_A_RUN_MS));
         world.loops().data(0).insist(() -> take(turn));
