@@ -531,6 +531,11 @@ public final class Log {
         return durable.lastFlush();
     }
 
+    /// Closes the files of a log whose disk has failed, and writes nothing. No other method may be called after.
+    public void abandon() {
+        if (bench != null) closeFiles(bench);
+    }
+
     void closeFiles(Workbench bench) {
         for (int i = 0; i < segments.count(); i++) segments.get(i).closeFiles(bench);
     }

@@ -308,15 +308,18 @@ public final class AssignedPartitions {
     }
 
     private void delete(Partition partition, ClusterImage image) {
-        boolean isKept = KeptTopics.has(image, partition.topicId()) && !partition.isGone();
-        if (isKept) shard.writeGathered();
+        boolean isKept = KeptTopics.has(image, partition.topicId());
+        boolean isOffline = partition.isGone();
+        if (isKept && !isOffline) shard.writeGathered();
         if (partition.isLeader()) listener.leadsNoMore(partition);
         partition.leave(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         shard.remove(partition);
         moves.left(partition);
         opener.places().left(opener.directory(partition.directory()));
         try {
-            if (isKept) opener.kept().keep(shard, partition);
+            // A failed directory may work again after a restart, which then finds the log and keeps it.
+            if (isKept && isOffline) partition.log().abandon();
+            else if (isKept) opener.kept().keep(shard, partition);
             else later(partition.log().delete(partition.topicId()));
         } catch (DiskFault fault) {
             // The next start finds a log that is not this broker's any more.
