@@ -8,7 +8,9 @@ import moldau.base.sim.SimHost;
 import moldau.base.sim.SimWorld;
 import moldau.client.Event;
 import moldau.client.Producer;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.wire.Errors;
 import moldau.wire.batch.Header;
 
 /// An idempotent producer for one topic that never crashes and never gives a record up, so that all its records end up
@@ -63,12 +65,20 @@ final class TopicWriter {
                 .whenComplete((sent, failure) -> {
                     unheard--;
                     if (failure == null) stage.ledger().acknowledged(number, sent.offset());
-                    else stage.verdict().broken("client", host + " could not write record " + number + ": " + failure);
+                    else failed(number, failure);
                 });
         return number;
     }
 
-    /// Whether it has sent its last record, and all are acknowledged.
+    /// A batch that an old leader wrote is refused as out of order if it is repeated after more than five later ones.
+    /// Its records are in the log, so whoever reads the topic must still find them.
+    private void failed(long number, Throwable why) {
+        boolean isRepeated = why instanceof Refused refused && refused.code() == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
+        stage.verdict().check(isRepeated, "client", host + " could not write record " + number + ": " + why);
+        stage.ledger().failed(number);
+    }
+
+    /// Whether it has sent its last record, and all are answered.
     boolean isDone() {
         return hasSentAll && unheard == 0;
     }
