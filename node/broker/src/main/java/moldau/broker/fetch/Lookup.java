@@ -56,7 +56,7 @@ final class Lookup {
     private static void look(
             Shard shard, Partition partition, Asked asked, Reading.Terms terms, int bytesLeft, boolean first) {
         Log log = partition.log();
-        if (asked.lastFetchedEpoch >= 0 && diverges(log, asked)) return;
+        if (asked.lastFetchedEpoch >= 0 && diverges(partition, asked)) return;
         if (asked.fetchOffset < log.earliestOffset() || asked.fetchOffset > log.endOffset()) {
             asked.error = Errors.OFFSET_OUT_OF_RANGE;
             return;
@@ -134,8 +134,11 @@ final class Lookup {
     }
 
     /// Whether the reader's log and ours part before its offset (KIP-595, behaviour 89).
-    private static boolean diverges(Log log, Asked asked) {
-        EpochEnd end = log.endOfEpoch(asked.lastFetchedEpoch);
+    private static boolean diverges(Partition partition, Asked asked) {
+        Log log = partition.log();
+        // A mirror's leader begins no epoch of its own, so a follower may have a newer one from an earlier leader.
+        EpochEnd end = log.endOfEpoch(partition.copiesFromSource()
+                ? Math.min(asked.lastFetchedEpoch, log.latestEpoch()) : asked.lastFetchedEpoch);
         if (end.epoch() < 0) {
             asked.error = Errors.OFFSET_OUT_OF_RANGE;
             return true;
