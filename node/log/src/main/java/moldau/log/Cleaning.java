@@ -176,6 +176,11 @@ public final class Cleaning {
         }
     }
 
+    /// Makes the renames durable with which [Log#cleaned] has put the results in place. Blocks.
+    public void syncRenames() {
+        disk.syncDirectory(directory);
+    }
+
     /// Bytes that the last piece read and wrote.
     public long used() {
         return used;

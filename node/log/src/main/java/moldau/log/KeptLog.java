@@ -54,7 +54,7 @@ public record KeptLog(Uuid topicId, TopicPartition partition) {
         long start = log.tier().deletedBefore();
         boolean isStartImplied = start <= log.segments.first().baseOffset && !log.settings().tiering().isOn();
         note(disk, log.directory(), new OpeningHints(
-                false, log.recoveryPoint(), isStartImplied ? 0 : start, log.highWatermark(), log.cleanEnd(), 0));
+                false, log.recoveryPoint(), isStartImplied ? 0 : start, log.highWatermark(), log.syncedCleanEnd(), 0));
         Removal.deleteTree(disk, directory());
         log.rename(directory());
         return log.close();

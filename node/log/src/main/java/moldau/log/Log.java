@@ -47,6 +47,7 @@ public final class Log {
     private long startOffset;
     private long highWatermark;
     private long cleanEnd;
+    private long syncedCleanEnd;
     final Tip tip;
     private final Reader reader;
 
@@ -406,14 +407,24 @@ public final class Log {
         return cleanEnd;
     }
 
+    /// What a checkpoint may say of [#cleanEnd]. A power cut can undo a cleaning until its renames are synced.
+    public long syncedCleanEnd() {
+        return syncedCleanEnd;
+    }
+
+    /// The log's directory was synced after this cleaning had ended.
+    public void cleaningSynced(Cleaning cleaning) {
+        if (health.revision() == cleaning.revision + 1) syncedCleanEnd = cleanEnd;
+    }
+
     /// Of an empty copy: all that it gets from now on is clean up to where `original` is now.
     void cleanAs(Log original) {
-        cleanEnd = original.cleanEnd;
+        cleanEnd = syncedCleanEnd = original.cleanEnd;
     }
 
     /// From `cleaner-offset-checkpoint`, or from a log that this one is a copy of.
     void cleanEnd(long offset) {
-        cleanEnd = offset > tip.endOffset() ? 0 : offset;
+        cleanEnd = syncedCleanEnd = offset > tip.endOffset() ? 0 : offset;
     }
 
     /// What compaction would do now; null if it does not pay or may not be (see [Dirt]).
@@ -494,6 +505,7 @@ public final class Log {
         tier.cutTo(start);
         highWatermark = Math.clamp(highWatermark, start, end);
         cleanEnd = Math.min(cleanEnd, end);
+        syncedCleanEnd = Math.min(syncedCleanEnd, end);
         durable.cutTo(end);
     }
 

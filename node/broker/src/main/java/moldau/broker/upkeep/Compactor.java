@@ -158,8 +158,8 @@ public final class Compactor {
     private void note(LogDir directory) {
         Map<TopicPartition, Long> ends = new TreeMap<>();
         for (Partition each : shard.partitions()) {
-            boolean lies = each.directory().equals(directory) && each.log().cleanEnd() > 0;
-            if (lies) ends.put(each.name(), each.log().cleanEnd());
+            boolean lies = each.directory().equals(directory) && each.log().syncedCleanEnd() > 0;
+            if (lies) ends.put(each.name(), each.log().syncedCleanEnd());
         }
         notes.note(directory, Logs.Checkpoint.CLEANER, shard.loop().index(), ends);
     }
@@ -174,8 +174,7 @@ public final class Compactor {
                 giveUp(partition, fault.getMessage());
                 shard.broken(partition, fault);
             }
-            case DiskFault fault when fault.kind() == DiskFault.Kind.FULL
-                    || fault.kind() == DiskFault.Kind.MISSING -> { }
+            case DiskFault fault when isHarmless(fault) -> { }
             default -> shard.broken(partition, failure);
         }
     }
@@ -192,7 +191,26 @@ public final class Compactor {
             shard.broken(partition, fault);
             return;
         }
-        note(partition.directory());
+        shard.work().run(null, cleaning::syncRenames, shard.loop(), failure -> {
+            if (!partition.isGone() && partition.log() == log) synced(partition, cleaning, failure);
+        });
         shard.loop().insist(this::look);
+    }
+
+    /// If the checkpoint came first, a power cut could bring old values back into the part that counts as clean. No
+    /// later cleaning would remove them, but it would remove their tombstones.
+    private void synced(Partition partition, Cleaning cleaning, RuntimeException failure) {
+        if (failure == null) {
+            partition.log().cleaningSynced(cleaning);
+            note(partition.directory());
+        } else if (!isHarmless(failure)) {
+            shard.broken(partition, failure);
+        }
+    }
+
+    /// A full disk, or a log that was renamed meanwhile, only leaves work for a later cleaning.
+    private static boolean isHarmless(RuntimeException failure) {
+        return failure instanceof DiskFault fault
+                && (fault.kind() == DiskFault.Kind.FULL || fault.kind() == DiskFault.Kind.MISSING);
     }
 }

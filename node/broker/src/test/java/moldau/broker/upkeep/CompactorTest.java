@@ -30,10 +30,13 @@ import moldau.broker.storage.DataDirectory;
 import moldau.broker.storage.LogMoves;
 import moldau.broker.storage.LogOpener;
 import moldau.log.Cleaning;
+import moldau.log.Log;
 import moldau.log.LogSettings;
 import moldau.log.Logs;
+import moldau.log.OpeningHints;
 import moldau.log.Origin;
 import moldau.log.TopicPartition;
+import moldau.log.Workbench;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterFold;
 import moldau.state.cluster.ClusterImage;
@@ -50,6 +53,8 @@ import moldau.wire.record.RegisterBrokerRecord;
 import moldau.wire.record.RemoveTopicRecord;
 import moldau.wire.record.TopicRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// How far a log was cleaned is true of that log only: not of the next one of its name, and not of what
 /// was cut off and written again.
@@ -169,8 +174,11 @@ class CompactorTest {
     }
 
     private static List<Long> offsets(Partition partition) {
+        return offsets(partition.log());
+    }
+
+    private static List<Long> offsets(Log log) {
         var offsets = new ArrayList<Long>();
-        var log = partition.log();
         long offset = log.startOffset();
         while (offset < log.endOffset()) {
             Disk.Slice slice = log.read(offset, 1 << 20, true, log.endOffset());
@@ -205,6 +213,21 @@ class CompactorTest {
         life.put(anew, 20);
 
         assertEquals(List.of(29L), offsets(anew));
+    }
+
+    /// A power cut keeps a random part of what was not synced, so each count of records is another try.
+    @ParameterizedTest
+    @ValueSource(ints = {10, 11, 12, 13, 14, 15, 16, 17})
+    void aPowerCutBringsNoOldValueBackBelowTheCheckpoint(int count) {
+        Life life = firstLife();
+        life.put(life.await(TOPIC), count);
+        assertEquals(Map.of(NAME, (long) count), noted());
+
+        host.cutPower();
+
+        Log log = Log.open(host.disk(DIR), NAME, tuning().log(), OpeningHints.unclean(0));
+        log.use(new Workbench(host.disk(DIR), 4));
+        assertEquals(List.of(count - 1L), offsets(log));
     }
 
     @Test
