@@ -1,12 +1,16 @@
 package moldau.log;
 
+import static moldau.log.Written.NOW;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.security.KeyPairGenerator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import moldau.base.Disk;
@@ -15,137 +19,17 @@ import moldau.base.sim.Chance;
 import moldau.base.sim.SimDisk;
 import moldau.log.tier.RemoteRun;
 import moldau.log.tier.RemoteSegment;
-import moldau.log.tier.RemoteSegment.State;
-import moldau.log.tier.SegmentNotes;
 import moldau.log.tier.SegmentObjects;
-import moldau.log.tier.StoreFault;
-import moldau.log.tier.TierCatalog;
-import moldau.log.tier.TierCompaction;
-import moldau.log.tier.TierExpiry;
-import moldau.log.tier.TierMap;
 import moldau.log.tier.TierReader;
-import moldau.log.tier.TieredId;
-import moldau.wire.Uuid;
-import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.Head;
-import moldau.wire.batch.Records;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static moldau.log.Written.NOW;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-
-
-
-/// A log and its tier on a store that fails, driven as a leader drives them.
-final class TieredLogTest {
-    private static final TieredId ID = new TieredId("orders", Written.TOPIC_ID, 3);
-    private static final LogSettings TIERED =
-            Written.SMALL.withRetention(-1, -1).withTiering(new Tiering(true, true, false, -1, 500, 0, -1));
-    private static final SegmentObjects.Form PLAIN = new SegmentObjects.Form("a/", 150, false, false, null, Map.of());
-
-    private final SimDisk disk = Written.disk();
-    private final TierCatalog catalog = new TierCatalog();
-    private FaultyStore store = new FaultyStore(0);
-    private SegmentObjects objects = new SegmentObjects(store, PLAIN, 0);
-    private Log log = Written.create(disk, TIERED);
-    private long ids;
-    private long nowMs = NOW;
-
-    private TierMap map() {
-        return new TierMap(catalog.segments(ID), log.tier().history());
-    }
-
-    private TierReader reader() {
-        return new TierReader(objects, 200);
-    }
-
-    private void write(ClosedSegment.Outline outline, SegmentNotes notes, SegmentObjects.Content content) {
-        var segment = RemoteSegment.begin(ID, new Uuid(7, ++ids), outline, notes, 1, ids);
-        catalog.apply(segment.started());
-        objects.write(segment, content);
-        catalog.apply(segment.becomes(State.COPIED, 1, nowMs));
-    }
-
-    /// Copies, compacts and deletes until all is done or the store fails.
-    private void tend() {
-        Written.flush(log);
-        tendWithoutFlush();
-    }
-
-    private void tendWithoutFlush() {
-        try {
-            for (ClosedSegment next; (next = log.tier().nextToCopy(nowMs)) != null; ) {
-                ClosedSegment closed = next;
-                write(closed.outline(), SegmentNotes.NONE, each -> {
-                    closed.read(each);
-                    return new SegmentObjects.Beside(closed.producers(), closed.outline().history(), closed.aborted());
-                });
-                log.tier().copiedEnd(map().reach(log.startOffset()));
-            }
-            if (log.settings().compacts()) compact();
-            for (RemoteSegment each : TierExpiry.needless(catalog.segments(ID), map(), log.earliestOffset(),
-                    Set.of())) {
-                catalog.apply(each.becomes(State.DELETING, 1, nowMs));
-                objects.delete(each);
-                catalog.apply(each.becomes(State.DELETED, 1, nowMs));
-            }
-        } catch (StoreFault _) {
-            // The next call goes on from what the catalog says.
-        }
-        log.removeOld(nowMs);
-        log.checkInvariants();
-    }
-
-    private void compact() {
-        try (var compaction = TierCompaction.ifDue(
-                reader(), map(), log.earliestOffset(), log.startOffset(), log.settings(), nowMs)) {
-            if (compaction == null) return;
-            for (var each : compaction.plan(new Cleaning.Limits(1000, 1 << 20),
-                    log.abortedTransactions(0, compaction.end()), log.tier().history(), nowMs)) {
-                write(each.outline(), SegmentNotes.COMPACTED, compaction.content(each));
-            }
-        }
-    }
-
-    /// What a reader of committed records sees: `key=value`, or the key alone for a tombstone.
-    private List<String> committed() {
-        var seen = new ArrayList<String>();
-        var records = new Records();
-        for (long offset = log.earliestOffset(); offset < log.lastStableOffset(); ) {
-            RemoteRun run = offset < log.startOffset()
-                    ? reader().read(map(), offset, log.abortedTransactions(offset, map().at(offset).to()))
-                    : new RemoteRun(offset, -1, Written.bytes(log.read(offset, 1, true, log.endOffset())),
-                            log.abortedTransactions(offset, log.endOffset()));
-            for (var all = new Batches().over(run.batches()); all.next(); offset = all.batch().nextOffset()) {
-                Batch batch = all.batch();
-                boolean isAborted = run.aborted().stream().anyMatch(each -> each.producerId() == batch.producerId()
-                        && each.firstOffset() <= batch.baseOffset() && batch.baseOffset() <= each.lastOffset());
-                for (records.over(batch); !isAborted && !batch.isControl() && records.next(); ) {
-                    seen.add(new String(records.keyBytes(), StandardCharsets.UTF_8) + (!records.hasValue() ? ""
-                            : "=" + new String(records.valueBytes(), StandardCharsets.UTF_8)));
-                }
-            }
-        }
-        return seen;
-    }
-
-    private void append(String record, Head head) {
-        String[] parts = record.split("=");
-        var builder = new BatchBuilder();
-        builder.append(nowMs, parts[0].getBytes(StandardCharsets.UTF_8),
-                parts.length == 1 ? null : parts[1].getBytes(StandardCharsets.UTF_8));
-        assertTrue(Written.append(log, builder.build(head)) instanceof Appended.At);
-        log.highWatermark(log.endOffset());
-    }
-
+/// What a tiered log copies, compacts and serves, also after crashes and on a full disk.
+final class TieredLogTest extends TieredLogFixture {
     /// Writes values and tombstones, some in transactions that span segments, and tends the tier in between.
     private void live(long seed, BiConsumer<List<String>, List<String>> compare) {
         var chance = new java.util.Random(seed);
@@ -265,10 +149,6 @@ final class TieredLogTest {
         }
     }
 
-    private void fill() {
-        for (int i = 0; i < 30; i++) append("k=" + i, Head.DEFAULT.withProducer(5, (short) 0, i));
-    }
-
     @Test
     void nothingLeavesTheDiskThatIsNotCopiedHoweverOldItIs() {
         log.settings(TIERED.withRetention(1, 1).withTiering(new Tiering(true, true, false, 1, 1, 0, -1)));
@@ -308,136 +188,6 @@ final class TieredLogTest {
         log.raiseStart(log.startOffset());
         log.removeOld(nowMs + 2000);
         assertEquals(30, log.earliestOffset());
-    }
-
-    @Test
-    void theStartAndTheEpochsOutliveARestartAndAMoveToAnotherDirectory() {
-        fill();
-        log.raiseStart(2);
-        tend();
-        long local = log.startOffset();
-        Written.close(log);
-        log = Written.reopened(disk, TIERED, new OpeningHints(true, 30, log.tier().deletedBefore(), 30, nowMs));
-        SimDisk other = Written.disk();
-        Log copy = Written.used(other, Succession.create(other, LogName.future(Written.PARTITION, Uuid.ONE), log,
-                nowMs));
-        copy.truncateFully(local, nowMs);
-        while (copy.endOffset() < 30) {
-            copy.appendAsFollower(Written.bytes(log.read(copy.endOffset(), 1000, true, 30)), 0, nowMs);
-            copy.write();
-        }
-        Succession.complete(copy, log);
-        for (Log each : List.of(log, copy)) {
-            assertEquals(List.of(2L, local), List.of(each.earliestOffset(), each.startOffset()));
-            assertEquals(0, each.epochAt(2));
-        }
-    }
-
-    /// Closes the log, and opens it with this entry of `log-start-offset-checkpoint`.
-    private void restart(long checkpoint) {
-        long end = log.endOffset();
-        Written.close(log);
-        log = Written.reopened(disk, log.settings(), new OpeningHints(true, end, checkpoint, end, nowMs));
-    }
-
-    @Test
-    void aStartIsConfirmedOnlyWhenItSurvivesACrash() {
-        fill();
-        tend();
-        log.raiseStart(2);
-        assertEquals(0, log.tier().confirmedStart());
-        assertTrue(log.wantsFlush(nowMs));
-        Written.flush(log);
-        assertEquals(2, log.tier().confirmedStart());
-        assertEquals(2, Written.reopened(disk, TIERED, OpeningHints.unclean(nowMs)).earliestOffset());
-    }
-
-    @Test
-    void whatApacheKafkaLeavesInTheCheckpointNeitherRaisesNorLowersTheStart() {
-        fill();
-        log.raiseStart(2);
-        tend();
-        List<String> before = committed();
-        restart(-1);
-        assertEquals(2, log.earliestOffset());
-
-        // It followed another Apache broker, whose disk begins later than its own.
-        restart(log.startOffset() + 1);
-        assertEquals(2, log.earliestOffset());
-        tend();
-        assertEquals(before, committed());
-    }
-
-    @Test
-    void aCheckpointOfApacheKafkaIsStillIgnoredWhenTheDiskHasMovedPastIt() {
-        fill();
-        tend();
-        long apaches = log.startOffset();
-        restart(apaches);
-        for (int i = 0; i < 30; i++) append("k=" + i, Head.DEFAULT.withProducer(6, (short) 0, i));
-        tend();
-        assertTrue(log.startOffset() > apaches);
-
-        restart(apaches);
-
-        assertEquals(0, log.earliestOffset());
-    }
-
-    @Test
-    void anUndeleteDoesNotBelieveTheCheckpointOfApacheKafka() {
-        fill();
-        tend();
-        long end = log.endOffset();
-        var apaches = new OpeningHints(true, end, log.startOffset(), end, nowMs);
-        var kept = new KeptLog(new Uuid(1, 2), log.partition());
-        Written.close(log);
-
-        kept.takeFound(disk, log.directory(), apaches);
-        log = Written.reopened(disk, log.settings(), kept.bringBack(disk, log.partition(), nowMs));
-
-        assertEquals(0, log.earliestOffset());
-        assertTrue(log.startOffset() > 0);
-    }
-
-    @Test
-    void aCheckpointBelowTheDiskComesFromABrokerThatServesTheTier() {
-        fill();
-        tend();
-        restart(3);
-        assertEquals(3, log.earliestOffset());
-    }
-
-    @Test
-    void segmentsThatApacheKafkaHasGivenUpDoNotTakeTheTierWithThem() {
-        fill();
-        tend();
-        log.settings(TIERED.withTiering(new Tiering(true, false, false, -1, -1, 0, -1)));
-        restart(log.segments.active().baseOffset);
-        assertNotNull(log.removeOld(nowMs));
-        assertEquals(0, log.earliestOffset());
-    }
-
-    @Test
-    void whatIsCompactedAfterApacheKafkaForgotTheEpochsCountsForEveryReplica() {
-        log.settings(TIERED.withCleanup(false, true));
-        fill();
-        tend();
-        var otherReplica = new TreeMap<>(log.tier().history());
-        long end = map().end();
-        log.epochs.truncateStart(log.startOffset());
-        tend();
-        assertEquals(0, map().at(0).segment().epochAt(0));
-        assertTrue(map().at(0).segment().notes().isCompacted());
-        assertEquals(end, new TierMap(catalog.segments(ID), otherReplica).reach(0));
-    }
-
-    @Test
-    void aBrokerWithoutTheStoreExpiresItsDiskAndLeavesTheTierAlone() {
-        fill();
-        tend();
-        log.settings(TIERED.withRetention(1000, -1).withTiering(TIERED.tiering().withoutCopies()));
-        log.removeOld(nowMs + 2000);
-        assertEquals(List.of(0L, 30L), List.of(log.earliestOffset(), log.startOffset()));
     }
 
     @Test
