@@ -36,6 +36,8 @@ public final class Member implements AutoCloseable {
     private Format.Quorum quorum = Format.Quorum.None.FIXED;
     private short metadataVersion = Features.METADATA_LATEST;
     private final List<MetadataRecord> users = new ArrayList<>();
+    private String clusterId = RunningNode.CLUSTER;
+    private Path installation;
     private Process process;
     private int starts;
 
@@ -103,6 +105,18 @@ public final class Member implements AutoCloseable {
         return this;
     }
 
+    /// From the next start on, the node is formatted and run by the scripts of this clone or package.
+    public Member installedIn(Path directory) {
+        installation = directory;
+        return this;
+    }
+
+    /// The node belongs to another cluster than all other members.
+    public Member inCluster(String id) {
+        clusterId = id;
+        return this;
+    }
+
     /// Its cluster is made by an older release.
     ///
     /// @param release such as `3.6`
@@ -134,11 +148,12 @@ public final class Member implements AutoCloseable {
         starts++;
         try {
             Files.createDirectories(home);
-            format();
             Path file = home.resolve("server.properties");
             var lines = new ArrayList<String>();
             settings.forEach((key, value) -> lines.add(key + "=" + value));
             Files.write(file, lines);
+            if (installation == null) format();
+            else formatByScript(file);
             process = new ProcessBuilder(command(file))
                     .redirectErrorStream(true).redirectOutput(log().toFile()).start();
         } catch (IOException e) {
@@ -162,7 +177,8 @@ public final class Member implements AutoCloseable {
                     "--sun-misc-unsafe-memory-access=allow", "-cp", JavaCommand.classPath(), "kafka.Kafka",
                     file.toString());
         }
-        String launcher = System.getProperty("moldau.launcher", "");
+        String launcher = installation == null ? System.getProperty("moldau.launcher", "")
+                : installation.resolve("moldau").toString();
         return launcher.isEmpty() ? JavaCommand.server(List.of(), "server", "start", "-c", file.toString())
                 : List.of(launcher, "server", "start", "-c", file.toString());
     }
@@ -176,10 +192,15 @@ public final class Member implements AutoCloseable {
             if (!directories.isUnformatted()) return;
             var records = new ArrayList<>(Bootstrap.atFormat(metadataVersion));
             records.addAll(users);
-            new Format(world, new Format.Wish(RunningNode.CLUSTER, read.nodeId(), read.isController(),
+            new Format(world, new Format.Wish(clusterId, read.nodeId(), read.isController(),
                     quorum, records, false))
                     .run(directories);
         }
+    }
+
+    private void formatByScript(Path file) {
+        if (Files.exists(home.resolve("data/meta.properties"))) return;
+        tell(installation.resolve("bin/kafka-storage.sh").toString(), "format", "-t", clusterId, "-c", file.toString());
     }
 
     private void await(String line) throws IOException {
@@ -280,6 +301,10 @@ public final class Member implements AutoCloseable {
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    public long pid() {
+        return process.pid();
     }
 
     public boolean isRunning() {

@@ -30,7 +30,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 ///   apart:   clients, brokers ── front ──► broker ── back ──► the only controller
 ///   voting:  clients, brokers ── front ──► node ◄── back ──► controllers of the other nodes
 /// ```
-final class Cluster implements AutoCloseable {
+public final class Cluster implements AutoCloseable {
     static final String TOPIC = "torture";
     private static final int CONTROLLER_ID = 100;
     private static final int DISK_MB = 128;
@@ -52,7 +52,13 @@ final class Cluster implements AutoCloseable {
     /// @param isVoting every node is broker and voter; else the controller is a node of its own
     /// @param isDirect without proxies and small disks
     /// @param settings of every node
-    record Plan(Make make, int brokers, boolean isVoting, boolean isDirect, Map<String, String> settings) {
+    /// @param diskMegabytes the size of each small disk
+    public record Plan(Make make, int brokers, boolean isVoting, boolean isDirect, Map<String, String> settings,
+            int diskMegabytes) {
+        Plan(Make make, int brokers, boolean isVoting, boolean isDirect, Map<String, String> settings) {
+            this(make, brokers, isVoting, isDirect, settings, DISK_MB);
+        }
+
         Plan(Make make, int brokers, boolean isVoting) {
             this(make, brokers, isVoting, false, Map.of());
         }
@@ -60,8 +66,8 @@ final class Cluster implements AutoCloseable {
 
     /// @param back all ways between it and the quorum, in and out
     /// @param disk where its data lies, if that is a small file system of its own; else null
-    record Broker(Member member, Ports ports, List<Proxy> back, Path disk) {
-        int id() {
+    public record Broker(Member member, Ports ports, List<Proxy> back, Path disk) {
+        public int id() {
             return member.id();
         }
 
@@ -101,7 +107,7 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    Cluster(Path dir, Plan plan) {
+    public Cluster(Path dir, Plan plan) {
         this.plan = plan;
         var ports = new ArrayList<Ports>();
         for (int i = 0; i < plan.brokers(); i++) {
@@ -177,10 +183,10 @@ final class Cluster implements AutoCloseable {
     }
 
     /// Null where this user may not mount one.
-    private static Path smallDisk(Path data) {
+    private Path smallDisk(Path data) {
         try {
             Files.createDirectories(data);
-            int exit = new ProcessBuilder("mount", "-t", "tmpfs", "-o", "size=" + DISK_MB + "m", "tmpfs",
+            int exit = new ProcessBuilder("mount", "-t", "tmpfs", "-o", "size=" + plan.diskMegabytes() + "m", "tmpfs",
                     data.toString()).redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor();
             return exit == 0 ? data : null;
@@ -191,7 +197,7 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    Cluster start() {
+    public Cluster start() {
         try {
             if (controller != null) controller.launch();
             for (Broker each : brokers) each.member().launch();
@@ -212,23 +218,23 @@ final class Cluster implements AutoCloseable {
         return plan.isVoting();
     }
 
-    List<Broker> brokers() {
+    public List<Broker> brokers() {
         return brokers;
     }
 
     /// All processes.
-    List<Member> members() {
+    public List<Member> members() {
         var all = new ArrayList<Member>();
         if (controller != null) all.add(controller);
         for (Broker each : brokers) all.add(each.member());
         return all;
     }
 
-    Broker broker(int id) {
+    public Broker broker(int id) {
         return brokers.get(id - 1);
     }
 
-    String bootstrap() {
+    public String bootstrap() {
         return String.join(",",
                 brokers.stream().map(each -> "127.0.0.1:" + each.ports().known()).toList());
     }
@@ -252,7 +258,7 @@ final class Cluster implements AutoCloseable {
         NewLeaders.await(admin(), TOPIC, assignment.size());
     }
 
-    Admin admin() {
+    public Admin admin() {
         if (admin == null) admin = Admin.create(Map.of("bootstrap.servers", bootstrap()));
         return admin;
     }
@@ -270,7 +276,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /// The voter that leads the quorum; asks until somebody answers. Only where all vote.
-    Broker activeController() throws Exception {
+    public Broker activeController() throws Exception {
         while (true) {
             try {
                 int leader = admin().describeMetadataQuorum().quorumInfo()
@@ -296,7 +302,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /// Lines of all nodes that tell of a bug.
-    List<String> errors() {
+    public List<String> errors() {
         var errors = new ArrayList<String>();
         for (Member each : members()) errors.addAll(each.errors());
         // That is no bug: a fault filled the disk, and whoever runs the node is told.

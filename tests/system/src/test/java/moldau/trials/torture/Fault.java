@@ -8,7 +8,7 @@ import moldau.trials.torture.Proxy.Weather;
 
 /// What may befall a cluster. All of them leave what is in the page cache, so nothing that was
 /// acknowledged may be lost, whatever happens to how many at once.
-enum Fault {
+public enum Fault {
     /// `kill -9`, and started again.
     KILL,
     /// The active controller in the same way, and the broker that it is where brokers vote.
@@ -40,7 +40,7 @@ enum Fault {
     private static final long ROLL_NANOS_MAX = TimeUnit.SECONDS.toNanos(90);
 
     /// `-Dtorture.faults=KILL,FREEZE` leaves out all others.
-    boolean isPossible(Cluster cluster) {
+    public boolean isPossible(Cluster cluster) {
         String wanted = System.getProperty("torture.faults", name());
         if (!List.of(wanted.split(",")).contains(name())) return false;
         return switch (this) {
@@ -65,7 +65,7 @@ enum Fault {
         return this == KILL_ALL || this == ROLL;
     }
 
-    void begin(Cluster cluster, Broker it) throws Exception {
+    public void begin(Cluster cluster, Broker it) throws Exception {
         switch (this) {
             case KILL -> it.member().kill();
             case KILL_CONTROLLER -> controller(cluster, it).kill();
@@ -92,7 +92,7 @@ enum Fault {
     }
 
     /// Does not wait for who starts: another may be needed for that whose turn comes after.
-    void end(Cluster cluster, Broker it) {
+    public void end(Cluster cluster, Broker it) {
         switch (this) {
             case KILL, RESTART -> launch(List.of(it.member()));
             case KILL_CONTROLLER -> launch(List.of(controller(cluster, it)));

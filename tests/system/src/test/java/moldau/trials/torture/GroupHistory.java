@@ -9,7 +9,7 @@ import org.apache.kafka.common.TopicPartition;
 
 /// What a group of consumers was given and promised. What was acknowledged of its commits is never
 /// forgotten (I56), and of what it has passed over somebody was given every record (I58).
-final class GroupHistory {
+public final class GroupHistory {
     private final Map<TopicPartition, BitSet> delivered = new HashMap<>();
     private final Map<TopicPartition, Long> committed = new HashMap<>();
     private final List<String> oddities = new ArrayList<>();
@@ -33,7 +33,7 @@ final class GroupHistory {
     }
 
     /// The least at which whoever asks from now on may be told to go on.
-    synchronized long promised(TopicPartition of) {
+    public synchronized long promised(TopicPartition of) {
         return committed.getOrDefault(of, 0L);
     }
 
@@ -47,14 +47,14 @@ final class GroupHistory {
     }
 
     /// Whether the group has committed all before these offsets.
-    boolean hasCommitted(Map<TopicPartition, Long> ends) {
+    public boolean hasCommitted(Map<TopicPartition, Long> ends) {
         return ends.entrySet().stream().allMatch(each -> promised(each.getKey()) >= each.getValue());
     }
 
     /// Everything that may not be.
     ///
     /// @param ends all before was committed
-    synchronized List<String> judge(Map<TopicPartition, Long> ends) {
+    public synchronized List<String> judge(Map<TopicPartition, Long> ends) {
         var found = new ArrayList<>(oddities);
         ends.forEach((of, end) -> {
             int missing = delivered.getOrDefault(of, new BitSet()).nextClearBit(0);

@@ -17,28 +17,37 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 
 /// A group of Apache Kafka's consumers that come and go. Each commits what it has read, and whoever is
 /// given a partition goes on where the group is; [GroupHistory] judges.
-final class GroupReaders implements AutoCloseable {
+public final class GroupReaders implements AutoCloseable {
     private static final String GROUP = "torturers";
     private static final Duration POLL = Duration.ofMillis(200);
 
-    private final String bootstrap;
+    private final Map<String, Object> settings = new HashMap<>();
+    private final String topic;
     private final History history;
     private final GroupHistory group;
     private final List<Member> members = new ArrayList<>();
 
     GroupReaders(String bootstrap, History history, GroupHistory group) {
-        this.bootstrap = bootstrap;
+        this(bootstrap, Cluster.TOPIC, Map.of("group.id", GROUP), history, group);
+    }
+
+    /// @param more settings of the consumers, with `group.id`
+    public GroupReaders(String bootstrap, String topic, Map<String, String> more, History history, GroupHistory group) {
+        settings.putAll(more);
+        settings.putAll(Map.of("bootstrap.servers", bootstrap, "auto.offset.reset", "earliest",
+                "enable.auto.commit", "false"));
+        this.topic = topic;
         this.history = history;
         this.group = group;
     }
 
     /// One more member.
-    void join() {
+    public void join() {
         members.add(new Member());
     }
 
     /// The member that has been here longest goes, in good order, and another comes.
-    void change() {
+    public void change() {
         for (Member each : members) {
             if (each.stopped) continue;
             each.stopped = true;
@@ -53,11 +62,9 @@ final class GroupReaders implements AutoCloseable {
         private KafkaConsumer<String, String> consumer;
 
         private void run() {
-            Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap, "group.id", GROUP,
-                    "auto.offset.reset", "earliest", "enable.auto.commit", "false");
             try (var it = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
                 consumer = it;
-                it.subscribe(List.of(Cluster.TOPIC), this);
+                it.subscribe(List.of(topic), this);
                 while (!stopped) {
                     ConsumerRecords<String, String> some = it.poll(POLL);
                     if (!some.isEmpty()) commit(read(some));

@@ -13,7 +13,7 @@ import org.apache.kafka.common.TopicPartition;
 ///
 /// A value is `writer-number`; a writer sends its numbers to one partition in rising order, and each
 /// once: the producer's retries are the idempotent producer's.
-final class History {
+public final class History {
     private static final int SHOWN_MAX = 10;
 
     private final Map<TopicPartition, Map<Long, String>> acknowledged = new TreeMap<>(Order.BY_NAME);
@@ -32,11 +32,11 @@ final class History {
         }
     }
 
-    synchronized void sent(String value, TopicPartition to) {
+    public synchronized void sent(String value, TopicPartition to) {
         sent.put(value, to);
     }
 
-    synchronized void acknowledged(String value, TopicPartition where, long offset) {
+    public synchronized void acknowledged(String value, TopicPartition where, long offset) {
         acknowledgedCount++;
         String before = acknowledged.computeIfAbsent(where, _ -> new HashMap<>()).put(offset, value);
         if (before != null) {
@@ -45,7 +45,7 @@ final class History {
     }
 
     /// @param position where the reader was: what comes first may not be behind it
-    synchronized void read(TopicPartition from, long position, long offset, String value) {
+    public synchronized void read(TopicPartition from, long position, long offset, String value) {
         if (position >= 0 && offset != position) {
             odd("read " + from + "@" + offset + " where " + position + " came next");
         }
@@ -55,18 +55,18 @@ final class History {
         }
     }
 
-    synchronized void odd(String what) {
+    public synchronized void odd(String what) {
         oddities.add(what);
     }
 
-    synchronized int acknowledgedCount() {
+    public synchronized int acknowledgedCount() {
         return acknowledgedCount;
     }
 
     /// Everything that may not be.
     ///
     /// @param log values by offset, as the partition has them in the end
-    synchronized List<String> judge(Map<TopicPartition, TreeMap<Long, String>> log) {
+    public synchronized List<String> judge(Map<TopicPartition, TreeMap<Long, String>> log) {
         var found = new ArrayList<>(oddities);
         acknowledged.forEach((where, values) -> values.forEach((offset, value) -> {
             String there = log.getOrDefault(where, new TreeMap<>()).get(offset);

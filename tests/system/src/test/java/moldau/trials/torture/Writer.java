@@ -10,12 +10,13 @@ import org.apache.kafka.common.serialization.StringSerializer;
 
 /// Sends numbers to one partition with an idempotent producer of Apache Kafka, `acks=all`, settings as
 /// they come, and notes what becomes of them. A producer that breaks is replaced, under a new name.
-final class Writer implements AutoCloseable {
+public final class Writer implements AutoCloseable {
     private static final long EVERY_MS = 5;
 
     private final String bootstrap;
     private final TopicPartition to;
     private final History history;
+    private final long everyMs;
     private final Thread thread;
     private volatile boolean stopped;
     private volatile boolean broken;
@@ -27,6 +28,12 @@ final class Writer implements AutoCloseable {
     private int refused;
 
     Writer(String bootstrap, TopicPartition to, History history) {
+        this(bootstrap, to, history, EVERY_MS);
+    }
+
+    /// @param everyMs the pause between two records
+    public Writer(String bootstrap, TopicPartition to, History history, long everyMs) {
+        this.everyMs = everyMs;
         this.bootstrap = bootstrap;
         this.to = to;
         this.history = history;
@@ -48,9 +55,9 @@ final class Writer implements AutoCloseable {
         }
     }
 
-    private static void pause() {
+    private void pause() {
         try {
-            TimeUnit.MILLISECONDS.sleep(EVERY_MS);
+            TimeUnit.MILLISECONDS.sleep(everyMs);
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
@@ -96,7 +103,7 @@ final class Writer implements AutoCloseable {
     }
 
     /// Sends that failed for good, though the client retried for two minutes.
-    synchronized int refused() {
+    public synchronized int refused() {
         return refused;
     }
 
