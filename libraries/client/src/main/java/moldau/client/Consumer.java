@@ -29,6 +29,7 @@ import moldau.client.engine.ReadingMember;
 import moldau.client.engine.consumer.AddedPartitions;
 import moldau.client.engine.consumer.CommittedOffsetLookup;
 import moldau.client.engine.consumer.ConsumerSettingsCheck;
+import moldau.client.engine.consumer.HandedOut;
 import moldau.client.engine.consumer.OffsetCommitter;
 import moldau.client.engine.consumer.PartitionHandover;
 import moldau.client.engine.consumer.ReadPosition;
@@ -77,8 +78,8 @@ public final class Consumer implements AutoCloseable {
     private boolean isClosing;
     private boolean closed;
 
-    private Consumer(
-            Links links, Settings settings, Shape<?> shape, GroupMember.Protocol protocol, ConsumerObserver observer) {
+    private Consumer(Links links, Settings settings, HandedOut<?> handedOut, GroupMember.Protocol protocol,
+            ConsumerObserver observer) {
         this.links = links;
         this.settings = settings;
         this.observer = observer;
@@ -87,7 +88,7 @@ public final class Consumer implements AutoCloseable {
         var context = new ConsumerContext(links, leaders, inbox, settings, observer);
         var coordinator = new CoordinatorFinder(context);
         this.groupId = context.groupId();
-        this.fetching = new RecordFetcher(context, shape);
+        this.fetching = new RecordFetcher(context, handedOut);
         this.handover = new PartitionHandover(context, fetching);
         this.member = protocol.member(context, coordinator, handover);
         this.subscription = new TopicSubscription(context, member);
@@ -301,20 +302,33 @@ public final class Consumer implements AutoCloseable {
     /// As above, with somebody who counts what the consumer does.
     public static Consumer open(World lent, Map<String, String> settings, Shape<?> shape, List<Assignor> assignors,
             ConsumerObserver observer) {
-        GroupMember.Protocol bySettings = (context, coordinator, held) ->
-                ConsumerSettingsCheck.isOfBroker(context.settings()) ? new HeartbeatMember(context, coordinator, held)
-                        : new ClassicMember(context, coordinator, held, assignors);
-        return openAs(lent, settings, shape, bySettings, observer);
+        return openAs(lent, settings, shape, bySettings(assignors), observer);
     }
 
-    /// As above, as a member by a protocol that the caller brings along; Streams does.
+    /// Opens a consumer whose [#poll(Duration, BiConsumer)] hands out whole batches.
+    public static Consumer openForBatches(Map<String, String> settings, WholeBatches<?> shape) {
+        return create(null, settings, new HandedOut.AsBatches<>(shape), bySettings(List.of()), ConsumerObserver.NONE);
+    }
+
+    private static GroupMember.Protocol bySettings(List<Assignor> assignors) {
+        return (context, coordinator, held) ->
+                ConsumerSettingsCheck.isOfBroker(context.settings()) ? new HeartbeatMember(context, coordinator, held)
+                        : new ClassicMember(context, coordinator, held, assignors);
+    }
+
+    /// Opens a consumer that is a member by a protocol that the caller brings along; Streams does.
     public static Consumer openAs(World lent, Map<String, String> settings, Shape<?> shape,
+            GroupMember.Protocol protocol, ConsumerObserver observer) {
+        return create(lent, settings, new HandedOut.AsRecords<>(shape), protocol, observer);
+    }
+
+    private static Consumer create(World lent, Map<String, String> settings, HandedOut<?> handedOut,
             GroupMember.Protocol protocol, ConsumerObserver observer) {
         Settings checked = Settings.parse(ConsumerSettings.TABLE, settings).orThrow();
         ConsumerSettingsCheck.check(checked);
         IgnoredClientSettings.warn(IgnoredClientSettings.CONSUMER, checked);
         Links links = Links.of(lent, checked, checked.get(ConsumerSettings.DEFAULT_API_TIMEOUT_MS));
-        return new Consumer(links, checked, shape, protocol, observer);
+        return new Consumer(links, checked, handedOut, protocol, observer);
     }
 
     /// Asks for what is not here, over the same connections; not to be closed.

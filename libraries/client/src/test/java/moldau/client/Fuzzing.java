@@ -5,6 +5,7 @@ import java.util.List;
 import moldau.base.sim.Decoder;
 import moldau.base.sim.Decoders;
 import moldau.client.engine.consumer.FetchedBatches;
+import moldau.client.engine.consumer.HandedOut;
 import moldau.client.engine.group.GroupBytes;
 import moldau.wire.Errors;
 import moldau.wire.batch.BatchBuilder;
@@ -60,7 +61,8 @@ public final class Fuzzing {
         var partition = new TopicPartition("t", 0);
         var aborted = List.of(new AbortedTxn(7, 4));
         try (var records = new Records()) {
-            var chunk = new FetchedBatches<>(partition, ByteBuffer.wrap(bytes), 1, aborted, checksCrcs, Shape.RECEIVED);
+            var chunk = new FetchedBatches<>(partition, ByteBuffer.wrap(bytes), 1, aborted, checksCrcs,
+                    new HandedOut.AsRecords<>(Shape.RECEIVED));
             long position = chunk.position();
             while (chunk.next(records) != null) {
                 if (chunk.position() < position) throw new AssertionError("back to " + chunk.position());

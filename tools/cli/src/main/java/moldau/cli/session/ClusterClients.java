@@ -9,8 +9,8 @@ import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Producer;
 import moldau.client.Refused;
-import moldau.client.Shape;
 import moldau.client.Unreachable;
+import moldau.client.WholeBatches;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
@@ -148,9 +148,9 @@ public final class ClusterClients implements AutoCloseable {
         return Consumer.open(with(chosen));
     }
 
-    /// As above, for a consumer that gives its records another shape.
-    public Consumer consumer(Map<String, String> chosen, Shape<?> shape) {
-        return Consumer.open(null, with(chosen), shape, List.of());
+    /// As above, for a consumer that hands out whole batches.
+    public Consumer batchConsumer(Map<String, String> chosen, WholeBatches<?> shape) {
+        return Consumer.openForBatches(with(chosen), shape);
     }
 
     /// What a command likes better than a client's default, for the clients that are opened from now on. What the

@@ -75,7 +75,7 @@ final class TopicSource {
     }
 
     synchronized Consumer consumer(WholeBatches<?> shape, int batchesMax) {
-        return cluster.consumer(Map.of("isolation.level", "read_committed", "auto.offset.reset", "none",
+        return cluster.batchConsumer(Map.of("isolation.level", "read_committed", "auto.offset.reset", "none",
                 "enable.auto.commit", "false", "max.poll.records", Integer.toString(batchesMax)), shape);
     }
 

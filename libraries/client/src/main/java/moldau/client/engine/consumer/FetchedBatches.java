@@ -10,7 +10,6 @@ import moldau.base.fault.Malformed;
 import moldau.client.Refused;
 import moldau.client.Shape;
 import moldau.client.TopicPartition;
-import moldau.client.WholeBatches;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
@@ -35,6 +34,8 @@ public final class FetchedBatches<R> {
     private final boolean checkCrcs;
     private final ArrayList<AbortedTxn> aborted;
     private final Set<Long> aborting = new HashSet<>();
+    private final HandedOut<R> handedOut;
+    /// Null if whole batches are handed out.
     private final Shape<R> shape;
     /// What the batch that is open has from `startOffset` on, and where each lies; `next` is handed out next.
     private final ArrayList<R> opened = new ArrayList<>();
@@ -65,8 +66,9 @@ public final class FetchedBatches<R> {
     /// @param startOffset records before it are left out
     /// @param aborted null unless only committed records are wanted
     public FetchedBatches(TopicPartition partition, ByteBuffer bytes, long startOffset, List<AbortedTxn> aborted,
-            boolean checkCrcs, Shape<R> shape) {
-        this.shape = shape;
+            boolean checkCrcs, HandedOut<R> handedOut) {
+        this.handedOut = handedOut;
+        this.shape = handedOut instanceof HandedOut.AsRecords<R> records ? records.shape() : null;
         this.partition = partition;
         this.startOffset = startOffset;
         this.checkCrcs = checkCrcs;
@@ -205,8 +207,8 @@ public final class FetchedBatches<R> {
         }
         leaderEpoch = batch.leaderEpoch();
         if (isLeftOut(batch, records)) return;
-        if (shape instanceof WholeBatches<R> whole) {
-            opened.add(whole.of(partition, batch));
+        if (handedOut instanceof HandedOut.AsBatches<R> whole) {
+            opened.add(whole.shape().of(partition, batch));
             offsets[0] = batch.lastOffset();
             bytesOpened += batch.size();
         } else {

@@ -17,7 +17,6 @@ import moldau.base.Endpoint;
 import moldau.base.settings.Settings;
 import moldau.client.Admin;
 import moldau.client.Refused;
-import moldau.client.Shape;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.config.ConnectionSettings;
@@ -60,7 +59,7 @@ public final class RecordFetcher {
     private final ConsumerObserver observer;
     private final boolean hasGroup;
     private final Settings settings;
-    private final Shape<?> shape;
+    private final HandedOut<?> handedOut;
     private final byte isolation;
     private final long backoffMs;
     private final String reset;
@@ -77,8 +76,8 @@ public final class RecordFetcher {
     private boolean pictureAsked;
     private long pictureNotBeforeMs;
 
-    public RecordFetcher(ConsumerContext context, Shape<?> shape) {
-        this.shape = shape;
+    public RecordFetcher(ConsumerContext context, HandedOut<?> handedOut) {
+        this.handedOut = handedOut;
         this.links = context.links();
         this.leaders = context.leaders();
         this.inbox = context.inbox();
@@ -487,7 +486,7 @@ public final class RecordFetcher {
             }
             var batches = new FetchedBatches<>(wanted.of, row.records(), wanted.offset(),
                     isolation == COMMITTED ? row.abortedTransactions() : null,
-                    settings.get(ConsumerSettings.CHECK_CRCS), shape);
+                    settings.get(ConsumerSettings.CHECK_CRCS), handedOut);
             reading.add(batches);
             return batches;
         } else if (error == Errors.OFFSET_OUT_OF_RANGE) {

@@ -134,7 +134,8 @@ final class FetchedBatchesTest {
     }
 
     private FetchedBatches<Received> chunk(long startOffset, List<AbortedTxn> aborted, ByteBuffer bytes) {
-        return new FetchedBatches<>(PARTITION, bytes, startOffset, aborted, true, Shape.RECEIVED);
+        return new FetchedBatches<>(PARTITION, bytes, startOffset, aborted, true,
+                new HandedOut.AsRecords<>(Shape.RECEIVED));
     }
 
     private List<String> values(FetchedBatches<Received> chunk) {
