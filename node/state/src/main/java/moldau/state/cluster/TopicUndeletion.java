@@ -81,8 +81,10 @@ final class TopicUndeletion {
         if (isr.isEmpty()) isr = Ids.of(running.get(0));
         int leader = isr.has(was.leader()) ? was.leader() : isr.get(0);
         boolean needsElr = image.isElrEnabled() && isr.size() < Math.min(minIsr, replicas.size());
+        // A reassignment that has lost a new replica would end by removing an old one with nothing in its place.
+        Ids removing = replicas.hasAll(was.adding()) ? was.removing().where(replicas::has) : Ids.NONE;
         return new PartitionImage(replicas, replicas.toList().stream().map(was::directory).toList(), isr,
-                was.removing().where(replicas::has), was.adding().where(replicas::has),
+                removing, was.adding().where(replicas::has),
                 needsElr ? complete.without(isr).sorted() : Ids.NONE, Ids.NONE, leader, PartitionImage.RECOVERED,
                 topic.nextLeaderEpoch(), Math.max(was.partitionEpoch() + 1, topic.nextLeaderEpoch()));
     }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.message.AlterPartitionReassignmentsRequest;
 import moldau.wire.message.AssignReplicasToDirsRequest;
 import moldau.wire.message.AssignReplicasToDirsRequest.KeptReport;
 import moldau.wire.message.BrokerRegistrationRequest;
@@ -134,6 +135,22 @@ final class TopicUndeletionTest {
         undelete();
 
         assertEquals(Ids.of(3), stage.partition("orders", 0).isr());
+    }
+
+    @Test
+    void aReassignmentWhoseNewBrokerIsGoneRemovesNoReplica() {
+        restart(4, true);
+        var move = new AlterPartitionReassignmentsRequest.Partition(0, List.of(2, 3, 4));
+        stage.ask(it -> it.alterPartitionReassignments(AlterPartitionReassignmentsRequest.DEFAULT
+                .withTopics(List.of(new AlterPartitionReassignmentsRequest.Topic("orders", List.of(move))))));
+        assertEquals(Ids.of(1), stage.partition("orders", 0).removing());
+        delete(false);
+        stage.ask(it -> it.unregisterBroker(UnregisterBrokerRequest.DEFAULT.withBrokerId(4)));
+
+        undelete();
+
+        assertEquals(Ids.of(1, 2, 3), stage.partition("orders", 0).replicas().sorted());
+        assertEquals(Ids.NONE, stage.partition("orders", 0).removing());
     }
 
     @Test
