@@ -156,8 +156,10 @@ public final class MirrorLoop implements Component {
         if (isManager) abandoned.tick(target, mirrors);
         Map<String, MirrorDefinition> ours = isManager ? mirrors : Map.of();
         managers.entrySet().removeIf(each -> {
-            if (!ours.containsKey(each.getKey())) each.getValue().close();
-            return !ours.containsKey(each.getKey());
+            MirrorDefinition mirror = ours.get(each.getKey());
+            boolean ends = mirror == null || each.getValue().holdsUp(mirror);
+            if (ends) each.getValue().close();
+            return ends;
         });
         var notes = new ArrayList<MirrorReport.Note>();
         ours.forEach((name, mirror) -> {

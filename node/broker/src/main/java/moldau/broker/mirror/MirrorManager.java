@@ -78,6 +78,7 @@ final class MirrorManager {
             boolean hurries = mirror.phase() == MirrorPhase.PROMOTING || mirror.phase() == MirrorPhase.CLOSING;
             dueMs = shard.clock().nowMs() + (hurries ? PROMOTION_ROUND_MS : ROUND_MS);
             isBusy = false;
+            if (isClosed) close();
         }), shard.loop());
     }
 
@@ -132,8 +133,15 @@ final class MirrorManager {
         return notes.values().stream().flatMap(each -> each.of(mirror).stream()).distinct().toList();
     }
 
+    /// Whether a round that asks the source is holding up a failover. Each of its many requests may wait for a source
+    /// that is gone, so a new manager takes over. What this one still sends is as harmless as any late request.
+    boolean holdsUp(MirrorDefinition mirror) {
+        return isBusy && mirror.phase().isOver() && !last.phase().isOver();
+    }
+
+    /// A step that is under way would connect again, so the connections are closed when it has ended.
     void close() {
         isClosed = true;
-        if (source != null) source.close();
+        if (source != null && !isBusy) source.close();
     }
 }
