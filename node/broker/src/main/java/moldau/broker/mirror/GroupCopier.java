@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import moldau.base.Clock;
 import moldau.base.Printable;
 import moldau.broker.mirror.GroupOffsetReader.Committed;
 import moldau.log.TopicPartition;
 import moldau.wire.Errors;
-import moldau.wire.batch.Batch;
 import moldau.wire.message.FindCoordinatorRequest;
 import moldau.wire.message.FindCoordinatorResponse;
 import moldau.wire.message.OffsetCommitRequest;
@@ -75,8 +75,7 @@ final class GroupCopier {
             MirrorProgress here = progress.get(partition);
             if (here == null || here.state() == MirrorProgress.State.STOPPED) return;
             boolean fits = committed.offset() <= here.end();
-            within.put(partition, fits ? new Committed(committed.offset(), Batch.NO_LEADER_EPOCH, committed.metadata())
-                    : new Committed(here.end(), Batch.NO_LEADER_EPOCH, ""));
+            within.put(partition, fits ? committed.withoutEpoch() : committed.movedTo(here.end()));
         });
         return within;
     }
@@ -96,6 +95,12 @@ final class GroupCopier {
         String what = "cannot commit the offsets of group " + Printable.escape(group);
         copied.remove(group);
         MirrorFailure.check(at.errorCode(), what);
+        if (wanted.values().stream().anyMatch(Committed::isShare)) {
+            BiPredicate<Committed, Committed> stays = (present, next) -> hasMovedOn(mirror, present, next);
+            return ShareStarts.write(target, at.nodeId(), group, wanted, stays, notes).thenAccept(isDone -> {
+                if (isDone) copied.put(group, wanted);
+            });
+        }
         return GroupOffsetReader.of(target, at.nodeId(), group, _ -> true, false).thenCompose(present -> {
             var topics = new TreeMap<String, List<OffsetCommitRequest.Partition>>();
             wanted.forEach((partition, next) -> {

@@ -1,15 +1,14 @@
 package moldau.broker.mirror;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import moldau.base.Printable;
 import moldau.log.TopicPartition;
+import moldau.wire.batch.Batch;
 import moldau.wire.message.ListGroupsRequest;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.message.OffsetFetchRequest;
@@ -23,7 +22,17 @@ final class GroupOffsetReader {
 
     private GroupOffsetReader() {}
 
-    record Committed(long offset, int leaderEpoch, String metadata) {}
+    /// @param isShare whether it is the start offset of a share group
+    record Committed(long offset, int leaderEpoch, String metadata, boolean isShare) {
+        /// Returns another offset for the same kind of group.
+        Committed movedTo(long other) {
+            return new Committed(other, Batch.NO_LEADER_EPOCH, "", isShare);
+        }
+
+        Committed withoutEpoch() {
+            return new Committed(offset, Batch.NO_LEADER_EPOCH, metadata, isShare);
+        }
+    }
 
     /// Returns the offsets that all groups have for the topics that `isWanted` accepts, by group.
     ///
@@ -31,22 +40,18 @@ final class GroupOffsetReader {
     static CompletableFuture<Map<String, Map<TopicPartition, Committed>>> all(
             BrokerCalls cluster, Predicate<String> isWanted, boolean isStable, MirrorNotes notes) {
         var found = new TreeMap<String, Map<TopicPartition, Committed>>();
-        var shares = new TreeSet<String>();
         return Steps.each(cluster.brokers(), Integer.MAX_VALUE, broker -> Steps.noting(
                 cluster.ask(broker, ListGroupsRequest.DEFAULT, ListGroupsResponse.class).thenCompose(listed -> {
                     MirrorFailure.check(listed.errorCode(), "the groups of broker " + broker);
-                    var groups = new ArrayList<String>();
-                    for (ListGroupsResponse.Group each : listed.groups()) {
-                        (each.groupType().equalsIgnoreCase("share") ? shares : groups).add(each.groupId());
-                    }
-                    return Steps.each(groups, AT_ONCE, group -> Steps.noting(
-                            of(cluster, broker, group, isWanted, isStable).thenAccept(offsets -> {
-                                if (!offsets.isEmpty()) found.put(group, offsets);
-                            }), notes::problem));
-                }), notes::problem)).thenApply(_ -> {
-                    if (!shares.isEmpty()) notes.notCopied("the progress of share groups: " + MirrorNotes.some(shares));
-                    return found;
-                });
+                    return Steps.each(listed.groups(), AT_ONCE, group -> {
+                        var read = group.groupType().equalsIgnoreCase("share")
+                                ? ShareStarts.read(cluster, broker, group.groupId(), isWanted)
+                                : of(cluster, broker, group.groupId(), isWanted, isStable);
+                        return Steps.noting(read.thenAccept(offsets -> {
+                            if (!offsets.isEmpty()) found.put(group.groupId(), offsets);
+                        }), notes::problem);
+                    });
+                }), notes::problem)).thenApply(_ -> found);
     }
 
     static CompletableFuture<Map<TopicPartition, Committed>> of(
@@ -62,7 +67,8 @@ final class GroupOffsetReader {
                     MirrorFailure.check(row.errorCode(), what);
                     if (row.committedOffset() < 0) continue;
                     offsets.put(new TopicPartition(topic.name(), row.partitionIndex()), new Committed(
-                            row.committedOffset(), row.committedLeaderEpoch(), Objects.toString(row.metadata(), "")));
+                            row.committedOffset(), row.committedLeaderEpoch(), Objects.toString(row.metadata(), ""),
+                            false));
                 }
             }
             return offsets;

@@ -14,7 +14,6 @@ import moldau.broker.mirror.GroupOffsetReader.Committed;
 import moldau.log.TopicPartition;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.TopicImage;
-import moldau.wire.batch.Batch;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;
@@ -111,8 +110,7 @@ final class TopicRelease {
                 MirrorProgress log = progress.get(partition);
                 long offset = log == null ? committed.offset() : Math.clamp(committed.offset(), log.start(), log.end());
                 if (offset == committed.offset()) return;
-                outside.computeIfAbsent(group, _ -> new LinkedHashMap<>())
-                        .put(partition, new Committed(offset, Batch.NO_LEADER_EPOCH, ""));
+                outside.computeIfAbsent(group, _ -> new LinkedHashMap<>()).put(partition, committed.movedTo(offset));
             }));
             return groups.write(mirror, outside, said);
         }), said::problem).thenApply(_ -> {

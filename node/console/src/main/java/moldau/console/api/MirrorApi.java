@@ -12,12 +12,13 @@ import moldau.console.operate.MirrorStatus;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
 
-/// Shows mirrors, and pauses, resumes and promotes them.
+/// Shows mirrors, and pauses, resumes, promotes and fails them over.
 final class MirrorApi {
     /// Those that need attention come first.
     private static final int TOPICS_MAX = 200;
     private static final Map<String, MirrorPhase> ACTIONS = Map.of(
-            "pause", MirrorPhase.PAUSED, "resume", MirrorPhase.RUNNING, "promote", MirrorPhase.PROMOTING);
+            "pause", MirrorPhase.PAUSED, "resume", MirrorPhase.RUNNING, "promote", MirrorPhase.PROMOTING,
+            "failover", MirrorPhase.CLOSING);
 
     private final Cluster cluster;
     private final Views views;
@@ -56,7 +57,7 @@ final class MirrorApi {
     private void change(Call call) throws IOException {
         Given given = Given.of(call.body());
         MirrorPhase wanted = ACTIONS.get(given.text("action"));
-        if (wanted == null) throw new Refusal(400, "the action must be pause, resume or promote");
+        if (wanted == null) throw new Refusal(400, "the action must be pause, resume, promote or failover");
         MirrorDefinition mirror = MirrorDefinition.all(MirrorStatus.settings(cluster.admin())).get(given.text("name"));
         if (mirror == null) throw new Refusal(404, "mirror " + given.text("name") + " does not exist");
         if (mirror.phase() != wanted) MirrorStatus.move(cluster.admin(), mirror, wanted);

@@ -14,9 +14,34 @@ const ACTIONS = {
     'Stop all applications at the source first. When the source stands still and everything is copied, ' +
       'the mirror ends and its topics become writable here. This cannot be undone.',
   ],
+  failover: [
+    'Fail over',
+    'The mirror ends at once, and its topics become writable here. Use this only if the source is lost. ' +
+      'This cannot be undone.',
+  ],
 };
-const OFFERED = { running: ['pause', 'promote'], paused: ['resume', 'promote'], promoting: ['resume'] };
+const OFFERED = {
+  running: ['pause', 'promote', 'failover'],
+  paused: ['resume', 'promote', 'failover'],
+  promoting: ['resume', 'failover'],
+};
+const RISKS_MAX = 10;
 const TONES = { stopped: '.bad', waiting: '.warn', unknown: '.warn', problem: '.bad' };
+
+const lag = (it) =>
+  `${it.lag === undefined ? 'unknown lag' : counted(it.lag, 'record')}` +
+  `${it.lagMs === undefined ? '' : `, ${fmt.span(it.lagMs / 1000)}`}`;
+
+function risks(mirror) {
+  const behind = mirror.topics.filter((it) => it.lag !== 0);
+  return h(
+    'div.loss',
+    {},
+    h('p', {}, h('b', {}, 'Records that were not copied stay missing, and open transactions are aborted.')),
+    behind.slice(0, RISKS_MAX).map((it) => h('p', {}, `${it.topic}: ${lag(it)}`)),
+    h('p', {}, 'The command lists every partition and every open transaction.'),
+  );
+}
 
 function button(mirror, action, done) {
   const [act, lead] = ACTIONS[action];
@@ -24,7 +49,7 @@ function button(mirror, action, done) {
     confirm({
       title: `${act} mirror ${mirror.name}?`,
       lead,
-      shows: [],
+      shows: action === 'failover' ? [risks(mirror)] : [],
       shell: moldau(`mirror ${action}`, mirror.name),
       act,
       done,
@@ -37,10 +62,6 @@ function button(mirror, action, done) {
     `${act}…`,
   );
 }
-
-const lag = (it) =>
-  `${it.lag === undefined ? 'unknown lag' : counted(it.lag, 'record')}` +
-  `${it.lagMs === undefined ? '' : `, ${fmt.span(it.lagMs / 1000)}`}`;
 
 const topic = (it) =>
   h(

@@ -11,6 +11,9 @@ import ch.qos.logback.core.AppenderBase;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import moldau.base.settings.Secret;
 import moldau.base.tls.Authority;
+import moldau.client.Admin.ConfigOp;
 import moldau.registry.json.JsonFields;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
@@ -50,6 +54,7 @@ import org.slf4j.LoggerFactory;
 class MirrorCommandsTest {
     private static final String PASSWORD = "never-shown-secret";
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+    private static final moldau.client.TopicPartition QUEUE = new moldau.client.TopicPartition("orders", 0);
     private static final Map<String, String> AUTHORIZER = Map.of("super.users", "User:ANONYMOUS;User:mirror",
             "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
 
@@ -76,6 +81,7 @@ class MirrorCommandsTest {
                 "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:" + FreePort.next() + moreListeners,
                 "moldau.http.listeners", "http://127.0.0.1:" + FreePort.next(), "moldau.durability", "replicated",
                 "offsets.topic.num.partitions", "2", "transaction.state.log.num.partitions", "1", "moldau.loops", "2"));
+        settings.put("share.coordinator.state.topic.num.partitions", "1");
         settings.putAll(more);
         servers.add(Server.startDevelopment(settings));
         return servers.getLast();
@@ -220,6 +226,32 @@ class MirrorCommandsTest {
     }
 
     @Test
+    void theConsoleFailsOver() throws Exception {
+        Server server = start("target", "", Map.of());
+        var target = new MirrorSide(server.bootstrapServers());
+        // A paused mirror connects to nothing.
+        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", target.address()))) {
+            admin.alterConfigs(moldau.client.Admin.BROKER, "", List.of(
+                    new ConfigOp("moldau.mirror.dr.source", ConfigOp.SET, target.address()),
+                    new ConfigOp("moldau.mirror.dr.state", ConfigOp.SET, "1 paused")));
+        }
+        target.awaitStatus("is paused");
+        URI change = URI.create(server.consoleAddress().orElseThrow()).resolve("/api/mirrors/change");
+        HttpRequest.Builder request = HttpRequest.newBuilder(change).header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"name\":\"dr\",\"action\":\"failover\"}"));
+
+        try (var http = HttpClient.newHttpClient()) {
+            String token = http.send(HttpRequest.newBuilder(change.resolve("/api/token")).build(),
+                    HttpResponse.BodyHandlers.ofString()).body();
+            HttpResponse<String> answer = http.send(request.header("X-Moldau-Token", token).build(),
+                    HttpResponse.BodyHandlers.ofString());
+            assertEquals(200, answer.statusCode(), answer.body());
+        }
+
+        target.awaitStatus("is promoted");
+    }
+
+    @Test
     void failsOverAndBack() throws Exception {
         var west = new MirrorSide(start("west", "", Map.of()).bootstrapServers());
         var east = new MirrorSide(start("east", "", Map.of()).bootstrapServers());
@@ -264,9 +296,12 @@ class MirrorCommandsTest {
             admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(1))).all().get();
         }
         awaitRemote(source);
+        startWorkersAt(source, 9);
         target.moldau("mirror", "create", "old", "--from", source.address(), "--throttle", "1kB").orFail();
         // The first batch takes five minutes to pay off.
         target.awaitStatus("orders-0 copying 1 2 12 10");
+        await(() -> "an offset within what is copied", () -> workersStart(target) == 2);
+        startWorkersAt(source, 1);
         target.moldau("mirror", "alter", "old", "--throttle", "none").orFail();
         awaitRemote(target);
         target.moldau("mirror", "promote", "old", "--still", "0s").orFail();
@@ -274,6 +309,21 @@ class MirrorCommandsTest {
         write(target, "orders", 1, "after");
         assertEquals(source.lines("orders"), target.lines("orders").subList(0, 11));
         assertEquals(12, target.records("orders").size());
+        assertEquals(1, workersStart(target), "a share group follows its source, also backwards");
+    }
+
+    private static void startWorkersAt(MirrorSide side, long offset) {
+        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", side.address()))) {
+            assertEquals(Map.of(), admin.groups().shares().alterOffsets("workers", Map.of(QUEUE, offset)));
+        }
+    }
+
+    /// @return -1 if the share group has no offset
+    private static long workersStart(MirrorSide side) {
+        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", side.address()))) {
+            var start = admin.groups().shares().starts("workers").get(QUEUE);
+            return start == null ? -1 : start.offset();
+        }
     }
 
     private Map<String, String> tiered(String name) throws IOException {

@@ -1,0 +1,91 @@
+package moldau.broker.mirror;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import moldau.base.Printable;
+import moldau.broker.mirror.GroupOffsetReader.Committed;
+import moldau.log.TopicPartition;
+import moldau.wire.Errors;
+import moldau.wire.batch.Batch;
+import moldau.wire.message.AlterShareGroupOffsetsRequest;
+import moldau.wire.message.AlterShareGroupOffsetsResponse;
+import moldau.wire.message.DescribeShareGroupOffsetsRequest;
+import moldau.wire.message.DescribeShareGroupOffsetsResponse;
+
+/// Reads and sets the start offsets of share groups. Without them, a share group would begin at the end of a promoted
+/// topic, and skip the records that were waiting for it.
+///
+/// The protocol reveals no acknowledgements beyond the start offset, so those records are delivered again. The request
+/// that sets an offset cannot carry the mirror's version. A late one can only make records be delivered again, too.
+final class ShareStarts {
+    private ShareStarts() {}
+
+    static CompletableFuture<Map<TopicPartition, Committed>> read(
+            BrokerCalls cluster, int coordinator, String group, Predicate<String> isWanted) {
+        var request = new DescribeShareGroupOffsetsRequest(
+                List.of(new DescribeShareGroupOffsetsRequest.Group(group, null)));
+        return cluster.ask(coordinator, request, DescribeShareGroupOffsetsResponse.class).thenApply(answer -> {
+            var starts = new LinkedHashMap<TopicPartition, Committed>();
+            for (DescribeShareGroupOffsetsResponse.Group each : answer.groups()) collect(each, isWanted, starts);
+            return starts;
+        });
+    }
+
+    private static void collect(DescribeShareGroupOffsetsResponse.Group group, Predicate<String> isWanted,
+            Map<TopicPartition, Committed> to) {
+        if (group.errorCode() == Errors.GROUP_ID_NOT_FOUND || group.errorCode() == Errors.UNSUPPORTED_VERSION) return;
+        String what = "the offsets of share group " + Printable.escape(group.groupId());
+        MirrorFailure.check(group.errorCode(), what);
+        for (DescribeShareGroupOffsetsResponse.Topic topic : group.topics()) {
+            if (!isWanted.test(topic.topicName())) continue;
+            for (DescribeShareGroupOffsetsResponse.Partition row : topic.partitions()) {
+                MirrorFailure.check(row.errorCode(), what);
+                if (row.startOffset() < 0) continue;
+                // The epoch is 0 until a member has read the partition, and a mirrored partition's epoch is higher.
+                int epoch = row.leaderEpoch() > 0 ? row.leaderEpoch() : Batch.NO_LEADER_EPOCH;
+                to.put(new TopicPartition(topic.topicName(), row.partitionIndex()),
+                        new Committed(row.startOffset(), epoch, "", true));
+            }
+        }
+    }
+
+    /// @param stays whether the first offset, which the group has here, stays in place of the second
+    /// @return whether the group needs no second request for these offsets
+    static CompletableFuture<Boolean> write(TargetCluster target, int coordinator, String group,
+            Map<TopicPartition, Committed> wanted, BiPredicate<Committed, Committed> stays, MirrorNotes notes) {
+        return read(target, coordinator, group, _ -> true).thenCompose(present -> {
+            var topics = new TreeMap<String, List<AlterShareGroupOffsetsRequest.Partition>>();
+            wanted.forEach((partition, next) -> {
+                Committed here = present.get(partition);
+                if (here != null && (here.offset() == next.offset() || stays.test(here, next))) return;
+                topics.computeIfAbsent(partition.topic(), _ -> new ArrayList<>())
+                        .add(new AlterShareGroupOffsetsRequest.Partition(partition.partition(), next.offset()));
+            });
+            if (topics.isEmpty()) return CompletableFuture.completedFuture(true);
+            var request = new AlterShareGroupOffsetsRequest(group, topics.entrySet().stream()
+                    .map(each -> new AlterShareGroupOffsetsRequest.Topic(each.getKey(), each.getValue())).toList());
+            return target.ask(coordinator, request, AlterShareGroupOffsetsResponse.class)
+                    .thenApply(answer -> isDone(group, answer, notes));
+        });
+    }
+
+    private static boolean isDone(String group, AlterShareGroupOffsetsResponse answer, MirrorNotes notes) {
+        String offsets = "the offsets of share group " + Printable.escape(group);
+        if (answer.errorCode() == Errors.NON_EMPTY_GROUP || answer.errorCode() == Errors.UNSUPPORTED_VERSION) {
+            notes.notCopied(offsets + (answer.errorCode() == Errors.NON_EMPTY_GROUP ? ", which has members here"
+                    : ": share groups are not enabled here"));
+            return false;
+        }
+        MirrorFailure.check(answer.errorCode(), "cannot set " + offsets);
+        for (AlterShareGroupOffsetsResponse.Topic topic : answer.responses()) {
+            for (var row : topic.partitions()) MirrorFailure.check(row.errorCode(), "cannot set " + offsets);
+        }
+        return true;
+    }
+}
