@@ -29,10 +29,15 @@ public record TopicMirror(
     public static final String EPOCH_MIN = "moldau.leader.epoch.min";
     /// The highest value of [#EPOCH_MIN], which leaves room for all later elections.
     public static final int EPOCH_MAX = 1 << 30;
-    /// The settings that steer a mirror. Changing them takes a permission on the cluster, and a release removes them.
+    /// The settings that steer a mirror. A release removes them.
     public static final List<String> MANAGED = List.of(NAME, CLOSING, ACCEPTED, STARTS, SINCE_MS, EPOCH_MIN);
     /// The settings that stay after a promotion, for a failback.
     public static final List<String> LASTING = List.of(SOURCE_ID, PROMOTED_AT);
+
+    /// Whether changing this setting of a topic takes a permission on the cluster.
+    public static boolean isMirrorSetting(String key) {
+        return MANAGED.contains(key) || LASTING.contains(key);
+    }
 
     /// @param settings gives a setting of the topic, or null
     /// @return null if the topic is not mirrored

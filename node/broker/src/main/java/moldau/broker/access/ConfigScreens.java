@@ -17,6 +17,8 @@ import moldau.wire.mirror.TopicMirror;
 
 /// Who may see and change settings: of topics and groups by their names, of all else with the cluster.
 final class ConfigScreens {
+    private static final byte SET = 0;
+
     private ConfigScreens() {}
 
     private static boolean may(Access access, AclOperation operation, byte type, String name) {
@@ -28,9 +30,9 @@ final class ConfigScreens {
     }
 
     /// The settings that steer a mirror are the cluster's, although topics have them. With them, a topic's owner could
-    /// hold up a failover, accept a loss, or make the topic writable too early.
+    /// hold up a failover, accept a loss, make the topic writable too early, or have a failback join unrelated logs.
     static boolean mayName(Access access, Stream<String> topicSettings) {
-        return topicSettings.noneMatch(TopicMirror.MANAGED::contains) || access.may(AclOperation.ALTER_CONFIGS);
+        return topicSettings.noneMatch(TopicMirror::isMirrorSetting) || access.may(AclOperation.ALTER_CONFIGS);
     }
 
     private static boolean mayAlter(Access access, byte type, String name, Stream<String> settings) {
@@ -40,17 +42,29 @@ final class ConfigScreens {
 
     /// Returns the message for a refused change of these settings.
     static String refusal(byte type, Stream<String> settings) {
-        return settings.filter(each -> type == ConfigResource.TOPIC && TopicMirror.MANAGED.contains(each)).findFirst()
+        return settings.filter(each -> type == ConfigResource.TOPIC && TopicMirror.isMirrorSetting(each)).findFirst()
                 .map(each -> "Changing " + each + " needs the permission AlterConfigs on the cluster too.")
                 .orElse(Errors.message(error(type)));
     }
 
-    private static Stream<String> names(AlterConfigsRequest.Resource resource) {
-        return resource.configs().stream().map(AlterConfigsRequest.Config::name);
+    private static Stream<String> names(Access access, AlterConfigsRequest.Resource resource) {
+        return resource.configs().stream()
+                .filter(it -> !repeats(access, resource.resourceName(), it.name(), it.value()))
+                .map(AlterConfigsRequest.Config::name);
     }
 
-    private static Stream<String> names(IncrementalAlterConfigsRequest.Resource resource) {
-        return resource.configs().stream().map(IncrementalAlterConfigsRequest.Config::name);
+    private static Stream<String> names(Access access, IncrementalAlterConfigsRequest.Resource resource) {
+        return resource.configs().stream()
+                .filter(it -> it.configOperation() != SET
+                        || !repeats(access, resource.resourceName(), it.name(), it.value()))
+                .map(IncrementalAlterConfigsRequest.Config::name);
+    }
+
+    /// Some tools write back all settings that they have read. A promoted topic keeps two of its mirror's for good,
+    /// and its owner must still be able to use such a tool.
+    private static boolean repeats(Access access, String topic, String key, String value) {
+        return TopicMirror.LASTING.contains(key) && value != null
+                && value.equals(access.image().config(ConfigResource.topic(topic)).get(key));
     }
 
     private static short error(byte type) {
@@ -82,9 +96,10 @@ final class ConfigScreens {
     static Screened alter(Access access, AlterConfigsRequest question) {
         var refused = new ArrayList<AlterConfigsResponse.Resource>(0);
         var rest = Access.sift(question.resources(),
-                it -> mayAlter(access, it.resourceType(), it.resourceName(), names(it)),
+                it -> mayAlter(access, it.resourceType(), it.resourceName(), names(access, it)),
                 it -> new AlterConfigsResponse.Resource(error(it.resourceType()),
-                        refusal(it.resourceType(), names(it)), it.resourceType(), it.resourceName()), refused);
+                        refusal(it.resourceType(), names(access, it)), it.resourceType(), it.resourceName()),
+                refused);
         if (refused.isEmpty()) return Screened.all(question);
         if (rest.isEmpty()) return Screened.refused(AlterConfigsResponse.DEFAULT.withResponses(once(refused)));
         return Screened.part(question.withResources(rest), AlterConfigsResponse.class,
@@ -94,9 +109,10 @@ final class ConfigScreens {
     static Screened alterIncrementally(Access access, IncrementalAlterConfigsRequest question) {
         var refused = new ArrayList<IncrementalAlterConfigsResponse.Resource>(0);
         var rest = Access.sift(question.resources(),
-                it -> mayAlter(access, it.resourceType(), it.resourceName(), names(it)),
+                it -> mayAlter(access, it.resourceType(), it.resourceName(), names(access, it)),
                 it -> new IncrementalAlterConfigsResponse.Resource(error(it.resourceType()),
-                        refusal(it.resourceType(), names(it)), it.resourceType(), it.resourceName()), refused);
+                        refusal(it.resourceType(), names(access, it)), it.resourceType(), it.resourceName()),
+                refused);
         if (refused.isEmpty()) return Screened.all(question);
         if (rest.isEmpty()) {
             return Screened.refused(IncrementalAlterConfigsResponse.DEFAULT.withResponses(once(refused)));
