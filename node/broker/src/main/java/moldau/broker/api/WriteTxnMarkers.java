@@ -18,6 +18,7 @@ import moldau.broker.partition.Shards;
 import moldau.broker.partition.Waiter;
 import moldau.log.Appended;
 import moldau.log.Origin;
+import moldau.log.Producers;
 import moldau.state.Transaction;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
@@ -112,6 +113,11 @@ public final class WriteTxnMarkers implements Handler {
             error.accept(wrong);
             return;
         }
+        if (partition.isRestoring() && !hasOpenTransaction(partition, marker.producerId())) {
+            // The producer's records were refused. Its marker would take the offset of a record of the backup.
+            error.accept(Errors.NONE);
+            return;
+        }
         // Said again, because an answer got lost or was late: by now the producer may be in its next
         // transaction, which this must not end.
         boolean again = marker.transactionVersion() >= EPOCH_EACH_SINCE
@@ -126,6 +132,11 @@ public final class WriteTxnMarkers implements Handler {
             shard.broken(partition, fault);
             error.accept(Errors.KAFKA_STORAGE_ERROR);
         }
+    }
+
+    private static boolean hasOpenTransaction(Partition partition, long producerId) {
+        Producers producers = partition.log().producers();
+        return producers.hasOpenTransaction(producerId, (short) producers.epoch(producerId));
     }
 
     private void append(Shard shard, Partition partition, Marker marker, Consumer<Short> error) {

@@ -18,11 +18,14 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import moldau.client.Admin;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.log.tier.StoreFault;
 import moldau.server.backup.Manifest.Partition;
 import moldau.server.backup.Manifest.RecordFile;
 import moldau.server.backup.Manifest.Topic;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
 
@@ -30,7 +33,7 @@ import moldau.wire.message.MetadataResponse;
 ///
 /// The order of the steps makes it safe to restore. Group offsets are read first, so none is beyond the records. Then
 /// the transactions that are open end, so that each transaction that was committed before the backup is whole in all
-/// its partitions. Only then are the end offsets read.
+/// its partitions. Only then are the end offsets read. The schemas come last, so that no record names a missing one.
 public final class Backup {
     /// A quota for this client id limits the rate of backups.
     public static final String CLIENT_ID = "moldau-backup";
@@ -78,22 +81,31 @@ public final class Backup {
     public Manifest run() {
         String clusterId = admin.describeCluster().clusterId();
         try (BackupLock lock = BackupLock.take(store, id)) {
+            List<MetadataResponse.Topic> before = admin.topics();
             ClusterState state = new StateBackup(admin, notes).read();
             List<MetadataResponse.Topic> all = admin.topics();
             last = options.isFull() ? null : lastBackup(clusterId, all);
-            List<Topic> topics = copy(sources(all));
+            List<Topic> topics = copySchemasLast(sources(all));
             long bytes = topics.stream().mapToLong(Topic::bytes).sum();
             long newBytes = Manifest.files(topics).stream()
                     .filter(each -> each.key().startsWith(BackupStore.recordFolder(id)))
                     .mapToLong(RecordFile::bytes).sum();
             var manifest = new Manifest(new Manifest.Summary(
                     id, clusterId, startedMs, System.currentTimeMillis(), topics.size(), bytes, newBytes),
-                    topics, state);
+                    topics, state.withoutOffsetsOf(createdAgain(before, all)));
             lock.checkHeld();
             store.put(manifest);
             if (options.keep() > 0) prune();
             return manifest;
         }
+    }
+
+    /// Offsets that were read for such a topic may be those of the deleted one, and would skip records of the new one.
+    static Set<String> createdAgain(List<MetadataResponse.Topic> before, List<MetadataResponse.Topic> after) {
+        Map<String, Uuid> ids = before.stream()
+                .collect(Collectors.toMap(MetadataResponse.Topic::name, MetadataResponse.Topic::topicId));
+        return after.stream().filter(each -> !each.topicId().equals(ids.getOrDefault(each.name(), each.topicId())))
+                .map(MetadataResponse.Topic::name).collect(Collectors.toSet());
     }
 
     /// A cluster that was erased must not push the backups of its predecessor out of the location.
@@ -120,6 +132,10 @@ public final class Backup {
         if (chosen.isEmpty()) return sources;
         var configs = admin.configs(Admin.TOPIC, chosen.stream().map(MetadataResponse.Topic::name).toList());
         for (MetadataResponse.Topic each : chosen) {
+            if (!configs.containsKey(each.name()) && admin.topic(each.name()) == null) {
+                noteDeleted(each);
+                continue;
+            }
             // The request for all topics leaves out those that are refused. The request for one throws the reason.
             var source = new Source(each, sources.size(),
                     configs.computeIfAbsent(each.name(), name -> admin.configs(Admin.TOPIC, name, null)));
@@ -129,20 +145,66 @@ public final class Backup {
         return sources;
     }
 
-    private List<Topic> copy(List<Source> sources) {
+    private void noteDeleted(MetadataResponse.Topic topic) {
+        notes.accept("Topic " + topic.name() + " is left out, because it was deleted during the backup.");
+    }
+
+    private List<Topic> copySchemasLast(List<Source> sources) {
+        Map<Boolean, List<Source>> isSchemas =
+                sources.stream().collect(Collectors.partitioningBy(each -> each.topic.name().equals(SCHEMAS)));
+        var topics = new ArrayList<>(copy(isSchemas.get(false)));
+        topics.addAll(copy(isSchemas.get(true)));
+        topics.sort(Comparator.comparing(Topic::name));
+        return topics;
+    }
+
+    /// A request for the offsets of many partitions fails as a whole if one of their topics is deleted.
+    private List<Topic> copy(List<Source> chosen) {
+        List<Source> sources = chosen;
+        while (!sources.isEmpty()) {
+            Map<TopicPartition, Source> owners = owners(sources);
+            Map<TopicPartition, Long> starts;
+            Map<TopicPartition, Long> ends;
+            try {
+                awaitTransactions(owners.keySet());
+                starts = admin.offsets(owners.keySet(), Admin.EARLIEST);
+                ends = admin.offsets(owners.keySet(), Admin.LATEST);
+            } catch (Refused e) {
+                List<Source> left = e.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION ? withoutDeleted(sources) : sources;
+                if (left.size() == sources.size()) throw e;
+                sources = left;
+                continue;
+            }
+            return topics(sources, copy(owners, starts, ends));
+        }
+        return List.of();
+    }
+
+    private List<Source> withoutDeleted(List<Source> sources) {
+        Set<Uuid> live = admin.topics().stream().map(MetadataResponse.Topic::topicId).collect(Collectors.toSet());
+        var left = new ArrayList<Source>();
+        for (Source each : sources) {
+            if (live.contains(each.topic.topicId())) left.add(each);
+            else noteDeleted(each.topic);
+        }
+        return left;
+    }
+
+    private static Map<TopicPartition, Source> owners(List<Source> sources) {
         var owners = new LinkedHashMap<TopicPartition, Source>();
         for (Source each : sources) {
             for (int i = 0; i < each.topic.partitions().size(); i++) {
                 owners.put(new TopicPartition(each.topic.name(), i), each);
             }
         }
-        List<TopicPartition> partitions = List.copyOf(owners.keySet());
-        awaitTransactions(partitions);
-        Map<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
-        Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
+        return owners;
+    }
+
+    private List<Partition> copy(
+            Map<TopicPartition, Source> owners, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
         Map<String, Topic> earlier = last == null ? Map.of()
                 : last.topics().stream().collect(Collectors.toMap(Topic::id, Function.identity(), (one, _) -> one));
-        List<Partition> copied = Workers.map(partitions, options.threads(), each -> {
+        return Workers.map(List.copyOf(owners.keySet()), options.threads(), each -> {
             Source source = owners.get(each);
             Partition before = toBuildOn(source, earlier.get(source.topic.topicId().toString()), each);
             String stem = BackupStore.recordFolder(id) + source.number + "-" + each.partition() + "-";
@@ -153,7 +215,6 @@ public final class Backup {
                 return null;
             }
         });
-        return topics(sources, copied);
     }
 
     /// @param copied in the order of `sources`, with null where a topic is gone
@@ -163,19 +224,20 @@ public final class Backup {
         for (Source each : sources) {
             List<Partition> own = copied.subList(at, at += each.topic.partitions().size());
             if (own.contains(null)) {
-                notes.accept("Topic " + each.topic.name() + " is left out, because it was deleted during the backup.");
+                noteDeleted(each.topic);
                 own.stream().filter(Objects::nonNull).flatMap(it -> it.files().stream()).map(RecordFile::key)
                         .filter(key -> key.startsWith(BackupStore.recordFolder(id))).forEach(store::delete);
                 continue;
             }
             int replicas = each.topic.partitions().stream().mapToInt(it -> it.replicaNodes().size()).min().orElse(1);
             topics.add(new Topic(each.topic.name(), each.topic.topicId().toString(), replicas,
-                    StateBackup.own(each.configs, StateBackup.OF_TOPIC), List.copyOf(own)));
+                    StateBackup.own(each.configs, StateBackup.OF_TOPIC), StateBackup.inherited(each.configs),
+                    List.copyOf(own)));
         }
         return topics;
     }
 
-    private void awaitTransactions(List<TopicPartition> partitions) {
+    private void awaitTransactions(Set<TopicPartition> partitions) {
         Map<TopicPartition, Long> open = new TreeMap<>(admin.offsets(partitions, Admin.LATEST));
         long deadlineMs = admin.links().nowMs() + TRANSACTIONS_WAIT_MS;
         do {

@@ -14,13 +14,15 @@ public record Manifest(Summary summary, List<Topic> topics, ClusterState state) 
             String id, String clusterId, long startedMs, long finishedMs, int topicCount, long bytes, long newBytes) {}
 
     /// @param configs the settings that are set on the topic itself
-    public record Topic(String name, String id, int replicas, Map<String, String> configs, List<Partition> partitions) {
+    /// @param inherited the settings that decide which records the topic keeps, where they are defaults of the brokers
+    public record Topic(String name, String id, int replicas, Map<String, String> configs,
+            Map<String, String> inherited, List<Partition> partitions) {
         public long bytes() {
             return partitions.stream().mapToLong(Partition::bytes).sum();
         }
 
         Topic with(List<Partition> others) {
-            return new Topic(name, id, replicas, configs, others);
+            return new Topic(name, id, replicas, configs, inherited, others);
         }
     }
 

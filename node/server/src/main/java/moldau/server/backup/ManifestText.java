@@ -57,7 +57,8 @@ final class ManifestText {
 
     private static Object json(Topic topic) {
         return PlainJson.object("type", "topic", "name", topic.name(), "id", topic.id(), "replicas", topic.replicas(),
-                "configs", topic.configs(), "partitions", map(topic.partitions(), it -> PlainJson.object(
+                "configs", topic.configs(), "inherited", topic.inherited(),
+                "partitions", map(topic.partitions(), it -> PlainJson.object(
                         "start", it.start(), "end", it.end(), "lastEpoch", it.lastEpoch(), "fullBytes", it.fullBytes(),
                         "files", map(it.files(), file -> PlainJson.object(
                                 "key", file.key(), "end", file.end(), "bytes", file.bytes(),
@@ -129,7 +130,8 @@ final class ManifestText {
     private static void add(JsonFields it, List<Topic> topics, ClusterState state) {
         switch (it.text("type")) {
             case "topic" -> topics.add(new Topic(it.text("name"), it.text("id"), it.number("replicas"),
-                    texts(it.object("configs")), map(it.objects("partitions"), ManifestText::partition)));
+                    texts(it.object("configs")), texts(it.object("inherited")),
+                    map(it.objects("partitions"), ManifestText::partition)));
             case "group" -> state.groups().add(new GroupOffsets(it.text("group"), it.flag("share"),
                     map(it.objects("offsets"), at -> new Offset(
                             at.text("topic"), at.number("partition"), whole(at, "offset"), at.text("metadata", "")))));

@@ -26,6 +26,8 @@ final class PartitionBackup {
     private static final int FETCH_WAIT_MS = 500;
     /// A last file below this size is written again with the new batches, so that slow partitions have few files.
     private static final int SMALL_FILE_BYTES = 1 << 20;
+    /// A backup that is slower than the compaction must end all the same.
+    private static final int EXTENSIONS_MAX = 10;
 
     private final BackupStore store;
     private final Links links;
@@ -37,6 +39,8 @@ final class PartitionBackup {
     private long start;
     private long position;
     private int lastEpoch = -1;
+    /// The high watermark of the last fetch that showed compaction. What replaced the removed records lies below it.
+    private long replacedBelow;
 
     PartitionBackup(BackupStore store, Admin admin, TopicPartition name, Uuid topicId, Consumer<String> notes) {
         this.store = store;
@@ -49,7 +53,9 @@ final class PartitionBackup {
 
     /// @param stem the beginning of the keys of new files
     /// @param before what the last backup has; null to copy everything
-    Partition copy(String stem, Partition before, long first, long end) {
+    /// @param leastEnd where the log ended when the backup began
+    Partition copy(String stem, Partition before, long first, long leastEnd) {
+        long end = leastEnd;
         start = first;
         position = first;
         boolean continues = before != null && continues(before, end);
@@ -60,7 +66,7 @@ final class PartitionBackup {
         }
         try (var writer = new RecordFileWriter(store, stem)) {
             if (position < end && !takeOverSmallFile(writer)) return copy(stem, null, first, end);
-            fetchUpTo(end, writer);
+            end = fetchAllKeys(end, writer);
             files.addAll(writer.finish());
         }
         long bytes = files.stream().mapToLong(RecordFile::bytes).sum();
@@ -107,6 +113,23 @@ final class PartitionBackup {
         return true;
     }
 
+    /// Compaction may remove a record during the backup because of one that came after `leastEnd`. A copy that ended
+    /// there would lack the key altogether, so it goes on until it has the newer record.
+    ///
+    /// @return where the copy ends
+    private long fetchAllKeys(long leastEnd, RecordFileWriter writer) {
+        long end = leastEnd;
+        fetchUpTo(end, writer);
+        for (int i = 0; i < EXTENSIONS_MAX && replacedBelow > end; i++) {
+            end = replacedBelow;
+            fetchUpTo(end, writer);
+        }
+        if (replacedBelow > end) {
+            notes.accept("The backup of " + name + " may lack keys, because compaction kept overtaking it.");
+        }
+        return end;
+    }
+
     private void fetchUpTo(long end, RecordFileWriter writer) {
         long progressMs = links.nowMs();
         while (position < end) {
@@ -116,7 +139,7 @@ final class PartitionBackup {
                 skipDeleted();
             } else {
                 Refused.check(answer.errorCode(), "partition " + name, null);
-                if (answer.records() != null) take(answer.records(), end, writer);
+                if (answer.records() != null) take(answer, end, writer);
             }
             if (position > before) progressMs = links.nowMs();
             if (links.nowMs() - progressMs > links.timeoutMs()) {
@@ -149,7 +172,8 @@ final class PartitionBackup {
         position = first;
     }
 
-    private void take(ByteBuffer records, long end, RecordFileWriter writer) {
+    private void take(FetchResponse.Partition answer, long end, RecordFileWriter writer) {
+        ByteBuffer records = answer.records();
         Batches batches = new Batches().over(records);
         int from = -1;
         int to = 0;
@@ -157,6 +181,9 @@ final class PartitionBackup {
         while (position < end && batches.next()) {
             Batch batch = batches.batch();
             if (batch.lastOffset() < position) continue;
+            if (batch.baseOffset() > position || batch.recordCount() <= batch.lastOffsetDelta()) {
+                replacedBelow = Math.max(replacedBelow, answer.highWatermark());
+            }
             if (batch.lastOffset() >= end) {
                 // Compaction has removed all between here and the end.
                 position = end;

@@ -61,13 +61,15 @@ final class PartitionRestore {
         this.end = partition.end();
     }
 
-    /// @param isResumed whether an earlier run may have written to the partition
+    /// Asks the leader, which answers only when it refuses producers.
+    boolean isEmpty() {
+        return ask(new WriteTxnMarkersRequest.Restore(topicId, name.partition(), 0, 0, false, new byte[0]))
+                .endOffset() == 0;
+    }
+
     /// @param progress gets the number of bytes that were read
-    Result run(boolean isResumed, LongConsumer progress) {
+    Result run(LongConsumer progress) {
         send(false);
-        if (confirmed > 0 && !isResumed) {
-            throw BackupFailure.refused("a producer wrote to " + name + " as the restore began. Delete the topic");
-        }
         for (RecordFile file : partition.files()) {
             if (position < end) store.read(file, piece -> take(file, piece));
             progress.accept(file.bytes());
@@ -140,16 +142,22 @@ final class PartitionRestore {
     }
 
     private WriteTxnMarkersResponse.Restored send(boolean isLast) {
-        var request = WriteTxnMarkersRequest.DEFAULT.withRestores(List.of(new WriteTxnMarkersRequest.Restore(
-                topicId, name.partition(), confirmed, partition.start(), isLast, unsent.toByteArray())));
+        var restore = new WriteTxnMarkersRequest.Restore(
+                topicId, name.partition(), confirmed, partition.start(), isLast, unsent.toByteArray());
         unsent.reset();
+        WriteTxnMarkersResponse.Restored answer = ask(restore);
+        confirmed = answer.endOffset();
+        return answer;
+    }
+
+    private WriteTxnMarkersResponse.Restored ask(WriteTxnMarkersRequest.Restore restore) {
+        var request = WriteTxnMarkersRequest.DEFAULT.withRestores(List.of(restore));
         WriteTxnMarkersResponse.Restored answer = leader.ask(request, response -> {
             List<WriteTxnMarkersResponse.Restored> all = ((WriteTxnMarkersResponse) response).restored();
             if (all.isEmpty()) throw BackupFailure.refused("the leader of " + name + " cannot restore records");
             return all.getFirst();
         }, WriteTxnMarkersResponse.Restored::errorCode);
         Refused.check(answer.errorCode(), "partition " + name, answer.errorMessage());
-        confirmed = answer.endOffset();
         return answer;
     }
 }

@@ -6,17 +6,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import moldau.base.Printable;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.TopicSettings;
 import moldau.client.Admin;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.console.operate.MirrorStatus;
 import moldau.server.backup.Manifest.Topic;
+import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.DescribeClusterResponse;
+import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.mirror.TopicMirror;
 
@@ -100,7 +105,7 @@ public final class Restore {
             return;
         }
         if (found == Found.NOTHING) admin.createTopic(wanted, true);
-        else admin.alterConfigs(Admin.TOPIC, name, changes(wanted), true);
+        else admin.alterConfigs(Admin.TOPIC, name, changes(wanted.configs()), true);
         if (found == Found.NOTHING && options.replicas() < 0 && replicas < topic.replicas()) {
             notes.accept("Topic " + name + " gets " + replicas + " of its " + topic.replicas() + " replicas, because"
                     + " there are no more brokers.");
@@ -119,16 +124,22 @@ public final class Restore {
     private Found find(Admin.NewTopic wanted) {
         MetadataResponse.Topic existing = admin.topic(wanted.name());
         if (existing == null) return Found.NOTHING;
-        if (existing.partitions().size() != wanted.partitions()) return null;
         String mark = StateBackup.own(admin.configs(Admin.TOPIC, wanted.name(), null), StateBackup.OF_TOPIC).get(MARK);
-        if (mark != null) return mark.equals(wanted.configs().get(MARK)) ? Found.INTERRUPTED_RESTORE : null;
+        if (mark != null && !mark.equals(wanted.configs().get(MARK))) {
+            // Even --skip-existing must not pass over it, because it is incomplete and refuses producers.
+            throw BackupFailure.refused("topic " + wanted.name() + " is partly restored from "
+                    + Printable.escape(mark.replaceFirst("^\\S+ of ", ""))
+                    + ". Finish that restore with the same --backup or --until, or delete the topic");
+        }
+        if (existing.partitions().size() != wanted.partitions()) return null;
+        if (mark != null) return Found.INTERRUPTED_RESTORE;
         boolean isEmpty = admin.offsets(admin.partitions(wanted.name()), Admin.LATEST).values().stream()
                 .allMatch(end -> end == 0);
         return isEmpty ? Found.EMPTY_TOPIC : null;
     }
 
-    private static List<Admin.ConfigOp> changes(Admin.NewTopic wanted) {
-        return wanted.configs().entrySet().stream()
+    private static List<Admin.ConfigOp> changes(Map<String, String> configs) {
+        return configs.entrySet().stream()
                 .map(it -> new Admin.ConfigOp(it.getKey(), Admin.ConfigOp.SET, it.getValue())).toList();
     }
 
@@ -147,14 +158,13 @@ public final class Restore {
     /// @param progress as for [#verify]. Each file is read twice.
     public Report run(LongConsumer progress) {
         verify(progress);
+        var state = new StateRestore(admin, notes);
+        if (plan.isWhole()) state.settings(plan.state());
         var jobs = new ArrayList<Job>();
-        for (Target each : targets) {
-            Uuid id = prepare(each);
-            for (int i = 0; i < each.wanted.partitions(); i++) {
-                jobs.add(new Job(each, id, new TopicPartition(each.wanted.name(), i)));
-            }
-        }
-        List<PartitionRestore.Result> results = Workers.map(jobs, Workers.COMMAND_THREADS, it -> fill(it, progress));
+        for (Target each : targets) jobs.addAll(prepare(each));
+        targets.forEach(this::keepInherited);
+        List<PartitionRestore.Result> results =
+                Workers.map(jobs, Workers.COMMAND_THREADS, job -> atLeader(job, it -> it.run(progress)));
         var ends = new HashMap<TopicPartition, Long>();
         var oldestMs = new TreeMap<String, Long>();
         for (int i = 0; i < jobs.size(); i++) {
@@ -165,31 +175,78 @@ public final class Restore {
             if (aborted > 0) notes.accept("Open transactions that were aborted at the end of " + name + ": " + aborted);
         }
         oldestMs.forEach(this::warnOfRetention);
-        var state = new StateRestore(admin, notes);
         int groups = state.groups(plan.state().groups(),
                 targets.stream().collect(Collectors.toMap(it -> it.topic.name(), it -> it.wanted.name())), ends);
-        for (Target each : targets) {
-            admin.alterConfigs(Admin.TOPIC, each.wanted.name(),
-                    List.of(new Admin.ConfigOp(MARK, Admin.ConfigOp.DELETE, null)));
-        }
-        if (plan.isWhole()) state.cluster(plan.state());
+        targets.forEach(this::unmark);
+        if (plan.isWhole()) state.access(plan.state());
         return new Report(groups, state.failures());
     }
 
-    private Uuid prepare(Target target) {
-        if (target.found == Found.NOTHING) return admin.createTopic(target.wanted, false).topicId();
-        admin.alterConfigs(Admin.TOPIC, target.wanted.name(), changes(target.wanted));
-        return admin.topic(target.wanted.name()).topicId();
+    private List<Job> prepare(Target target) {
+        if (target.found == Found.NOTHING) return jobs(target, admin.createTopic(target.wanted, false).topicId());
+        String name = target.wanted.name();
+        admin.alterConfigs(Admin.TOPIC, name, changes(Map.of(MARK, target.wanted.configs().get(MARK))));
+        MetadataResponse.Topic existing = admin.topic(name);
+        if (existing == null) throw deleted(name);
+        List<Job> jobs = jobs(target, existing.topicId());
+        if (target.found == Found.EMPTY_TOPIC
+                && !jobs.stream().allMatch(it -> atLeader(it, PartitionRestore::isEmpty))) {
+            // With the mark, the next restore would take those records for its own, and leave out as many.
+            unmark(target);
+            throw BackupFailure.refused("a producer wrote to topic " + name + " as the restore began. Stop the"
+                    + " producer and delete the topic, or restore under another name with --as");
+        }
+        admin.alterConfigs(Admin.TOPIC, name, changes(target.wanted.configs()));
+        return jobs;
     }
 
-    private PartitionRestore.Result fill(Job job, LongConsumer progress) {
-        try {
-            return new PartitionRestore(store, admin, job.name, job.topicId,
-                    job.target.topic.partitions().get(job.name.partition()), plan.untilMs())
-                    .run(job.target.found == Found.INTERRUPTED_RESTORE, progress);
-        } catch (PartitionLeader.TopicGone _) {
-            throw BackupFailure.refused("topic " + job.name.topic() + " was deleted during the restore");
+    private static List<Job> jobs(Target target, Uuid topicId) {
+        return IntStream.range(0, target.wanted.partitions())
+                .mapToObj(i -> new Job(target, topicId, new TopicPartition(target.wanted.name(), i))).toList();
+    }
+
+    private void unmark(Target target) {
+        admin.alterConfigs(Admin.TOPIC, target.wanted.name(),
+                List.of(new Admin.ConfigOp(MARK, Admin.ConfigOp.DELETE, null)));
+    }
+
+    /// With other defaults, this cluster would delete or compact records that the old one kept.
+    private void keepInherited(Target target) {
+        var kept = new TreeMap<String, String>();
+        StateBackup.inherited(configsOf(target.wanted.name())).forEach((key, here) -> {
+            String there = target.topic.inherited().getOrDefault(key, here);
+            if (!there.equals(here) && !target.wanted.configs().containsKey(key)) kept.put(key, there);
+        });
+        if (kept.isEmpty()) return;
+        admin.alterConfigs(Admin.TOPIC, target.wanted.name(), changes(kept));
+        notes.accept("Topic " + target.wanted.name() + " gets the settings " + kept
+                + ", because this cluster has other defaults than the one that was backed up.");
+    }
+
+    /// The broker that answers may not have heard of a new topic yet.
+    private List<DescribeConfigsResponse.Config> configsOf(String topic) {
+        long deadlineMs = admin.links().nowMs() + admin.links().timeoutMs();
+        while (true) {
+            try {
+                return admin.configs(Admin.TOPIC, topic, null);
+            } catch (Refused e) {
+                boolean mayPass = e.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION;
+                if (!mayPass || admin.links().nowMs() >= deadlineMs || !admin.links().pause()) throw e;
+            }
         }
+    }
+
+    private <A> A atLeader(Job job, Function<PartitionRestore, A> work) {
+        try {
+            return work.apply(new PartitionRestore(store, admin, job.name, job.topicId,
+                    job.target.topic.partitions().get(job.name.partition()), plan.untilMs()));
+        } catch (PartitionLeader.TopicGone _) {
+            throw deleted(job.name.topic());
+        }
+    }
+
+    private static BackupFailure deleted(String topic) {
+        return BackupFailure.refused("topic " + topic + " was deleted during the restore");
     }
 
     /// Records keep their timestamps, so retention may delete them minutes after they are back.

@@ -38,6 +38,7 @@ final class StateBackup {
     private static final byte OF_GROUP = 8;
     /// The filter that matches every ACL.
     private static final byte ANY = 1;
+    private static final List<String> KEEPING = List.of("cleanup.policy", "retention.ms", "retention.bytes");
     /// These settings belong to the brokers, mirrors and reassignments of the cluster that was backed up.
     private static final Pattern OF_THIS_CLUSTER =
             Pattern.compile("moldau\\.mirror.*|moldau\\.leader\\.epoch\\.min|.*\\.throttled\\.(replicas|rate)"
@@ -65,6 +66,16 @@ final class StateBackup {
             if (isOwn && !OF_THIS_CLUSTER.matcher(each.name()).matches()) own.put(each.name(), each.value());
         }
         return own;
+    }
+
+    /// The settings that decide which records a topic keeps, where the topic does not set them itself.
+    static Map<String, String> inherited(List<DescribeConfigsResponse.Config> configs) {
+        var inherited = new TreeMap<String, String>();
+        for (DescribeConfigsResponse.Config each : configs) {
+            boolean isInherited = each.configSource() != OF_TOPIC && each.value() != null;
+            if (isInherited && KEEPING.contains(each.name())) inherited.put(each.name(), each.value());
+        }
+        return inherited;
     }
 
     private List<GroupOffsets> groups() {

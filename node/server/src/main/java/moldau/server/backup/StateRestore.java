@@ -77,9 +77,13 @@ final class StateRestore {
                 "partition " + partition, error == Errors.UNKNOWN_MEMBER_ID ? "the group has active members" : null));
     }
 
-    /// ACLs come last, because they may take permissions from the user who restores.
-    void cluster(ClusterState state) {
+    /// The defaults of brokers come before the records, because they may say how long records are kept.
+    void settings(ClusterState state) {
         state.settings().forEach(this::settings);
+    }
+
+    /// ACLs come last, because they may take permissions from the user who restores.
+    void access(ClusterState state) {
         if (!state.users().isEmpty()) users(state.users());
         for (Quota each : state.quotas()) attempt("The quota of " + each.entity(), () -> quota(each));
         if (!state.acls().isEmpty()) attempt("The ACLs", () -> acls(state.acls()));

@@ -22,7 +22,7 @@ final class RestorePlanTest {
     }
 
     private static Topic topic(String name, String id, long start, long end) {
-        return new Topic(name, id, 1, Map.of(), List.of(new Partition(start, end, 0, 0, List.of())));
+        return new Topic(name, id, 1, Map.of(), Map.of(), List.of(new Partition(start, end, 0, 0, List.of())));
     }
 
     private static List<String> notes(RestorePlan plan, String topics) {

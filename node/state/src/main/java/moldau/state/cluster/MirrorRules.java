@@ -55,13 +55,14 @@ public final class MirrorRules {
     }
 
     /// Adds what a request that replaces all settings of a resource has left out, but must not remove: its sender
-    /// cannot read a mirror's credentials, and may know nothing of mirrors.
+    /// cannot read a mirror's credentials, and may know nothing of mirrors and restores.
     static void carryOver(ConfigResource resource, Map<String, String> before, Map<String, String> after) {
         boolean isTopic = resource.type() == ConfigResource.TOPIC;
         boolean isMirrored = isTopic && TopicMirror.of(before::get) != null;
         before.forEach((key, value) -> {
             boolean stays = isTopic
-                    ? TopicMirror.LASTING.contains(key) || isMirrored && TopicMirror.MANAGED.contains(key)
+                    ? TopicMirror.LASTING.contains(key) || key.equals(RESTORE_FROM)
+                            || isMirrored && TopicMirror.MANAGED.contains(key)
                     : resource.equals(ConfigResource.ALL_BROKERS) && key.startsWith(MirrorDefinition.PREFIX);
             if (stays) after.putIfAbsent(key, value);
         });

@@ -139,6 +139,18 @@ final class MirroredTopicsTest {
     }
 
     @Test
+    void replacingAllSettingsDoesNotEndARestore() {
+        ConfigResource restored = ConfigResource.topic("restored");
+        stage.create(Stage.topic(restored.name(), new int[] {1}));
+        assertTrue(alters(restored, MirrorRules.RESTORE_FROM, "a backup"));
+
+        stage.ask(it -> it.alterConfigs(AlterConfigsRequest.DEFAULT.withResources(
+                List.of(new AlterConfigsRequest.Resource(restored.type(), restored.name(), List.of())))));
+
+        assertEquals("a backup", stage.image().config(restored).get(MirrorRules.RESTORE_FROM));
+    }
+
+    @Test
     void aMirrorIsDeletedOnlyWithoutTopics() {
         assertFalse(alters(CLUSTER, SOURCE, null, STATE, null));
         delete();

@@ -9,17 +9,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import moldau.base.os.OsWorld;
 import moldau.base.settings.Secret;
 import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.server.backup.Backup;
+import moldau.server.backup.BackupFailure;
+import moldau.server.backup.BackupStore;
+import moldau.server.backup.Manifest;
+import moldau.server.backup.Restore;
+import moldau.server.backup.RestorePlan;
 import moldau.trials.backup.Site.Said;
 import moldau.trials.tier.S3Server;
 import moldau.wire.Errors;
@@ -193,6 +203,118 @@ class BackupTest {
     }
 
     @Test
+    void aPartlyRestoredTopicIsNeverSkipped() {
+        site.run("topic", "create", "partly");
+        backUp("partly");
+        site.run("topic", "create", "partly-back", "-c", "moldau.restore.from=id of an earlier backup");
+
+        Said said = restore("partly", "--skip-existing");
+
+        assertTrue(said.exit() == 1 && said.err().contains("partly restored from an earlier backup"), said::toString);
+    }
+
+    @Test
+    void theMarkerOfARefusedProducerTakesNoOffsetOfTheBackup() {
+        site.run("topic", "create", "marked");
+        site.write("marked", "one", "two");
+        backUp("marked");
+        String source = Site.offline("backup", "ls", backups).out().lines().toList().getLast().split(" ")[0];
+        site.run("topic", "create", "marked-back",
+                "-c", "moldau.restore.from=" + site.admin.topic("marked").topicId() + " of " + source);
+        // This is what a coordinator sends when a transaction times out that has added the partition.
+        site.admin.transactions().abort(new TopicPartition("marked-back", 0), 7, (short) 1, 0);
+
+        assertEquals(0, restore("marked").exit());
+
+        assertEquals(List.of("0 one", "1 two"), site.values("marked-back"));
+    }
+
+    @Test
+    void aTopicThatAProducerReachedFirstIsNotResumed() {
+        site.run("topic", "create", "raced", "raced-back");
+        site.write("raced", "one", "two");
+        backUp("raced");
+        withStore(store -> {
+            var restore = new Restore(site.admin, store, RestorePlan.of(store, null).only(Pattern.compile("raced")),
+                    new Restore.Options("raced-back", -1, Map.of(), false), _ -> {});
+            site.write("raced-back", "of a producer");
+            assertThrows(BackupFailure.class, () -> restore.run(_ -> {}));
+        });
+
+        assertTrue(restore("raced").err().contains("topic raced-back exists"));
+        assertEquals(List.of("0 of a producer"), site.values("raced-back"));
+    }
+
+    @Test
+    void aTopicKeepsTheRetentionThatItHadFromItsBrokers() {
+        site.run("topic", "create", "lasting");
+        setDefaultRetention(Admin.ConfigOp.SET, "-1");
+        try {
+            backUp("lasting");
+        } finally {
+            setDefaultRetention(Admin.ConfigOp.DELETE, null);
+        }
+
+        assertEquals(0, restore("lasting").exit());
+
+        assertEquals("-1", retention("lasting-back"));
+    }
+
+    private static void setDefaultRetention(byte operation, String value) {
+        site.admin.alterConfigs(Admin.BROKER, "", List.of(new Admin.ConfigOp("log.retention.ms", operation, value)));
+        Site.await("the new default", () -> retention("lasting").equals("-1") == (value != null));
+    }
+
+    private static String retention(String topic) {
+        return site.admin.configs(Admin.TOPIC, topic, List.of("retention.ms")).getFirst().value();
+    }
+
+    @Test
+    void aKeyThatIsCompactedDuringTheBackupIsKept() throws IOException {
+        site.run("topic", "create", "table", "--compact", "-c", "internal.segment.bytes=1024",
+                "-c", "min.cleanable.dirty.ratio=0.01");
+        site.write("table", "key");
+        backUp("table");
+        // The note about the missing file comes after the backup has read the end offsets.
+        Files.delete(Site.files(backups, ".batches").getFirst());
+
+        backUpWith("table", _ -> {
+            site.write("table", "key");
+            site.write("table", "a".repeat(400), "b".repeat(400), "c".repeat(400));
+            Site.await("the compaction", () -> !site.values("table").contains("0 key"));
+        });
+
+        assertEquals(0, restore("table").exit());
+        assertTrue(site.values("table-back").contains("1 key"));
+    }
+
+    @Test
+    void aTopicThatIsDeletedDuringTheBackupIsLeftOut() {
+        site.run("topic", "create", "brief-gone", "brief-stays");
+        // The note about this topic comes before the backup reads the end offsets.
+        site.run("topic", "create", "brief-restoring", "-c", "moldau.restore.from=elsewhere");
+
+        backUpWith("brief-.*", note -> {
+            if (note.contains("brief-restoring")) site.admin.deleteTopic("brief-gone");
+        });
+
+        withStore(store -> assertEquals(List.of("brief-stays"),
+                store.manifest(null).topics().stream().map(Manifest.Topic::name).toList()));
+    }
+
+    private void backUpWith(String topics, Consumer<String> notes) {
+        withStore(store ->
+                new Backup(site.admin, store, new Backup.Options(Pattern.compile(topics), false, 0, 1), notes).run());
+    }
+
+    private void withStore(Consumer<BackupStore> work) {
+        try (var world = new OsWorld(OsWorld.Options.standard().withLoops(1));
+                BackupStore store = BackupStore.open(world, backups.toString(), Map.of(), Map.of(), false)) {
+            work.accept(store);
+        }
+    }
+
+    @Test
     void aRunningBackupKeepsOthersOutAndAKilledOneIsCleanedUp() throws IOException {
         String other = "20200101T000000.000Z";
         Path marker = Files.createDirectories(backups.resolve("running")).resolve(other);
@@ -248,7 +370,7 @@ class BackupTest {
         site.admin.alterConfigs(Admin.BROKER, "", List.of(
                 new Admin.ConfigOp("moldau.mirror.m.source", Admin.ConfigOp.SET, site.server.bootstrapServers()),
                 new Admin.ConfigOp("moldau.mirror.m.state", Admin.ConfigOp.SET, "1 paused")));
-        site.run("topic", "create", "copy-back", "-c", "moldau.mirror=m");
+        site.run("topic", "create", "copy-back", "-c", "moldau.mirror=m", "-c", TopicMirror.PROMOTED_AT + "=1000:1");
 
         assertTrue(restore("copy").err().contains("topic copy-back is copied by mirror m"));
         assertFalse(site.run("topic", "describe", "copy-back").contains("moldau.restore.from"));
@@ -257,15 +379,22 @@ class BackupTest {
         for (String each : List.of("copy-back", "copy-too")) site.run("acl", "grant", "owner", "all", "topic", each);
         try (Admin owner = Admin.open(site.as("owner", "secret"))) {
             owner.alterConfigs(Admin.TOPIC, "copy-back",
-                    List.of(new Admin.ConfigOp("retention.ms", Admin.ConfigOp.SET, "1000")));
-            for (String key : TopicMirror.MANAGED) {
-                var change = List.of(new Admin.ConfigOp(key, Admin.ConfigOp.DELETE, null));
+                    List.of(new Admin.ConfigOp("retention.ms", Admin.ConfigOp.SET, "1000"),
+                            new Admin.ConfigOp(TopicMirror.PROMOTED_AT, Admin.ConfigOp.SET, "1000:1")));
+            var changes = new ArrayList<Admin.ConfigOp>();
+            for (String key : TopicMirror.MANAGED) changes.add(new Admin.ConfigOp(key, Admin.ConfigOp.DELETE, null));
+            for (String key : TopicMirror.LASTING) changes.add(new Admin.ConfigOp(key, Admin.ConfigOp.SET, "9999:9"));
+            changes.add(new Admin.ConfigOp(TopicMirror.PROMOTED_AT, Admin.ConfigOp.DELETE, "1000:1"));
+            for (Admin.ConfigOp each : changes) {
+                var change = List.of(each);
                 assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED,
                         assertThrows(Refused.class, () -> owner.alterConfigs(Admin.TOPIC, "copy-back", change)).code());
             }
-            var mirrored = new Admin.NewTopic("copy-too", 1, (short) 1, Map.of(TopicMirror.NAME, "m"));
-            assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED,
-                    assertThrows(Refused.class, () -> owner.createTopic(mirrored, false)).code());
+            for (String key : List.of(TopicMirror.NAME, TopicMirror.SOURCE_ID)) {
+                var mirrored = new Admin.NewTopic("copy-too", 1, (short) 1, Map.of(key, "m"));
+                assertEquals(Errors.TOPIC_AUTHORIZATION_FAILED,
+                        assertThrows(Refused.class, () -> owner.createTopic(mirrored, false)).code());
+            }
         }
     }
 
