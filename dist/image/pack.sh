@@ -29,11 +29,17 @@ fetch_base() {
   local own=(-o Dir::State::Lists="$WORK/apt" -o Dir::Cache="$WORK/apt")
   (
     cd "$1"
-    apt-get -qq download "${BASE_PACKAGES[@]}" && exit
+    download_base && exit
     mkdir -p "$WORK/apt/partial"
     apt-get -qq "${own[@]}" update || true
-    apt-get -qq "${own[@]}" download "${BASE_PACKAGES[@]}"
+    download_base "${own[@]}"
   ) > "$WORK/apt.log" 2>&1
+}
+
+# The licenses of libgcc and libstdc++ are in another package, whose name has the version of the compiler.
+download_base() { # options of apt-get
+  apt-get -qq "$@" download "${BASE_PACKAGES[@]}" \
+    && apt-get -qq "$@" download "$(dpkg-deb --field libgcc-s1_*.deb Depends | grep -o 'gcc-[0-9]*-base')"
 }
 
 base_root() { # folder of packages, root
@@ -44,6 +50,9 @@ base_root() { # folder of packages, root
     dpkg-deb --fsys-tarfile "$each" | tar -x -C "$root" --keep-directory-symlink --no-same-owner
     # Scanners for known holes read this, as in distroless images.
     dpkg-deb --field "$each" > "$root/var/lib/dpkg/status.d/$(dpkg-deb --field "$each" Package)"
+  done
+  for each in "${BASE_PACKAGES[@]}"; do
+    [ -s "$root/usr/share/doc/$each/copyright" ] || { say "pack: the image has no license text for $each"; exit 1; }
   done
   rm -rf "$root"/usr/share/{info,locale,man} "$root"/usr/lib/*/gconv "$root"/etc/{profile,bash.bashrc}
   ln -s nc.openbsd "$root/usr/bin/nc"

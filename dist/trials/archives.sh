@@ -55,10 +55,17 @@ archives() {
   [ -e "$ROOT/srv/data/logs/meta.properties" ] || fail "the data went with the archive"
 }
 
-# The bill of materials names every jar of others with its checksum, and the notices have the text of a license.
+# The bill of materials names every jar of others with its checksum, and the notices have a license text for each.
 has_true_inventory() { # installation
+  local jar
   diff <(jq -r '.components[] | select(.type == "library") | .hashes[0].content + "  " + ."bom-ref"' "$1/sbom.cdx.json" | sort) \
     <(cd "$1" && find lib -name '*.jar' ! -name 'moldau-*' -exec sha256sum {} + | sort)
   grep -q '^lib/avro-.*\.jar: META-INF/NOTICE$' "$1/THIRD-PARTY.txt" || fail "THIRD-PARTY.txt lacks Avro's notice"
+  for jar in $(cd "$1" && find lib -name '*.jar' ! -name 'moldau-*'); do
+    grep -q "^$jar: " "$1/THIRD-PARTY.txt" || fail "THIRD-PARTY.txt has no license text for $jar"
+  done
+  grep -A12 '^lib/sql/duckdb_jdbc.jar (yyjson): MIT, Copyright' "$1/THIRD-PARTY.txt" | grep -q '^Permission is hereby granted' \
+    || fail "THIRD-PARTY.txt lacks the license of a work inside DuckDB"
+  grep -q '^Eclipse Public License - v 2.0' "$1/THIRD-PARTY.txt" || fail "THIRD-PARTY.txt lacks the text of Jetty's license"
   [ -s "$1/runtime/legal/java.base/LICENSE" ] || fail "the runtime has no license"
 }
