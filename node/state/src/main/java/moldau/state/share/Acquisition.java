@@ -214,7 +214,7 @@ public final class Acquisition {
         run.isBehindKey = !hasTurn;
         if (isGivenUp) partition.giveUp(run, rules);
         else if (dueMs != OffsetRun.AT_ONCE) partition.delay(run, dueMs);
-        else if (hasTurn && run.dueMs == OffsetRun.AT_ONCE) takeAgain(run, offset);
+        else if (hasTurn && run.dueMs == OffsetRun.AT_ONCE && partition.isReleaseWritten(run)) takeAgain(run, offset);
     }
 
     /// The key of a record that is not due is kept only to save a search. Without memory, the key of a due record is

@@ -15,6 +15,8 @@ final class OffsetRun {
     long lockedUntilMs;
     /// Available ones are not delivered before.
     long dueMs = AT_ONCE;
+    /// Released records are not delivered before the share coordinator has confirmed this many writes.
+    long writesNeeded;
     /// For a run of one record: the key whose turn it has, and whether it waits for that turn instead.
     long key = RecordTraits.NO_KEY;
     boolean isBehindKey;
@@ -41,6 +43,7 @@ final class OffsetRun {
         rest.owner = owner;
         rest.lockedUntilMs = lockedUntilMs;
         rest.dueMs = dueMs;
+        rest.writesNeeded = writesNeeded;
         last = offset - 1;
         return rest;
     }

@@ -54,6 +54,7 @@ public final class SharePartition {
     private long runCount;
     private long lockedCount;
     private boolean isWriting;
+    private long writesDone;
     private int batchesBeingWritten;
     /// Records whose keys are not known have been finished. Nothing is delivered before so many more writes are done.
     private int writesAwaited;
@@ -113,7 +114,13 @@ public final class SharePartition {
 
     private boolean isReady(OffsetRun run) {
         return run.state == DeliveryState.AVAILABLE && run.dueMs == OffsetRun.AT_ONCE && !run.isBehindKey
-                && (!scheduling.readsRecords() || run.first < backlog.frontier());
+                && isReleaseWritten(run) && (!scheduling.readsRecords() || run.first < backlog.frontier());
+    }
+
+    /// A member usually releases records with its next fetch. If that fetch could take them again, one failing member
+    /// would use up all their deliveries while healthy members wait for work.
+    boolean isReleaseWritten(OffsetRun run) {
+        return writesDone >= run.writesNeeded;
     }
 
     private long nextUndelivered(long from, DeliveryRules rules) {
@@ -480,11 +487,12 @@ public final class SharePartition {
         return change;
     }
 
-    /// The share coordinator has stored the last change, so the keys of its finished records are free.
+    /// The share coordinator has stored the last change, so its released records and its finished keys are free.
     ///
     /// @param room see [StateAnswer#roomBytes]
     public void written(int room) {
         isWriting = false;
+        writesDone++;
         batchesBeingWritten = 0;
         writesAwaited = Math.max(0, writesAwaited - 1);
         roomBytes = room;
@@ -506,6 +514,7 @@ public final class SharePartition {
             return;
         }
         settle(run, DeliveryState.AVAILABLE);
+        run.writesNeeded = writesDone + (isWriting ? 2 : 1);
         if (rules.scheduling().backoffMs() > 0) delay(run, nowMs + rules.scheduling().delayMs(run.deliveries));
     }
 

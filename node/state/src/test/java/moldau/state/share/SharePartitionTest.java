@@ -42,8 +42,35 @@ final class SharePartitionTest {
         for (String expected : List.of("0-99#1", "0-99#2", "0-99#3", "0-49#4", "0-0#5", "1-1#5")) {
             assertEquals(expected, take(500, false, 100));
             partition.releaseAll("m", RULES, 0);
+            write();
         }
         assertEquals(2, partition.start());
+    }
+
+    @Test
+    void theFetchThatReleasesRecordsGetsOtherRecords() {
+        assertEquals("0-9#1", take(10, true, 10));
+        say(0, 9, Acknowledgement.Kind.RELEASE);
+
+        assertEquals("10-19#1", take(10, true, 10));
+        write();
+        assertEquals("0-9#2", take(10, true, 10));
+    }
+
+    @Test
+    void aReleaseDuringAWriteWaitsForTheNextWrite() {
+        assertEquals("0-99#1", take(100, true, 10));
+        say(0, 4, Acknowledgement.Kind.RELEASE);
+        partition.takeChange();
+        say(5, 9, Acknowledgement.Kind.RELEASE);
+        // This splits the released records, and both parts have to wait.
+        partition.skip(7, 7);
+        assertEquals("", take(100, true, 10));
+
+        partition.written(ROOM_BYTES);
+        assertEquals("0-4#2", take(100, true, 10));
+        write();
+        assertEquals("5-6#2 8-9#2", take(100, true, 10));
     }
 
     @Test
@@ -88,6 +115,7 @@ final class SharePartitionTest {
 
         assertTrue(acquisition(rules, demand).offerMarker(0));
         partition.releaseAll("m", rules, 0);
+        write();
         assertFalse(acquisition(rules, demand).offerMarker(0));
 
         assertEquals(1, partition.start());
@@ -102,8 +130,7 @@ final class SharePartitionTest {
         assertEquals(SharePartition.NOTHING, partition.nextOffset(ordered));
         partition.acknowledge("m", List.of(new Acknowledgement(0, 9, Acknowledgement.Kind.ACCEPT)), ordered, 0);
         assertEquals(SharePartition.NOTHING, partition.nextOffset(ordered));
-        partition.takeChange();
-        partition.written(ROOM_BYTES);
+        write();
         assertEquals(10, partition.nextOffset(ordered));
     }
 
@@ -152,6 +179,11 @@ final class SharePartitionTest {
         }
         return acquisition.acquired().stream().map(it -> it.first() + "-" + it.last() + "#" + it.deliveries())
                 .collect(Collectors.joining(" "));
+    }
+
+    private void write() {
+        partition.takeChange();
+        partition.written(ROOM_BYTES);
     }
 
     private void say(long first, long last, Acknowledgement.Kind kind) {

@@ -195,6 +195,20 @@ final class WaitingJobsTest {
     }
 
     @Test
+    void aReleasedJobComesAgainOnlyWhenItsReleaseIsWritten() {
+        WorkedQueue queue = queue(ORDERED, 3);
+        queue.keys = at -> 1 + at;
+        queue.fetch();
+        queue.say(List.of(new StateBatch(0, 0, DeliveryState.ACQUIRED, 1)), Kind.RELEASE);
+        queue.write();
+        queue.say(List.of(new StateBatch(1, 1, DeliveryState.ACQUIRED, 1)), Kind.RELEASE);
+
+        assertEquals(List.of(new StateBatch(0, 0, DeliveryState.ACQUIRED, 2)), queue.fetch());
+        queue.write();
+        assertEquals(List.of(new StateBatch(1, 1, DeliveryState.ACQUIRED, 2)), queue.fetch());
+    }
+
+    @Test
     void aDeletedJobFreesItsKey() {
         WorkedQueue queue = queue(ORDERED, 3);
         queue.keys = _ -> 1;
