@@ -79,6 +79,7 @@ public final class BalanceClient {
                 .thenCompose(_ -> alter(orders.throttle()))
                 .thenCompose(refused -> place(throttled(orders.start(), refused, refusals), orders.places(), refusals))
                 .thenCompose(placed -> start(placed, refusals))
+                .thenCompose(_ -> reorder(orders.reorder()))
                 .thenCompose(_ -> elect(orders.elect()));
         for (int broker : orders.unregister()) done = done.thenCompose(_ -> unregister(broker));
         return done.thenApply(_ -> refusals);
@@ -177,6 +178,13 @@ public final class BalanceClient {
                 .thenAccept(refusals.moves::putAll)
                 .thenCompose(_ -> reassign(resized.keySet(), resized::get, true))
                 .thenAccept(refusals.moves::putAll);
+    }
+
+    /// A refusal does not stop the move, and the next survey shows the order of its replicas.
+    private CompletableFuture<?> reorder(List<PlannedMove> moves) {
+        var targets = new TreeMap<TopicPartition, List<Integer>>();
+        for (PlannedMove each : moves) targets.put(each.partition(), each.to());
+        return reassign(targets.keySet(), targets::get, true);
     }
 
     /// @param target returns null to cancel a reassignment

@@ -1,6 +1,7 @@
 package moldau.console.balance;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,6 +17,7 @@ import moldau.console.plan.BalancePlan;
 import moldau.console.plan.BalancePolicy;
 import moldau.console.plan.BalancePolicy.Mode;
 import moldau.console.plan.ClusterLayout;
+import moldau.console.plan.MoveReason;
 import moldau.console.plan.Obstacle;
 import moldau.console.plan.PlannedMove;
 import moldau.console.plan.Planner;
@@ -38,7 +40,7 @@ public final class Balancer {
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
     private static final long NEVER = Long.MAX_VALUE;
 
-    private record Failed(long atMs, String why) {}
+    private record Failed(long atMs, MoveReason reason, String why) {}
 
     private record Freed(long atMs, int broker, long bytes) {}
 
@@ -166,7 +168,7 @@ public final class Balancer {
                         evened.put(move.partition(), new Evened(nowMs, givers));
                     }
                 }
-                case FAILED -> failed.put(move.partition(), new Failed(nowMs, each.why()));
+                case FAILED -> failed.put(move.partition(), new Failed(nowMs, move.reason(), each.why()));
                 case OVERRULED -> yieldToOperator(nowMs);
                 case SKIPPED -> { }
             }
@@ -209,8 +211,12 @@ public final class Balancer {
         }
 
         private Planner planner() {
+            return plannerWithout(failed.keySet());
+        }
+
+        private Planner plannerWithout(Collection<TopicPartition> resting) {
             var untouched = new HashSet<>(runner.runningPartitions());
-            untouched.addAll(failed.keySet());
+            untouched.addAll(resting);
             var free = new HashMap<Integer, Long>();
             for (Freed each : freed) free.merge(each.broker, each.bytes, Long::sum);
             return Planner.forBalancer(layout, policy, history::traffic).without(untouched).expectingFree(free);
@@ -221,7 +227,10 @@ public final class Balancer {
         }
 
         void plan() {
-            Planner planner = planner().handOver()
+            // A copy that has failed is no reason to leave the leader on a full disk.
+            List<TopicPartition> failedToHandOver = failed.keySet().stream()
+                    .filter(each -> failed.get(each).reason == MoveReason.FULL_LEADER).toList();
+            Planner planner = plannerWithout(failedToHandOver).handOver().without(failed.keySet())
                     .restore(lost, absences.diskFailedSince(nowMs - policy.lostBrokerMs()));
             if (isCalm && (isOperatorAway() || eveningPlansOwed > 0)) planner.spreadOverRacks();
             repairs = planner.relieveDisks().plan();

@@ -49,7 +49,9 @@ public final class MoveRunner {
     public record Ended(PlannedMove move, End end, String why) {}
 
     private static final class Started {
-        final PlannedMove move;
+        PlannedMove move;
+        /// The move with another preferred leader, from the order to change it until a survey shows it.
+        PlannedMove reordered;
         boolean wasSeenRunning;
         long idleSinceMs = NEVER;
         long targetFailedMs = NEVER;
@@ -138,8 +140,9 @@ public final class MoveRunner {
         MoveOrders orders = MoveOrders.empty();
         Map<TopicPartition, Mark> marks = MoveThrottles.marks(layout);
         var over = new TreeSet<TopicPartition>();
+        boolean handsOver = !isCommand && policy.mode() == BalancePolicy.Mode.ACT;
         for (Started each : List.copyOf(started.values())) {
-            End end = follow(each, layout, nowMs, orders);
+            End end = follow(each, layout, handsOver, nowMs, orders);
             if (end == null) continue;
             started.remove(each.move.partition());
             over.add(each.move.partition());
@@ -160,16 +163,20 @@ public final class MoveRunner {
     }
 
     /// Returns null while the move goes on.
-    private End follow(Started it, ClusterLayout layout, long nowMs, MoveOrders orders) {
-        PlannedMove move = it.move;
-        Partition now = layout.partition(move.partition());
+    ///
+    /// @param handsOver whether a leader whose disk is full is replaced. A command keeps the order that it was given.
+    private End follow(Started it, ClusterLayout layout, boolean handsOver, long nowMs, MoveOrders orders) {
+        Partition now = layout.partition(it.move.partition());
         if (now == null) return End.SKIPPED;
+        List<Integer> target = now.reassigning() == null ? now.replicas() : now.reassigning().to();
+        if (it.reordered != null && it.reordered.to().equals(target)) it.move = it.reordered;
+        PlannedMove move = it.move;
         if (move.inside() == null ? now.reassigning() != null : now.changesDisk()) {
             it.idleSinceMs = NEVER;
             it.wasSeenRunning = true;
-            if (move.inside() != null) return null;
-            if (!now.reassigning().to().equals(move.to())) return End.OVERRULED;
+            if (!target.equals(move.to())) return move.inside() == null ? End.OVERRULED : null;
             if (hasTargetFailed(it, now, layout, nowMs)) orders.cancel().add(move.partition());
+            else if (handsOver && layout.isOnFullDisk(now, now.leader())) handOver(it, now, layout, orders);
             return null;
         }
         it.idleSinceMs = Math.min(it.idleSinceMs, nowMs);
@@ -188,6 +195,18 @@ public final class MoveRunner {
         return End.FAILED;
     }
 
+    /// A leader whose disk is full refuses all writes, so it must not lead until the copy has ended. Only the first
+    /// replica can be elected, and naming the same replicas in another order does not interrupt a reassignment.
+    private static void handOver(Started it, Partition now, ClusterLayout layout, MoveOrders orders) {
+        List<Integer> successors = layout.successors(now, it.move.to());
+        if (successors.isEmpty()) return;
+        if (!successors.contains(it.move.to().getFirst())) {
+            it.reordered = it.move.ledBy(successors.getFirst());
+            orders.reorder().add(it.reordered);
+        }
+        orders.elect().add(now.name());
+    }
+
     private static boolean isInPlace(PlannedMove move, Partition now, ClusterLayout layout) {
         if (move.inside() == null) return now.replicas().equals(move.to());
         return now.storedOn(move.inside().broker()) instanceof ClusterLayout.Stored stored
@@ -201,8 +220,7 @@ public final class MoveRunner {
             ClusterLayout.Broker target = layout.brokers().get(id);
             if (target.isAway() || now.offline().contains(id)) {
                 failure = "the new replica on broker " + id + " is offline";
-            } else if (now.storedOn(id) instanceof ClusterLayout.Stored stored
-                    && target.disks().get(stored.disk()).isFull()) {
+            } else if (layout.isOnFullDisk(now, id)) {
                 failure = "the disk of broker " + id + " is full";
             }
         }
@@ -293,6 +311,9 @@ public final class MoveRunner {
         } else if (isTooSlow && !isCommand && rate > 0 && rate < BOOST_MAX * policy.bytesPerSecond()) {
             // The command that has set this rate may have ended.
             throttles.limit(layout, 2 * rate, orders);
+        } else if (!moving.isEmpty() && !layout.clusterSettings().containsKey(MoveThrottles.LEADER_RATE)) {
+            // An undeleted topic brings back its moves and their marks, but the rate was removed meanwhile.
+            throttles.limit(layout, policy.bytesPerSecond(), orders);
         } else if (copying.isEmpty() && marks.isEmpty()
                 && layout.partitions().stream().noneMatch(Partition::changesDisk)) {
             throttles.unlimit(layout, orders);

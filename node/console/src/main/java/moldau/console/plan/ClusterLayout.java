@@ -36,6 +36,11 @@ public record ClusterLayout(
             return presence == Presence.FENCED || presence == Presence.UNREGISTERED;
         }
 
+        /// Whether the broker can reach all records of a topic, which for a tiered topic takes remote storage.
+        public boolean canServe(Topic topic) {
+            return hasRemoteStorage || !topic.isTiered();
+        }
+
         /// Whether the controller accepts this broker in a reassignment. It refuses a cordoned broker even for a
         /// replica that the broker already has.
         public boolean isAssignable() {
@@ -138,6 +143,22 @@ public record ClusterLayout(
             else high = middle - 1;
         }
         return -1;
+    }
+
+    /// Whether a broker has reported its replica of a partition on a disk that is full.
+    public boolean isOnFullDisk(Partition partition, int broker) {
+        return partition.storedOn(broker) instanceof Stored stored
+                && brokers.get(broker).disks().get(stored.disk()).isFull();
+    }
+
+    /// Those of `candidates` that can take over from a leader whose disk is full: they are in sync and have room. A
+    /// broker that cannot serve the whole topic is among them only if no other one is.
+    public List<Integer> successors(Partition partition, List<Integer> candidates) {
+        List<Integer> able = candidates.stream().filter(each -> partition.inSync().contains(each)
+                && partition.storedOn(each) != null && !isOnFullDisk(partition, each)).toList();
+        Topic topic = topic(partition.name().topic());
+        List<Integer> serving = able.stream().filter(each -> brokers.get(each).canServe(topic)).toList();
+        return serving.isEmpty() ? able : serving;
     }
 
     /// The partitions that have a replica on a broker.

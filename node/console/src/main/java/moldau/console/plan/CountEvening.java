@@ -199,6 +199,7 @@ abstract sealed class CountEvening {
         @Override
         boolean accepts(DraftPartition partition, int slot, DraftBroker target) {
             int disk = partition.disks[partition.slotOf(target)];
+            if (!partition.canBeServedBy(target)) return false;
             return target.takesReplicas && (draft.layout.sharesOneDisk()
                     || !target.disk(disk).isFull() && target.peakUse(disk, 0) <= draft.policy.diskCeiling());
         }

@@ -3,7 +3,6 @@ package moldau.console.plan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import moldau.console.plan.ClusterLayout.Stored;
 
 /// The goals for disks: no leader on a full disk, and no disk above its limit.
 final class DiskRelief {
@@ -21,25 +20,22 @@ final class DiskRelief {
             return;
         }
         for (DraftPartition each : draft.partitions) {
-            if (each.isFixed || each.reason != null || !isOnFullDisk(each, each.source.leader())) continue;
+            if (each.isFixed || each.reason != null || !draft.layout.isOnFullDisk(each.source, each.source.leader())) {
+                continue;
+            }
+            List<Integer> successors = draft.layout.successors(each.source, each.brokerIds());
             int best = -1;
             boolean isAssignable = true;
             for (int slot = 0; slot < each.brokers.length; slot++) {
                 DraftBroker broker = each.brokers[slot];
                 isAssignable &= broker.isAssignable;
-                boolean canLead = each.source.inSync().contains(broker.id) && each.source.storedOn(broker.id) != null
-                        && !isOnFullDisk(each, broker.id);
+                boolean canLead = successors.contains(broker.id);
                 if (canLead && (best < 0 || best > 0 && broker.leads < each.brokers[best].leads)) best = slot;
             }
             if (best < 0 || best > 0 && !isAssignable) continue;
             draft.reorder(each, best, 0, MoveReason.FULL_LEADER);
             each.fix();
         }
-    }
-
-    private boolean isOnFullDisk(DraftPartition partition, int broker) {
-        return partition.source.storedOn(broker) instanceof Stored stored
-                && draft.broker(broker).disk(stored.disk()).isFull();
     }
 
     /// Moves replicas off each disk that is above its limit, to the broker's other disks or else to other brokers.

@@ -51,6 +51,10 @@ final class DraftPartition {
         return !hasOtherIn(target.rack, slot) || hasOtherIn(brokers[slot].rack, slot);
     }
 
+    boolean canBeServedBy(DraftBroker broker) {
+        return broker.source.canServe(topic);
+    }
+
     void changedFor(MoveReason why) {
         if (reason == null || why.compareTo(reason) < 0) reason = why;
     }

@@ -121,8 +121,8 @@ final class PlacementDraft {
 
     /// Whether a broker can take a replica without filling its disk above the share `use`.
     boolean accepts(DraftBroker target, DraftPartition partition, double use) {
-        return target.takesReplicas && partition.slotOf(target) < 0
-                && (target.source.hasRemoteStorage() || !partition.topic.isTiered()) && hasRoom(target, partition, use);
+        return target.takesReplicas && partition.slotOf(target) < 0 && partition.canBeServedBy(target)
+                && hasRoom(target, partition, use);
     }
 
     boolean hasRoom(DraftBroker target, DraftPartition partition, double use) {

@@ -1,5 +1,6 @@
 package moldau.console.plan;
 
+import java.util.ArrayList;
 import java.util.List;
 import moldau.client.TopicPartition;
 
@@ -23,6 +24,15 @@ public record PlannedMove(
     /// The brokers that lose their replica.
     public List<Integer> removing() {
         return from.stream().filter(each -> !to.contains(each)).toList();
+    }
+
+    /// The same move with another of its target brokers as the preferred leader.
+    public PlannedMove ledBy(int broker) {
+        assert to.contains(broker) : this;
+        var order = new ArrayList<>(to);
+        order.remove(Integer.valueOf(broker));
+        order.addFirst(broker);
+        return new PlannedMove(partition, from, List.copyOf(order), reason, bytes, inside);
     }
 
     /// The number of replicas that have to be copied.

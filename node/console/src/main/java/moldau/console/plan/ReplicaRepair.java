@@ -153,7 +153,7 @@ final class ReplicaRepair {
         Obstacle found = Obstacle.NO_BROKER;
         for (DraftBroker each : takers) {
             if (partition.slotOf(each) >= 0) continue;
-            if (each.source.hasRemoteStorage() || !partition.topic.isTiered()) return Obstacle.NO_ROOM;
+            if (partition.canBeServedBy(each)) return Obstacle.NO_ROOM;
             found = Obstacle.NO_REMOTE_STORAGE;
         }
         return found;

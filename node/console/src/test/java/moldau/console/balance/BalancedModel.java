@@ -1,6 +1,7 @@
 package moldau.console.balance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -59,6 +60,7 @@ final class BalancedModel {
         MoveOrders orders = balancer.see(cluster.layout(), policy, true, cluster.nowMs);
         for (TopicPartition each : orders.cancel()) assertTrue(!ofOperator.contains(each), "I82: cancelled " + each);
         for (PlannedMove each : orders.start()) check(each, policy);
+        orders.reorder().forEach(this::checkReordered);
         int steps = delivery.getAsInt();
         cluster.carryOut(orders, steps);
         if (steps > 3) {
@@ -91,6 +93,12 @@ final class BalancedModel {
                         () -> "I80: broker " + each.id + " has the rack: " + move);
             }
         }
+    }
+
+    private void checkReordered(PlannedMove move) {
+        Part part = cluster.parts.get(move.partition());
+        assertFalse(ofOperator.contains(part.name), () -> "I82: reordered an operator's reassignment: " + move);
+        assertEquals(Set.copyOf(part.target == null ? part.replicas : part.target), Set.copyOf(move.to()), "I80");
     }
 
     private void checkStarted(PlannedMove move, BalancePolicy policy) {

@@ -5,12 +5,15 @@ import static moldau.console.balance.ModelCluster.GB;
 import static moldau.console.balance.ModelCluster.MB;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import moldau.client.TopicPartition;
 import moldau.console.balance.BalanceStatus.State;
@@ -229,6 +232,86 @@ class BalancerTest {
 
         model.run(120 * MINUTE_MS);
         assertEquals(800 * GB, cluster.used(1, 0));
+    }
+
+    /// Starts to move partitions to a new broker, and returns one of them.
+    private Part moving() {
+        found(3, 50 * GB, 0);
+        join();
+        model.run(2 * MINUTE_MS);
+        return cluster.parts.get(model.moves.getFirst().partition());
+    }
+
+    private void fill(int node) {
+        cluster.nodes.get(node).otherBytes[0] = 1_000 * GB;
+    }
+
+    @Test
+    void aLeaderWhoseDiskFillsDuringAMoveHandsOverAndTheCopyGoesOn() {
+        Part part = moving();
+        ModelCluster.Copy copy = part.copies.get(4);
+        int full = part.leader;
+        fill(full);
+        model.step();
+        assertNotEquals(full, part.leader);
+        assertEquals(List.of(4), part.adding());
+
+        model.run(120 * MINUTE_MS);
+        assertSame(copy, part.copies.get(4));
+        assertTrue(copy.isInSync);
+    }
+
+    @Test
+    void aHandOverDuringAMoveIsRepeatedIfItsOrdersAreLost() {
+        Part part = moving();
+        int full = part.leader;
+        fill(full);
+        for (int steps : List.of(0, 4, BalancedModel.ALL_STEPS)) {
+            assertEquals(full, part.leader);
+            model.delivery = () -> steps;
+            model.step();
+            assertEquals(List.of(), model.balancer.ended().stream()
+                    .filter(each -> each.move().partition().equals(part.name)).toList());
+        }
+
+        assertNotEquals(full, part.leader);
+    }
+
+    @Test
+    void aLeaderOnAFullDiskHandsOverAlthoughAMoveOfItsPartitionHasJustFailed() {
+        Part part = moving();
+        model.stop(4);
+        model.run(3 * MINUTE_MS);
+        assertNull(part.target);
+
+        int full = part.leader;
+        fill(full);
+        model.step();
+        assertNotEquals(full, part.leader);
+    }
+
+    @Test
+    void theMoveOfACommandIsThrottledAgainWhenItsTopicIsUndeleted() {
+        found(4, 50 * GB, 0);
+        Part part = first();
+        var command = new MoveRunner(true);
+        command.queue(List.of(new PlannedMove(part.name, part.replicas, List.of(1, 2, 4), MoveReason.DRAIN, 50 * GB,
+                null)));
+        cluster.carryOut(command.step(cluster.layout(), BalancePolicy.DEFAULT, _ -> 0, 0), BalancedModel.ALL_STEPS);
+        var kept = new TreeMap<>(cluster.parts);
+        Map<String, String> keptSettings = cluster.settings.remove("t");
+        cluster.parts.clear();
+        model.step();
+        assertEquals(Map.of(), model.throttles());
+
+        cluster.parts.putAll(kept);
+        cluster.settings.put("t", keptSettings);
+        model.step();
+        assertTrue(cluster.isThrottled(part, MoveThrottles.FOLLOWER_REPLICAS, 4));
+
+        model.run(25 * MINUTE_MS);
+        assertEquals(List.of(1, 2, 4), part.replicas);
+        assertEquals(Map.of(), model.throttles());
     }
 
     @Test

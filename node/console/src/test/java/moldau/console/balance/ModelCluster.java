@@ -205,10 +205,12 @@ final class ModelCluster {
             wishes.put(List.of(each.partition(), each.broker()), Integer.parseInt(each.directory()));
         }
         if (steps > 3) orders.start().forEach(this::start);
+        if (steps > 3) orders.reorder().forEach(this::reorder);
         if (steps <= 4) return;
         for (TopicPartition each : orders.elect()) {
             Part part = parts.get(each);
-            if (canLead(part, part.replicas.getFirst())) part.leader = part.replicas.getFirst();
+            int preferred = (part.target == null ? part.replicas : part.target).getFirst();
+            if (canLead(part, preferred)) part.leader = preferred;
         }
         orders.unregister().forEach(nodes::remove);
     }
@@ -217,6 +219,12 @@ final class ModelCluster {
         Part part = parts.get(move.partition());
         if (move.inside() == null) reassign(part, move.to());
         else part.copies.get(move.inside().broker()).futureDisk = Integer.parseInt(move.inside().directory());
+    }
+
+    private void reorder(PlannedMove move) {
+        Part part = parts.get(move.partition());
+        if (part.target == null) part.replicas = move.to();
+        else part.target = move.to();
     }
 
     private void alter(IncrementalAlterConfigsRequest.Resource resource) {

@@ -288,6 +288,17 @@ class PlannerTest {
     }
 
     @Test
+    void aBrokerWithoutRemoteStorageLeadsATieredPartitionOnlyAsTheLastResort() {
+        Layouts uneven = Layouts.ofBrokers(2).withoutRemoteStorage(2).topic("t", false, true, 1).add("t", 4, GB, 1, 2);
+        assertEquals(List.of(), uneven.command().balance().plan().moves());
+
+        Layouts full = Layouts.ofBrokers(3).disks(1, disk("/data", 100)).withoutRemoteStorage(2)
+                .topic("t", false, true, 1).add("t", 1, GB, 1, 2, 3).add("t", 1, GB, 1, 2);
+        assertEquals(List.of(List.of(3, 1, 2), List.of(2, 1)),
+                full.balancer().handOver().plan().moves().stream().map(PlannedMove::to).toList());
+    }
+
+    @Test
     void aCordonedBrokerIsNamedInNoReassignment() {
         var cordoned = new ClusterLayout.Disk("/data", 100 * GB, 100 * GB, 0, true, false);
         Layouts cluster = Layouts.ofBrokers(5).disks(2, cordoned).add("t", 4, GB, 1, 2, 3);
