@@ -9,6 +9,7 @@ import moldau.base.Loop;
 import moldau.base.World;
 import moldau.base.fault.NetworkFault;
 import moldau.base.settings.Settings;
+import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.ConfigLayers;
 import moldau.broker.config.Configs;
 import moldau.broker.config.Listener;
@@ -33,6 +34,8 @@ final class ListenerChanges {
     private final BrokerSide broker;
     private final Consumer<NodeSettings> changed;
     private ConfigLayers seen;
+    /// The value of `listeners` that the open listeners match. It is null while one of them is not open.
+    private List<String> served;
     private boolean isOpening;
 
     /// @param changed hears where this node listens from now on, for others to be told
@@ -42,6 +45,7 @@ final class ListenerChanges {
         this.loop = world.loops().controller();
         this.configs = new Configs(node);
         this.seen = configs.layers(ClusterImage.EMPTY);
+        this.served = listenersOf(seen);
         this.guards = guards;
         this.listeners = listeners;
         this.broker = broker;
@@ -53,6 +57,8 @@ final class ListenerChanges {
         ConfigLayers now = configs.layers(image);
         if (now == seen || isOpening) return;
         seen = now;
+        // Checking all settings takes tens of milliseconds, which a change of a throttle must not cost.
+        if (listenersOf(now).equals(served)) return;
         // What is wrong was let in by another release: all stays as it is.
         var read = NodeSettings.read(now.effective().given());
         if (!(read instanceof NodeSettings.Read.Good(NodeSettings wanted))) return;
@@ -63,9 +69,14 @@ final class ListenerChanges {
         }
         Set<String> open = listeners.open().stream().map(BoundListener::name).collect(Collectors.toSet());
         List<Listener> missing = wanted.listeners().stream().filter(each -> !open.contains(each.name())).toList();
+        served = missing.isEmpty() ? listenersOf(now) : null;
         for (String each : surplus) close(each);
         if (!missing.isEmpty()) open(missing, wanted, image);
         else if (!surplus.isEmpty()) changed.accept(wanted);
+    }
+
+    private static List<String> listenersOf(ConfigLayers layers) {
+        return layers.effective().find(BrokerSettings.LISTENERS).orElse(List.of());
     }
 
     private void close(String listener) {

@@ -99,7 +99,7 @@ final class Lookup {
         int bytes = Math.min(asked.bytesMax, bytesLeft);
         if (follower && partition.isLeadingThrottled()) {
             asked.throttle = shard.throttles().leading();
-            asked.isCatchingUp = !partition.leading().replicas().isInSync(terms.follower());
+            asked.isCatchingUp = !partition.leading().waitsFor(terms.follower());
             if (asked.isCatchingUp && asked.throttle.isExceeded()) return;
             if (asked.isCatchingUp) bytes = Math.min(bytes, asked.throttle.portionBytes());
         }

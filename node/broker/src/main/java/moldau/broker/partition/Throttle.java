@@ -16,6 +16,7 @@ public final class Throttle {
 
     /// A paced throttle saves up no more than this, because what it has saved is copied in one burst.
     private static final double PACED_CREDIT_SECONDS = 0.25;
+    private static final double OVERDRAFT_SECONDS = 0.5;
     /// A paced copy asks for at least this much time's worth of bytes at once.
     private static final long PACE_MS = 10;
     /// After this long, a copy that is held back looks again, because the limit may have changed.
@@ -104,6 +105,11 @@ public final class Throttle {
         synchronized (this) {
             return measured() > perSecond || allowance.left(clock.nowNanos()) < 0;
         }
+    }
+
+    /// Whether the debt is so high that not even urgent bytes should pass.
+    public synchronized boolean isOverdrawn() {
+        return perSecond != NONE && allowance.debtSeconds(clock.nowNanos()) > OVERDRAFT_SECONDS;
     }
 
     private double windowSeconds() {

@@ -1,11 +1,13 @@
 package moldau.broker.replica;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import moldau.base.Clock;
 import moldau.base.Loop;
 import moldau.broker.metrics.FollowerFigures;
 import moldau.broker.partition.Partition;
+import moldau.broker.partition.Throttle;
 import moldau.replication.isr.Cut;
 import moldau.state.cluster.PartitionImage;
 
@@ -14,11 +16,19 @@ import moldau.state.cluster.PartitionImage;
 /// Each partition is in at most one request at a time. All that may be asked is asked together;
 /// what becomes ready while that request waits for news goes by another [Lane], so that a partition
 /// with something to do never waits for quiet ones. Lanes that are free together become one again.
+///
+/// Throttled partitions have a lane of their own. A leader sends a batch that is larger than a paced portion only if
+/// it comes first in the response (KIP-74), so these partitions must take turns at the front. Beside a busy partition
+/// that is in sync, they would never get there.
 final class Fetcher {
     private static final int LANES = 3;
     /// The last free lane is kept for a partition that is being synced, but not for a disk that has stalled.
     private static final long SYNC_WAIT_MS_MAX = 50;
+    /// A leader does not respond when its throttle allows more, but only when the fetch has timed out. Meanwhile,
+    /// other throttled partitions wait for the lane.
+    private static final int THROTTLED_WAIT_MS_MAX = 50;
     private static final long NOT_KEPT = Long.MIN_VALUE;
+    private static final Comparator<Followed> LONGEST_WAIT_FIRST = Comparator.comparingLong(each -> each.servedMs);
 
     private final Fetchers all;
     private final int leader;
@@ -27,6 +37,8 @@ final class Fetcher {
     /// The leader cannot be reached, or refuses all.
     private final Hindrance hindrance = new Hindrance();
     private final Lane[] lanes = new Lane[LANES];
+    /// Null until a partition is throttled.
+    private Lane throttledLane;
     private ArrayList<Followed> followed = new ArrayList<>();
     private boolean willSend;
     private boolean closed;
@@ -67,21 +79,22 @@ final class Fetcher {
         willSend = false;
         if (closed || all.isStopped()) return;
         Lane lane = free();
-        if (lane == null || all.endpoint(leader) == null) return; // woken by an answer, by metadata
+        boolean mayCopy = throttledLane == null || !throttledLane.isBusy();
+        if (lane == null && !mayCopy || all.endpoint(leader) == null) return; // woken by an answer, by metadata
         if (timer != null) timer.cancel();
         timer = null;
         long nowMs = clock.nowMs();
         long resumesMs = Long.MAX_VALUE;
         boolean isOneSyncing = false;
         var ready = new ArrayList<Followed>(followed.size());
+        var throttled = new ArrayList<Followed>();
         var current = new ArrayList<Followed>(followed.size());
         for (Followed each : followed) {
             if (!each.isCurrent()) continue;
             current.add(each);
             if (each.mayBeAsked(nowMs)) {
                 each.isThrottled = isThrottled(each);
-                if (!each.isThrottled || !all.shard().throttles().following().isExceeded()) ready.add(each);
-                else resumesMs = Math.min(resumesMs, nowMs + all.shard().throttles().following().pauseMs());
+                (each.isThrottled && !mayBeJoining(each) ? throttled : ready).add(each);
             }
             else if (!each.following.mayFetch(nowMs)) {
                 resumesMs = Math.min(resumesMs, each.following.resumesMs());
@@ -92,13 +105,31 @@ final class Fetcher {
         followed = current;
         if (followed.isEmpty()) {
             // Perhaps for good: an answer under way is for partitions that follow no more.
-            for (Lane each : lanes) each.close();
+            closeLanes();
         }
-        if (keepsLastLane(isOneSyncing, nowMs)) resumesMs = Math.min(resumesMs, lastLaneKeptUntilMs);
-        else if (!ready.isEmpty()) lane.ask(all.endpoint(leader), ready);
+        if (lane != null) resumesMs = Math.min(resumesMs, ask(lane, ready, isOneSyncing, nowMs));
+        if (mayCopy && !throttled.isEmpty()) resumesMs = Math.min(resumesMs, askThrottled(throttled, nowMs));
         if (resumesMs != Long.MAX_VALUE) {
             timer = loop.at((resumesMs + 1) * 1_000_000L, this::wake);
         }
+    }
+
+    /// @return when to try again, or `Long.MAX_VALUE` if there is no need
+    private long ask(Lane lane, List<Followed> ready, boolean isOneSyncing, long nowMs) {
+        if (keepsLastLane(isOneSyncing, nowMs)) return lastLaneKeptUntilMs;
+        if (!ready.isEmpty()) lane.ask(all.endpoint(leader), ready, all.rules().waitMs());
+        return Long.MAX_VALUE;
+    }
+
+    /// @return when to try again, or `Long.MAX_VALUE` if there is no need
+    private long askThrottled(List<Followed> throttled, long nowMs) {
+        Throttle throttle = all.shard().throttles().following();
+        if (throttle.isExceeded()) return nowMs + throttle.pauseMs();
+        if (throttledLane == null) throttledLane = new Lane(all, this);
+        // Within a fetch session, the leader keeps the same order by itself.
+        throttled.sort(LONGEST_WAIT_FIRST);
+        throttledLane.ask(all.endpoint(leader), throttled, Math.min(all.rules().waitMs(), THROTTLED_WAIT_MS_MAX));
+        return Long.MAX_VALUE;
     }
 
     /// If quiet partitions took the last free lane, one whose sync ends a moment later could not report it until a
@@ -120,6 +151,12 @@ final class Fetcher {
         PartitionImage image = all.shard().image().partition(
                 one.partition.topicId(), one.partition.name().partition());
         return image == null || !image.isr().has(all.self().id());
+    }
+
+    /// A leader waits for a replica from the moment it proposes it for the ISR, which this broker learns only later.
+    /// So a replica that has caught up is not held back, as long as that takes little more than the throttle allows.
+    private boolean mayBeJoining(Followed one) {
+        return one.hasCaughtUp() && !all.shard().throttles().following().isOverdrawn();
     }
 
     private Lane free() {
@@ -177,6 +214,11 @@ final class Fetcher {
         closed = true;
         if (timer != null) timer.cancel();
         timer = null;
+        closeLanes();
+    }
+
+    private void closeLanes() {
         for (Lane each : lanes) each.close();
+        if (throttledLane != null) throttledLane.close();
     }
 }

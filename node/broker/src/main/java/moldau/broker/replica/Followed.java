@@ -19,6 +19,8 @@ final class Followed extends FetchSession.Member implements Copy {
     boolean isThrottled;
     /// How long the latest response with throttled records took.
     long roundTripMs;
+    /// When that response arrived.
+    long servedMs = Long.MIN_VALUE;
     final Hindrance hindrance = new Hindrance();
     final AnnouncedStart announced;
     /// As the leader last reported it; -1 before its first response.
@@ -40,6 +42,11 @@ final class Followed extends FetchSession.Member implements Copy {
     /// False once we lead, follow in another epoch, or hold it no more.
     boolean isCurrent() {
         return !partition.isGone() && partition.following() == following;
+    }
+
+    /// Whether it has all that was committed when the leader last responded.
+    boolean hasCaughtUp() {
+        return leaderHighWatermark >= 0 && endOffset() >= leaderHighWatermark;
     }
 
     /// Under `moldau.durability=fsync` a fetch offset promises what is on the platter (I17).

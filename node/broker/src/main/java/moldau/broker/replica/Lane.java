@@ -47,7 +47,7 @@ final class Lane {
         return underWay != null;
     }
 
-    void ask(Endpoint at, List<Followed> ready) {
+    void ask(Endpoint at, List<Followed> ready, int waitMs) {
         assert !isBusy();
         asked = ready;
         askedMs = all.shard().clock().nowMs();
@@ -56,7 +56,7 @@ final class Lane {
         FetchRequest request = FetchRequest.DEFAULT
                 .withReplicaState(new FetchRequest.ReplicaState(
                         all.self().id(), all.self().epoch().getAsLong()))
-                .withMaxWaitMs(rules.waitMs())
+                .withMaxWaitMs(waitMs)
                 .withMinBytes(rules.minBytes())
                 .withMaxBytes(portion.bytes());
         underWay = new Link.Reply() {
@@ -137,6 +137,7 @@ final class Lane {
                 case Errors.OFFSET_OUT_OF_RANGE -> askBounds(of);
                 case Errors.OFFSET_MOVED_TO_TIERED_STORAGE -> enterTier(of, row.logStartOffset());
                 case Errors.FENCED_LEADER_EPOCH -> of.following.fenced();
+                case Errors.UNKNOWN_LEADER_EPOCH -> cameEarly(of);
                 default -> failed(of, Errors.name(row.errorCode()));
             }
         } catch (DiskFault fault) {
@@ -159,7 +160,8 @@ final class Lane {
         }
         all.bytes += records.remaining();
         if (of.isThrottled) {
-            of.roundTripMs = all.shard().clock().nowMs() - askedMs;
+            of.servedMs = all.shard().clock().nowMs();
+            of.roundTripMs = of.servedMs - askedMs;
             all.shard().throttles().following().charge(records.remaining());
         } else if (of.partition.isFollowingThrottled()) {
             all.shard().throttles().following().record(records.remaining());
@@ -182,10 +184,18 @@ final class Lane {
     }
 
     private void failed(Followed of, String why) {
+        hindered(of, why);
+        of.following.failed(all.shard().clock().nowMs(), all.rules().backoffMsMax());
+    }
+
+    private void cameEarly(Followed of) {
+        hindered(of, Errors.name(Errors.UNKNOWN_LEADER_EPOCH));
+        of.following.cameEarly(all.shard().clock().nowMs(), all.rules().backoffMsMax());
+    }
+
+    private void hindered(Followed of, String why) {
         LOG.debug("Broker {} does not serve {}: {}", fetcher.leader(), of, why);
-        long nowMs = all.shard().clock().nowMs();
-        of.hindrance.met(of, fetcher.leader(), why, nowMs);
-        of.following.failed(nowMs, all.rules().backoffMsMax());
+        of.hindrance.met(of, fetcher.leader(), why, all.shard().clock().nowMs());
     }
 
     private void written(Followed of, FetchResponse.Partition row) {

@@ -39,6 +39,19 @@ class ThrottleTest {
     }
 
     @Test
+    void urgentBytesPassUntilTheDebtIsHalfASecond() {
+        assertFalse(throttle.isOverdrawn());
+        throttle.limit(1_000);
+
+        throttle.charge(400);
+        assertTrue(throttle.isExceeded());
+        assertFalse(throttle.isOverdrawn());
+
+        throttle.charge(400);
+        assertTrue(throttle.isOverdrawn());
+    }
+
+    @Test
     void whatWentOverIsWaitedForUntilTheRateHasComeDown() {
         throttle.limit(1_000);
 

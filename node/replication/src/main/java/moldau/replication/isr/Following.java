@@ -121,7 +121,18 @@ public final class Following {
     ///
     /// @param backoffMsMax `replica.fetch.backoff.ms`
     public void failed(long nowMs, long backoffMsMax) {
-        long backoffMs = Math.min(backoffMsMax, FIRST_BACKOFF_MS << Math.min(failures, 10));
+        pause(nowMs, Math.min(backoffMsMax, FIRST_BACKOFF_MS << Math.min(failures, 10)));
+    }
+
+    /// The leader does not know of this epoch yet. The same metadata is on its way there, and writes with `acks=all`
+    /// wait for this follower from the moment it arrives, so the first pauses are very short.
+    ///
+    /// @param backoffMsMax `replica.fetch.backoff.ms`
+    public void cameEarly(long nowMs, long backoffMsMax) {
+        pause(nowMs, Math.min(backoffMsMax, 1L << Math.min(failures, 14)));
+    }
+
+    private void pause(long nowMs, long backoffMs) {
         failures++;
         pausedUntilMs = nowMs + backoffMs;
     }

@@ -217,6 +217,11 @@ public final class Leading {
         return proposal;
     }
 
+    /// Whether the high watermark waits for a follower: it is in sync, or has been proposed.
+    public boolean waitsFor(int id) {
+        return progressOf(id) instanceof Progress it && it.counts;
+    }
+
     /// The proposal whose fate is not known; null if there is none.
     public Proposal proposed() {
         return proposal;

@@ -65,6 +65,16 @@ class FollowingTest {
     }
 
     @Test
+    void aLeaderThatDoesNotKnowTheEpochYetIsAskedAgainAtOnceButNotForEver() {
+        following.cameEarly(0, 1000);
+        assertEquals(1, following.resumesMs());
+        following.cameEarly(1, 1000);
+        assertEquals(3, following.resumesMs());
+        for (int i = 0; i < 100; i++) following.cameEarly(200, 1000);
+        assertEquals(1200, following.resumesMs());
+    }
+
+    @Test
     void failuresPauseLongerEachTimeUpToABound() {
         following.failed(0, 1000);
         assertEquals(20, following.resumesMs());

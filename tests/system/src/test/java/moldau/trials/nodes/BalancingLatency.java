@@ -4,12 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import moldau.trials.nodes.Member.Make;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -20,14 +22,22 @@ import org.junit.jupiter.api.io.TempDir;
 /// dead broker are replaced. The build does not run it: `.ci/test system BalancingLatency`.
 class BalancingLatency {
     private static final int RECORDS_PER_SECOND = 500;
+    private static final int SECONDS_MAX = 600;
     private static final long CALM_MS = 25_000;
+    private static final String PADDING = "y".repeat(200);
+
+    /// A phase has the records that were sent after the previous phase, and before record number `end`.
+    private record Phase(String name, int end) {}
 
     @TempDir
     Path dir;
 
-    private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
-    private final Set<String> refused = ConcurrentHashMap.newKeySet();
-    private volatile List<Long> nanos = Collections.synchronizedList(new ArrayList<>());
+    /// The latency of each record. Objects that were kept for each record would make this process pause for garbage
+    /// collection, and those pauses would count as the brokers' latency.
+    private final long[] nanos = new long[RECORDS_PER_SECOND * SECONDS_MAX];
+    private final Set<Integer> refused = ConcurrentHashMap.newKeySet();
+    private final List<Phase> phases = new ArrayList<>();
+    private volatile int sent;
     private volatile boolean isStopped;
 
     @Test
@@ -36,47 +46,59 @@ class BalancingLatency {
             cluster.fill(10_000);
             Thread sender = Thread.ofPlatform().start(() -> send(cluster.brokers.producer()));
             try {
+                // The first call of each admin request loads and compiles code in the producer's process.
+                cluster.awaitEven(Set.of(1, 2, 3));
                 Thread.sleep(CALM_MS);
-                report("warming up");
+                end("warming up");
                 Thread.sleep(CALM_MS);
-                report("before");
+                end("before");
                 cluster.brokers.broker(4).start();
-                report("while broker 4 starts");
+                end("while broker 4 starts");
                 cluster.awaitEven(Set.of(1, 2, 3, 4));
-                report("while broker 4 takes its share, " + cluster.bytes(Set.of(1, 2, 3, 4)));
+                end("while broker 4 takes its share, " + cluster.bytes(Set.of(1, 2, 3, 4)));
                 cluster.brokers.broker(1).kill();
                 cluster.awaitEven(Set.of(2, 3, 4));
-                report("from the death of broker 1 until all replicas are back");
+                end("from the death of broker 1 until all replicas are back");
             } finally {
                 isStopped = true;
                 sender.join();
             }
+            report();
             assertEquals(Set.of(), refused);
-            assertEquals(Set.of(), cluster.brokers.missing("readers", GrowingCluster.TOPIC, acknowledged, 120));
+            Set<String> values = IntStream.range(0, sent).mapToObj(i -> i + PADDING).collect(Collectors.toSet());
+            assertEquals(Set.of(), cluster.brokers.missing("readers", GrowingCluster.TOPIC, values, 120));
         }
     }
 
     private void send(KafkaProducer<String, String> producer) {
         try (producer) {
             long beganNanos = System.nanoTime();
-            for (int i = 0; !isStopped; i++) {
-                long dueNanos = beganNanos + i * 1_000_000_000L / RECORDS_PER_SECOND;
+            for (; !isStopped && sent < nanos.length; sent++) {
+                int number = sent;
+                long dueNanos = beganNanos + number * 1_000_000_000L / RECORDS_PER_SECOND;
                 LockSupport.parkNanos(dueNanos - System.nanoTime());
-                String value = i + "y".repeat(200);
-                List<Long> phase = nanos;
-                producer.send(new ProducerRecord<>(GrowingCluster.TOPIC, "" + i, value), (_, failure) -> {
-                    phase.add(System.nanoTime() - dueNanos);
-                    (failure == null ? acknowledged : refused).add(value);
+                var record = new ProducerRecord<>(GrowingCluster.TOPIC, "" + number, number + PADDING);
+                producer.send(record, (_, failure) -> {
+                    nanos[number] = System.nanoTime() - dueNanos;
+                    if (failure != null) refused.add(number);
                 });
             }
         }
     }
 
-    private void report(String phase) {
-        var sorted = new ArrayList<>(nanos);
-        nanos = Collections.synchronizedList(new ArrayList<>());
-        Collections.sort(sorted);
-        System.out.printf("latency %s: %d s, p50 %.1f ms, p99 %.1f ms%n", phase, sorted.size() / RECORDS_PER_SECOND,
-                sorted.get(sorted.size() / 2) / 1e6, sorted.get(sorted.size() * 99 / 100) / 1e6);
+    private void end(String phase) {
+        phases.add(new Phase(phase, sent));
+    }
+
+    private void report() {
+        int start = 0;
+        for (Phase each : phases) {
+            long[] sorted = Arrays.copyOfRange(nanos, start, each.end);
+            Arrays.sort(sorted);
+            System.out.printf("latency %s: %d s, p50 %.2f ms, p99 %.2f ms%n", each.name,
+                    sorted.length / RECORDS_PER_SECOND, sorted[sorted.length / 2] / 1e6,
+                    sorted[sorted.length * 99 / 100] / 1e6);
+            start = each.end;
+        }
     }
 }
