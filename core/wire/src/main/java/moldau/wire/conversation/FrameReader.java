@@ -20,7 +20,7 @@ public final class FrameReader {
     public static final int SIZE_BYTES = Integer.BYTES;
     /// What the buffer of a frame that is not whole begins with.
     public static final int FIRST_BYTES = 16 << 10;
-    /// The most that an announced size is believed at once, whatever came before.
+    /// The most that an announced size is believed at once, whatever came before, unless [#trustUpTo] allows more.
     public static final int TRUSTED_BYTES_MAX = 1 << 20;
 
     /// What is read at a time while memory is short. Small requests pass through it without a pooled buffer.
@@ -39,6 +39,7 @@ public final class FrameReader {
     private boolean handing;
     /// Bytes of the largest frame that came whole, within the bounds of trust.
     private int trustedBytes = FIRST_BYTES;
+    private int trustedBytesMax = TRUSTED_BYTES_MAX;
 
     /// Null if nothing is kept, or if it is kept on the heap.
     private Buffers.Lease lease;
@@ -68,6 +69,12 @@ public final class FrameReader {
     /// A larger limit holds once a peer is known.
     public void frameBytesMax(int bytes) {
         frameBytesMax = bytes;
+    }
+
+    /// Replaces [#TRUSTED_BYTES_MAX], for a peer that is asked for larger frames again and again.
+    public FrameReader trustUpTo(int bytes) {
+        trustedBytesMax = bytes;
+        return this;
     }
 
     /// The connection has moved to the loop that these buffers belong to.
@@ -212,7 +219,7 @@ public final class FrameReader {
             boolean taken = sink.frame(from.limit(end).position(start + SIZE_BYTES));
             from.limit(limit).position(taken ? end : start);
             if (!taken) return;
-            trustedBytes = Math.max(trustedBytes, Math.min(end - start, TRUSTED_BYTES_MAX));
+            trustedBytes = Math.max(trustedBytes, Math.min(end - start, trustedBytesMax));
         }
     }
 

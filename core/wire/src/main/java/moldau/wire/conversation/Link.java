@@ -209,7 +209,8 @@ public final class Link {
         private int leavingVersion;
         private final Correspondence correspondence =
                 new Correspondence(way.clientId(), UNANSWERED_MAX).presenting(manner.nodePass());
-        private final FrameReader frames = new FrameReader(loop.replicationBuffers(), manner.answerBytesMax(), this);
+        private final FrameReader frames = new FrameReader(loop.replicationBuffers(), manner.answerBytesMax(), this)
+                .trustUpTo(manner.trustedAnswerBytes());
         /// Stands in for the reader above where answers are kept; else null.
         private final KeptFrames kept =
                 manner.keepsAnswers() ? new KeptFrames(manner.answerBytesMax(), manner::array, this::frame) : null;

@@ -19,6 +19,11 @@ public interface Manner {
     /// A larger answer is malformed.
     int answerBytesMax();
 
+    /// Once a node has sent an answer of some size up to this one, the next such answer gets its whole buffer at once.
+    default int trustedAnswerBytes() {
+        return FrameReader.TRUSTED_BYTES_MAX;
+    }
+
     /// How many requests may wait to be sent to one node.
     default int waitingMax() {
         return Integer.MAX_VALUE;

@@ -252,6 +252,21 @@ class FrameReaderTest {
     }
 
     @Test
+    void aPeerThatIsTrustedWithMoreGetsItsLargeFramesWithoutACopy() {
+        int size = 3 * MIB;
+        var large = new Buffers.Budget(64 * MIB);
+        FrameReader reader = reader(new Buffers(new Here(), large, 0)).trustUpTo(4 * MIB);
+        reader.frameBytesMax(8 * MIB);
+        feed(reader, stream(List.of(new byte[size])), 0, FrameReader.SIZE_BYTES + size);
+
+        reader.bytes(ByteBuffer.allocate(FrameReader.SIZE_BYTES).putInt(0, size));
+
+        assertEquals(size, reader.readInto().remaining());
+        reader.close();
+        assertEquals(0, large.used());
+    }
+
+    @Test
     void whoSentALargeFrameGetsAsMuchForTheNextAtOnceAndNoMore() {
         FrameReader reader = reader();
         feed(reader, stream(List.of(new byte[50_000])), 0, 50_004);

@@ -87,13 +87,24 @@ final class MirroredPartition {
     }
 
     boolean mayFetch() {
-        Log log = partition.log();
-        if (fetch != null || !partition.copiesFromSource() || nowMs() < resumesMs || !log.isSettled()) return false;
+        if (fetch != null || !partition.copiesFromSource() || nowMs() < resumesMs) return false;
+        if (!partition.log().isSettled()) return false;
         if (!partition.leading().hasEnoughInSync()) {
             waits("too few replicas are in sync here");
             return false;
         }
-        return log.highWatermark() == log.endOffset() || log.bytesFrom(log.highWatermark()) < UNCOMMITTED_BYTES_MAX;
+        return true;
+    }
+
+    /// Whether so much is uncommitted that the followers, or the disk, must catch up before the next fetch.
+    boolean isAheadOfFollowers() {
+        Log log = partition.log();
+        return log.highWatermark() < log.endOffset() && log.bytesFrom(log.highWatermark()) >= UNCOMMITTED_BYTES_MAX;
+    }
+
+    /// Whether it copies, and the source's last answer said that there is more.
+    boolean isBehind() {
+        return state == State.COPYING && partition.log().endOffset() < lag.sourceEnd();
     }
 
     /// Returns the leader at the source; null if there is none to ask, which the status then explains.

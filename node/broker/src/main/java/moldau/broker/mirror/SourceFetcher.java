@@ -33,17 +33,20 @@ final class SourceFetcher {
     private static final int WAIT_MS = 250;
     private static final int ANSWER_MS = 30_000;
     private static final int ANSWER_BYTES = 4 << 20;
+    /// A full answer is larger than its records, by a row for each partition.
+    private static final int TRUSTED_ANSWER_BYTES = ANSWER_BYTES + (1 << 20);
     private static final int PARTITION_BYTES = 1 << 20;
     private static final int THROTTLED_BYTES_MIN = 1 << 10;
     private static final int EPOCHS_SINCE = 12;
     private static final int IDS_SINCE = 13;
     private static final long REFRESH_MS = 2_000;
     private static final long URGENT_REFRESH_MS = 250;
-    private static final long HELD_NANOS = 20_000_000L;
+    /// How soon the fetcher looks again at what is held back: by the throttle, by followers or after a failure.
+    private static final int HELD_MS = 20;
+    private static final long HELD_NANOS = HELD_MS * 1_000_000L;
     /// A mirror that is level with a busy source would fetch nearly every batch by itself, which costs both clusters
-    /// more than the bytes do. After an answer below this size, it lets batches gather for a moment.
-    private static final int SMALL_ANSWER_BYTES = 256 << 10;
-    private static final long GATHER_NANOS = 10_000_000L;
+    /// more than the bytes do. After an answer that left nothing at the source, it lets batches gather for this long.
+    private static final long GATHER_NANOS = 25_000_000L;
     /// Each raise makes all partitions of a topic change their epoch, so it leaves room for some elections.
     private static final int EPOCH_ROOM = 10;
 
@@ -55,12 +58,16 @@ final class SourceFetcher {
     private final Portion portion = new Portion(ANSWER_BYTES);
     /// Those that got records last come last, so that all get their share of a full answer.
     private final Set<MirroredPartition> partitions = new LinkedHashSet<>();
-    private final Map<Integer, Fetch> underWay = new TreeMap<>();
+    /// The brokers of the source that have a fetch under way, or the pause after one.
+    private final Set<Integer> busy = new TreeSet<>();
     private final Set<String> raising = new TreeSet<>();
     private MirrorDefinition mirror;
     private long refreshedMs = Long.MIN_VALUE / 2;
     private boolean isRefreshUrgent = true;
     private String unreachable = "";
+    /// Whether a partition waits for its followers. No event says when that ends, so the fetcher looks again soon, and
+    /// does not park the other partitions' fetch for long.
+    private boolean isAnyHeld;
     private boolean willSend;
     private boolean isClosed;
 
@@ -69,7 +76,7 @@ final class SourceFetcher {
         this.board = board;
         this.target = target;
         this.source = source;
-        this.fetches = new Peers(source.way());
+        this.fetches = new Peers(source.way(), TRUSTED_ANSWER_BYTES);
         this.mirror = mirror;
     }
 
@@ -125,6 +132,7 @@ final class SourceFetcher {
             return;
         }
         var ready = new TreeMap<Integer, Map<MirroredPartition, SourceCluster.Leader>>();
+        isAnyHeld = false;
         for (MirroredPartition each : partitions) {
             if (!each.isCurrent() || !mayFetch(each)) continue;
             SourceCluster.Topic topic = source.topic(each.topic());
@@ -136,16 +144,20 @@ final class SourceFetcher {
             } else if (leader.epoch() >= each.partition.leaderEpoch()) {
                 each.waits(MirroredPartition.EPOCH_TOO_LOW);
                 raiseEpoch(each, leader.epoch());
-            } else if (!underWay.containsKey(leader.broker())) {
+            } else if (!busy.contains(leader.broker())) {
                 ready.computeIfAbsent(leader.broker(), _ -> new LinkedHashMap<>()).put(each, leader);
             }
         }
         ready.forEach((broker, its) -> new Fetch(broker).send(its));
+        if (isAnyHeld) sendIn(HELD_NANOS);
     }
 
     private boolean mayFetch(MirroredPartition one) {
         try {
-            return one.mayFetch();
+            if (!one.mayFetch()) return false;
+            boolean isHeld = one.isAheadOfFollowers();
+            isAnyHeld |= isHeld;
+            return !isHeld;
         } catch (DiskFault fault) {
             shard.broken(one.partition, fault);
             return false;
@@ -155,9 +167,12 @@ final class SourceFetcher {
     /// One request and its answer.
     private final class Fetch implements Link.Reply {
         private final int broker;
-        /// By the topic's name and by its id at the source, each followed by the partition's number.
-        private final Map<String, MirroredPartition> byKey = new HashMap<>();
+        /// An answer names a topic by its name or by its id at the source, depending on its version.
+        private final Map<String, AskedTopic> byName = new HashMap<>();
+        private final Map<Uuid, AskedTopic> byId = new HashMap<>();
         private final List<MirroredPartition> asked = new ArrayList<>();
+
+        private record AskedTopic(Uuid id, Map<Integer, MirroredPartition> partitions) {}
 
         Fetch(int broker) {
             this.broker = broker;
@@ -174,28 +189,33 @@ final class SourceFetcher {
             List<FetchRequest.Partition> rows = null;
             for (var each : leaders.entrySet()) {
                 MirroredPartition one = each.getKey();
-                Uuid id = id(one);
-                hasIds &= !id.isZero();
+                AskedTopic topic = topic(one.topic());
+                hasIds &= !topic.id().isZero();
                 if (rows == null || !topics.getLast().topic().equals(one.topic())) {
                     rows = new ArrayList<>();
-                    topics.add(new FetchRequest.Topic(one.topic(), id, rows));
+                    topics.add(new FetchRequest.Topic(one.topic(), topic.id(), rows));
                 }
                 rows.add(one.request(each.getValue(), Math.min(bytes, PARTITION_BYTES), hasEpochs));
                 one.fetch = this;
                 asked.add(one);
-                byKey.put(one.topic() + ' ' + one.index(), one);
-                byKey.put(id + "/" + one.index(), one);
+                topic.partitions().put(one.index(), one);
             }
-            underWay.put(broker, this);
-            var request = FetchRequest.DEFAULT.withMaxWaitMs(WAIT_MS).withMinBytes(1).withMaxBytes(bytes)
-                    .withTopics(topics);
+            busy.add(broker);
+            var request = FetchRequest.DEFAULT.withMaxWaitMs(isAnyHeld ? HELD_MS : WAIT_MS).withMinBytes(1)
+                    .withMaxBytes(bytes).withTopics(topics);
             link.ask(request, hasIds ? Short.MAX_VALUE : IDS_SINCE - 1, ANSWER_MS, this);
         }
 
-        /// The id that the source's metadata gave. [MirroredPartition#route] has compared it with the expected one.
-        private Uuid id(MirroredPartition of) {
-            String id = source.topic(of.topic()).id();
-            return id.isEmpty() ? Uuid.ZERO : Uuid.parse(id);
+        /// The id is the one that the source's metadata gave. [MirroredPartition#route] has compared it with the
+        /// expected one.
+        private AskedTopic topic(String name) {
+            AskedTopic known = byName.get(name);
+            if (known != null) return known;
+            String id = source.topic(name).id();
+            var topic = new AskedTopic(id.isEmpty() ? Uuid.ZERO : Uuid.parse(id), new HashMap<>());
+            byName.put(name, topic);
+            byId.put(topic.id(), topic);
+            return topic;
         }
 
         @Override
@@ -207,18 +227,21 @@ final class SourceFetcher {
                 return;
             }
             portion.arrived();
-            long bytes = 0;
+            boolean hasRecords = false;
+            boolean isBehind = false;
             for (FetchResponse.Topic topic : answer.responses()) {
-                String prefix = version >= IDS_SINCE ? topic.topicId() + "/" : topic.topic() + ' ';
+                AskedTopic known = version >= IDS_SINCE ? byId.get(topic.topicId()) : byName.get(topic.topic());
+                if (known == null) continue;
                 for (FetchResponse.Partition row : topic.partitions()) {
-                    MirroredPartition of = byKey.get(prefix + row.partitionIndex());
+                    MirroredPartition of = known.partitions().get(row.partitionIndex());
                     if (of == null || of.fetch != this || !of.isCurrent()) continue;
                     of.fetch = null;
-                    if (row.records() != null) bytes += row.records().remaining();
+                    hasRecords |= row.records() != null && row.records().hasRemaining();
                     take(of, row);
+                    isBehind |= of.isCurrent() && of.isBehind();
                 }
             }
-            end(bytes > 0 && bytes < SMALL_ANSWER_BYTES ? GATHER_NANOS : 0);
+            end(hasRecords && !isBehind ? GATHER_NANOS : 0);
         }
 
         @Override
@@ -236,9 +259,13 @@ final class SourceFetcher {
 
         private void end(long pauseNanos) {
             for (MirroredPartition each : asked) if (each.fetch == this) each.fetch = null;
-            underWay.remove(broker);
-            if (pauseNanos == 0) shard.loop().atTurnEnd(SourceFetcher.this::send);
-            else sendIn(pauseNanos);
+            if (pauseNanos == 0) shard.loop().atTurnEnd(this::next);
+            else shard.loop().at(shard.clock().nowNanos() + pauseNanos, this::next);
+        }
+
+        private void next() {
+            busy.remove(broker);
+            SourceFetcher.this.send();
         }
     }
 

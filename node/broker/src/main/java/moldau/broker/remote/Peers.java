@@ -5,6 +5,7 @@ import java.util.Map;
 import moldau.base.Endpoint;
 import moldau.base.Printable;
 import moldau.broker.logging.Seldom;
+import moldau.wire.conversation.FrameReader;
 import moldau.wire.conversation.Link;
 import moldau.wire.conversation.Manner;
 import org.slf4j.Logger;
@@ -22,12 +23,17 @@ public final class Peers {
     private final Map<Endpoint, Link> links = new LinkedHashMap<>();
 
     public Peers(Link.Way way) {
+        this(way, FrameReader.TRUSTED_BYTES_MAX);
+    }
+
+    /// @param trustedAnswerBytes see [Manner#trustedAnswerBytes]
+    public Peers(Link.Way way, int trustedAnswerBytes) {
         this.way = way;
-        this.manner = new AmongNodes(new Seldom(way.clock()));
+        this.manner = new AmongNodes(new Seldom(way.clock()), trustedAnswerBytes);
     }
 
     /// Whoever asks decides when to ask again, and within which time there has to be an answer.
-    private record AmongNodes(Seldom troubles) implements Manner {
+    private record AmongNodes(Seldom troubles, int trustedAnswerBytes) implements Manner {
         private static final int WAITING_MAX = 10_000;
         private static final int ANSWER_BYTES_MAX = 100 << 20;
         private static final long SETUP_NANOS_MAX = 30_000_000_000L;

@@ -40,12 +40,19 @@ final class Site {
     private long imageEnd = -1;
 
     Site(Universe universe, String name) {
-        var chance = new Chance(universe.seed(), name, 0);
+        this(universe, name, new Chance(universe.seed(), name, 0));
+    }
+
+    private Site(Universe universe, String name, Chance chance) {
+        this(universe, name, 1 + chance.below(3), chance.below(2) == 0, 1 + chance.below(2));
+    }
+
+    Site(Universe universe, String name, int brokers, boolean flushes, int loops) {
         this.universe = universe;
         this.name = name;
-        this.brokers = 1 + chance.below(3);
-        this.flushes = chance.below(2) == 0;
-        this.loops = 1 + chance.below(2);
+        this.brokers = brokers;
+        this.flushes = flushes;
+        this.loops = loops;
         this.nodes = new Node[brokers + 1];
     }
 
