@@ -107,19 +107,26 @@ final class MirrorRace {
     private Figures measure(String topic, Admin to, List<ProcessMeter> meters)
             throws IOException, InterruptedException {
         int count = (int) (ROUND_RECORDS * size.scale());
+        long bytes = (long) count * RECORD_BYTES;
         var figures = new ArrayList<Double>();
         try (var producer = new KafkaProducer<>(Map.of("bootstrap.servers", source.address(false)),
                 new ByteArraySerializer(), new ByteArraySerializer())) {
             long sent = 0;
             for (int round = -size.warmUps(); round < size.rounds(); round++) {
-                long before = cpuNanos(meters);
-                for (int i = 0; i < count; i++) producer.send(new ProducerRecord<>(topic, value));
-                producer.flush();
-                sent += count;
-                awaitCopied(to, topic, sent);
-                // Nanoseconds for each byte are seconds for each gigabyte.
-                if (round >= 0) figures.add((cpuNanos(meters) - before) / ((double) count * RECORD_BYTES));
+                try (var _ = FullPageCache.before(folder.folder("cache").resolve("sparse"), 2 * bytes,
+                        () -> source.meter().writtenBytes() + target.meter().writtenBytes())) {
+                    long before = cpuNanos(meters);
+                    for (int i = 0; i < count; i++) producer.send(new ProducerRecord<>(topic, value));
+                    producer.flush();
+                    sent += count;
+                    awaitCopied(to, topic, sent);
+                    // Nanoseconds for each byte are seconds for each gigabyte.
+                    if (round >= 0) figures.add((cpuNanos(meters) - before) / (double) bytes);
+                }
             }
+            // The kernel would write the rounds' bytes back at a moment of its choice, and hold up both brokers' writes.
+            source.flush();
+            target.flush();
             return new Figures(figures, lagMs(producer, topic));
         }
     }

@@ -54,6 +54,12 @@ record ProcessMeter(long pid) {
         return new Cpu(Long.parseLong(fields[USER_FIELD]) * TICK_NANOS + kernel, kernel);
     }
 
+    /// Bytes of the page cache that it has made dirty; 0 where the kernel does not count them.
+    long writtenBytes() throws IOException {
+        if (!Files.exists(Path.of("/proc/self/io"))) return 0;
+        return number("io", "write_bytes:");
+    }
+
     double residentMb() throws IOException {
         return megabytes("VmRSS:");
     }
@@ -63,8 +69,12 @@ record ProcessMeter(long pid) {
     }
 
     private double megabytes(String label) throws IOException {
-        for (String line : Files.readAllLines(Path.of("/proc", Long.toString(pid), "status"))) {
-            if (line.startsWith(label)) return Long.parseLong(line.replaceAll("\\D", "")) / 1024.0;
+        return number("status", label) / 1024.0;
+    }
+
+    private long number(String file, String label) throws IOException {
+        for (String line : Files.readAllLines(Path.of("/proc", Long.toString(pid), file))) {
+            if (line.startsWith(label)) return Long.parseLong(line.replaceAll("\\D", ""));
         }
         throw new IOException("process " + pid + " has ended");
     }

@@ -3,8 +3,13 @@ package moldau.cli.race;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.cli.local.Launcher;
@@ -121,6 +126,28 @@ final class RacedNode {
     void stop() throws InterruptedException {
         process.destroy();
         process.waitFor();
+    }
+
+    /// Returns when what the node has written to its files is on the disk.
+    void flush() throws IOException {
+        Files.walkFileTree(settings.resolveSibling("data"), new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                try (FileChannel channel = FileChannel.open(file)) {
+                    channel.force(false);
+                    return FileVisitResult.CONTINUE;
+                } catch (IOException e) {
+                    return visitFileFailed(file, e);
+                }
+            }
+
+            /// The node renames and deletes files meanwhile.
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                if (e instanceof NoSuchFileException) return FileVisitResult.CONTINUE;
+                throw e;
+            }
+        });
     }
 
     String address(boolean hasTls) {
