@@ -16,6 +16,8 @@ import moldau.wire.mirror.MirrorProgress;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// When a mirror fetches, on virtual time: seldom while it is level with its source, and at once while it is behind.
 @Tag("long")
@@ -68,11 +70,13 @@ class MirrorPaceTest {
         assertTrue(tookMs < 40, tookMs + " ms");
     }
 
-    @Test
-    void aPartitionThatWaitedForItsFollowerGoesOnSoon() {
+    /// The mirror's tick lets it go on too, but cannot come soon after both of these pauses.
+    @ParameterizedTest
+    @ValueSource(longs = {1_000, 1_125})
+    void aPartitionThatWaitedForItsFollowerGoesOnSoon(long pauseMs) {
         SimHost follower = east.site.host(east.site.leader(EVENTS).equals(east.site.endpoint(1)) ? 2 : 1);
-        long resumesNanos = universe.nowNanos() + 1_000 * MS;
-        follower.pause(1_000 * MS);
+        long resumesNanos = universe.nowNanos() + pauseMs * MS;
+        follower.pause(pauseMs * MS);
         for (int i = 0; i < 18; i++) west.write(EVENTS, "key", LARGE);
         universe.run(resumesNanos - universe.nowNanos() - 5 * MS);
         assertEquals(1, copiedEnd());
