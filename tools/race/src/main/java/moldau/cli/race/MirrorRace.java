@@ -124,7 +124,7 @@ final class MirrorRace {
                     if (round >= 0) figures.add((cpuNanos(meters) - before) / (double) bytes);
                 }
             }
-            // The kernel would write the rounds' bytes back at a moment of its choice, and hold up both brokers' writes.
+            // The kernel would write the rounds' bytes back at any moment, and hold up both brokers' writes.
             source.flush();
             target.flush();
             return new Figures(figures, lagMs(producer, topic));
