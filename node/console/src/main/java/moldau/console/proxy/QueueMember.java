@@ -6,9 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import moldau.client.Received;
 import moldau.client.Refused;
-import moldau.client.Shape;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.AcknowledgeType;
 import moldau.client.engine.share.ShareWorker;
@@ -23,13 +21,11 @@ final class QueueMember {
     /// A member serves only the takes that agree with it in all of this.
     record Purpose(String user, String address, String group, String topic, int recordsMax) {}
 
-    record Job(Received record, int deliveries) {}
-
     record Place(int partition, long offset) {}
 
     final Purpose purpose;
     private final ReaderSlots.Slot slot;
-    private final ShareWorker<Job> worker;
+    private final ShareWorker<PackedJob> worker;
     private final Set<Place> held = new HashSet<>();
 
     QueueMember(ProxyCall call, Purpose purpose, ReaderSlots slots, Runnable beforeWait) {
@@ -40,8 +36,7 @@ final class QueueMember {
         settings.keySet().removeAll(Set.of("enable.auto.commit", "max.partition.fetch.bytes"));
         slot = slots.take(purpose.user);
         try {
-            worker = new ShareWorker<>(settings, (partition, batch, at, deliveries) ->
-                    new Job(Shape.RECEIVED.of(partition, batch, at), deliveries), beforeWait);
+            worker = new ShareWorker<>(settings, new PackedJob.Packer(), beforeWait);
         } catch (RuntimeException e) {
             slot.close();
             throw e;
@@ -49,10 +44,10 @@ final class QueueMember {
         worker.subscribe(List.of(purpose.topic));
     }
 
-    List<Job> take(Duration timeout) {
+    List<PackedJob> take(Duration timeout) {
         assert held.isEmpty() : held;
-        List<Job> jobs = worker.poll(timeout).values().stream().flatMap(List::stream).toList();
-        for (Job each : jobs) held.add(new Place(each.record.partition(), each.record.offset()));
+        List<PackedJob> jobs = worker.poll(timeout).values().stream().flatMap(List::stream).toList();
+        for (PackedJob each : jobs) held.add(new Place(each.partition().partition(), each.offset()));
         return jobs;
     }
 

@@ -1,6 +1,9 @@
 package moldau.console.proxy;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,7 +18,6 @@ import java.util.function.Predicate;
 import moldau.client.consumer.AcknowledgeType;
 import moldau.console.http.HttpListener;
 import moldau.console.proxy.JsonSlice.Members;
-import moldau.console.proxy.QueueMember.Job;
 import moldau.console.proxy.QueueMember.Place;
 import moldau.console.proxy.QueueMember.Purpose;
 import moldau.registry.json.PlainJson;
@@ -62,26 +64,39 @@ final class QueueRoutes implements AutoCloseable {
             MetadataRoutes.topic(call, topic);
             member = new QueueMember(call, purpose, slots, this::checkOpen);
         }
-        String receipt = HttpListener.random();
-        byte[] response;
+        OutputStream out;
+        List<PackedJob> jobs;
         try {
-            var records = new ArrayList<byte[]>();
-            for (Job each : member.take(timeout)) records.add(json.ofJob(each.record(), each.deliveries()));
-            response = RecordJson.array("{\"records\":", records, records.isEmpty() ? "}"
-                    : ",\"receipt\":\"" + receipt + "\",\"lock_ms\":" + member.lockMs() + "}");
-        } catch (RuntimeException e) {
+            jobs = member.take(timeout);
+            out = new BufferedOutputStream(call.http().stream(ProxyCall.JSON), ProxyCall.READ_BYTES);
+            write(jobs, json, out);
+        } catch (IOException | RuntimeException e) {
             member.close();
             throw e;
         }
-        // The acknowledgement can arrive before sending the response returns.
+        String receipt = HttpListener.random();
+        String end = jobs.isEmpty() ? "" : ",\"receipt\":\"" + receipt + "\",\"lock_ms\":" + member.lockMs();
+        // The acknowledgement can arrive before sending the receipt returns.
         park(receipt, member);
-        try {
-            ProxyCall.send(call.http(), 200, ProxyCall.JSON, response);
+        try (out) {
+            out.write((end + "}\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             Parked unsent = remove(receipt);
             if (unsent != null) unsent.member.close();
             throw e;
         }
+    }
+
+    /// Writes the response up to its receipt. Only one job at a time is in memory without its compression.
+    private static void write(List<PackedJob> jobs, RecordJson json, OutputStream out) throws IOException {
+        out.write("{\"records\":[".getBytes(StandardCharsets.UTF_8));
+        try (var unpacker = new PackedJob.Unpacker()) {
+            for (int i = 0; i < jobs.size(); i++) {
+                if (i > 0) out.write(',');
+                out.write(json.ofJob(unpacker.record(jobs.get(i)), jobs.get(i).deliveries()));
+            }
+        }
+        out.write(']');
     }
 
     private void checkOpen() {

@@ -75,6 +75,8 @@ class SecureRestProxyTest {
                 "super.users=User:node;User:ANONYMOUS", "connection.failed.authentication.delay.ms=10",
                 "broker.session.timeout.ms=60000", "moldau.durability=replicated",
                 "offsets.topic.num.partitions=1", "offsets.topic.replication.factor=1",
+                "share.coordinator.state.topic.num.partitions=1", "share.coordinator.state.topic.min.isr=1",
+                "share.coordinator.state.topic.replication.factor=1",
                 "moldau.rest.listeners=https://127.0.0.1:" + port));
         lines.addAll(Pems.lines(pems.identity(Wish.of("CN=node", "127.0.0.1"))));
         node = NodeProcess.in(home).with(HEAP).start(lines.toArray(String[]::new));
@@ -83,7 +85,7 @@ class SecureRestProxyTest {
         asAdmin.putAll(Map.of("bootstrap.servers", brokers, "security.protocol", "SASL_SSL", "sasl.mechanism", "PLAIN",
                 "sasl.jaas.config", MODULE + "username=node password=secret;"));
         admin = Admin.open(asAdmin);
-        for (String each : List.of("orders", "later", "large", "throttled")) {
+        for (String each : List.of("orders", "later", "large", "jobs", "throttled")) {
             admin.createTopic(new Admin.NewTopic(each, 1, (short) 1, Map.of()), false);
         }
         grant("ann", ALLOWED, ResourceType.TOPIC, "orders", AclOperation.ALL);
@@ -241,6 +243,28 @@ class SecureRestProxyTest {
             while (!page.body().contains("last")) page = user.get(search + page.at("next")).expect(200);
             assertEquals("[2000]", page.column("offset", "records"));
             assertTrue(second.next("data: ").contains("'offset':1,"));
+        }
+    }
+
+    @Test
+    void oneTakeMayHoldJobsThatAreLargerThanTheHeapOnceTheyAreDecompressed() throws IOException {
+        var settings = new HashMap<>(asAdmin);
+        settings.put("compression.type", "zstd");
+        byte[] value = "x".repeat(400_000).getBytes();
+        try (Producer producer = Producer.open(settings)) {
+            for (int i = 0; i < 500; i++) producer.send(Event.of("jobs", null, value));
+        }
+        admin.alterConfigs(Admin.GROUP, "workers",
+                List.of(new Admin.ConfigOp("share.auto.offset.reset", Admin.ConfigOp.SET, "earliest")));
+
+        // The response is not read to its end, because the node has all 500 jobs before it sends the first.
+        String line = "POST /queues/workers/take?topic=jobs&limit=500&timeout=30000 HTTP/1.0";
+        try (Exchange take = as("node", OTHER).begin(line)) {
+            assertEquals("200 OK", take.next("HTTP/1.1 "));
+            take.next("Content-Type");
+            var text = new StringBuilder();
+            while (text.length() < 1_000) text.append((char) take.in().read());
+            assertTrue(text.toString().matches("(?s).*\"offset\":0,.*\"value\":\"x+"), text.toString());
         }
     }
 }
