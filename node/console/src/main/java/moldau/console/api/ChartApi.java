@@ -43,7 +43,8 @@ final class ChartApi {
         var search = new RecordSearch(cluster, call.query("where", ""));
         List<TopicPartition> partitions = cluster.admin().partitions(call.part("topic"));
         try (var _ = ReadBudget.FOLLOWERS.enter();
-                Consumer consumer = cluster.consumer(Map.of("isolation.level", "read_committed"))) {
+                Consumer consumer = cluster.consumer(
+                        Map.of("isolation.level", "read_committed", "metadata.max.age.ms", "30000"))) {
             var reading = new Reading(consumer, partitions, search, tally);
             reading.begin();
             // One poll shows whether this user may read the topic, while a refusal can still be the answer.
@@ -108,6 +109,7 @@ final class ChartApi {
             long all = counts.values().stream().mapToLong(Long::longValue).sum();
             double share = Math.min(1, (double) BACKLOG_RECORDS_MAX / Math.max(1, all));
             consumer.assign(partitions);
+            consumer.assignAdded(partitions.getFirst().topic(), partitions.size());
             counts.forEach((each, count) -> {
                 long taken = (long) Math.ceil(count * share);
                 if (taken < count) shortened.add(each.partition());
@@ -124,15 +126,16 @@ final class ChartApi {
                 polled.forEach(this::take);
             }
             // Until every partition has answered, the last figure stands.
-            if (partitions.stream().allMatch(each -> consumer.lag(each) >= 0)) {
-                backlog = partitions.stream().mapToLong(consumer::lag).sum();
+            Set<TopicPartition> assigned = consumer.assignment();
+            if (assigned.stream().allMatch(each -> consumer.lag(each) >= 0)) {
+                backlog = assigned.stream().mapToLong(consumer::lag).sum();
             }
             if (backlog == 0) backlogBytes = 0;
             if (backlog > 2 * BACKLOG_RECORDS_MAX || backlogBytes > BACKLOG_BYTES_MAX && backlog > records / 10) skip();
         }
 
         private void skip() {
-            consumer.seekToEnd(partitions);
+            consumer.seekToEnd(consumer.assignment());
             tally.skipTo(System.currentTimeMillis());
             backlog = 0;
             backlogBytes = 0;
@@ -144,7 +147,8 @@ final class ChartApi {
             if (shortened.remove(record.partition())) {
                 tally.skipTo(Math.min(record.timestampMs() + 1, System.currentTimeMillis()));
             }
-            RecordFields found = search.found(record);
+            RecordFields found = search.wantsAll() && !tally.needsFields() ? search.fields(record)
+                    : search.found(record);
             if (found == null) return;
             tally.add(found);
             if (names.size() < NAMES_MAX && records <= NAMES_MAX) {

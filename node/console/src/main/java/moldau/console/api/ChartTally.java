@@ -67,6 +67,10 @@ final class ChartTally {
         this.lastStep = nowMs / stepMs;
     }
 
+    boolean needsFields() {
+        return measure != Measure.COUNT || by != null;
+    }
+
     long fromMs() {
         return (lastStep - STEPS + 1) * stepMs;
     }

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.client.Consumer;
@@ -64,7 +65,17 @@ final class RecordOutcomes {
             });
             for (TopicPartition each : List.copyOf(undecided.keySet())) moveOn(consumer, each);
         }
+        forgetDeleted(consumer, stable.keySet(), records);
         return outcomes;
+    }
+
+    /// The consumer also passes over records that retention has deleted, whatever became of their transactions.
+    private void forgetDeleted(Consumer consumer, Set<TopicPartition> partitions, Collection<Position> records) {
+        if (!outcomes.containsValue("aborted")) return;
+        Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions);
+        for (Position each : records) {
+            if (each.offset < starts.get(each.partition)) outcomes.replace(each.toString(), "aborted", "unknown");
+        }
     }
 
     private void moveOn(Consumer consumer, TopicPartition partition) {

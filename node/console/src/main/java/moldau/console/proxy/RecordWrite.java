@@ -30,7 +30,7 @@ final class RecordWrite {
 
     private final ProxyCall call;
     private final Producer producer;
-    private final int partitions;
+    private int partitions;
     private final List<Event> events = new ArrayList<>();
 
     /// @param createsTopics whether brokers create a missing topic, so that it is worth waiting for
@@ -49,7 +49,7 @@ final class RecordWrite {
     void add(int partition, long timestampMs, byte[] key, byte[] value, List<Header> headers) {
         if (events.size() == BodyBudget.RECORDS_MAX) throw tooMany();
         // The producer's count may be older than the topic's newest partitions.
-        if (partition >= partitions) MetadataRoutes.partition(call, partition);
+        if (partition >= partitions) partitions = MetadataRoutes.partition(call, partition).partitionIndex() + 1;
         boolean mayOpenBatch = events.size() < Math.min(partitions, ProxyCaller.BUFFER_BYTES / ProxyCaller.BATCH_BYTES);
         call.charge().add(BodyBudget.BYTES_PER_RECORD + (mayOpenBatch ? ProxyCaller.BATCH_BYTES : 0)
                 + (key == null ? 0 : key.length));

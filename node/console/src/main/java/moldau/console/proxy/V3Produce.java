@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
@@ -25,6 +26,9 @@ final class V3Produce {
     private static final Set<String> FIELDS = Set.of("id", "partition_id", "headers", "key", "value", "timestamp");
     private static final int BATCH_ENTRIES_MAX = 1_000;
     private static final int SCHEMAS_MAX = 16;
+    /// After the brokers or the registry have failed to respond, records are refused at once for this time. Otherwise
+    /// every few records of a long body would wait for a timeout of their own.
+    private static final Duration PAUSE = Duration.ofSeconds(10);
 
     /// A key or a value, and what its report says of it.
     private record Part(byte[] bytes, Map<String, Object> report) {}
@@ -37,6 +41,9 @@ final class V3Produce {
     private final RecordWrite write;
     private final List<Pending> pending = new ArrayList<>();
     private final Map<List<String>, RegisteredSchema> schemas = new HashMap<>();
+    /// What records get until `pausedUntilNanos`; null if nothing has failed.
+    private ProxyError paused;
+    private long pausedUntilNanos;
 
     V3Produce(ProxyCall call, String clusterId, boolean createsTopics) {
         if (!clusterId.equals(call.http().part("cluster"))) {
@@ -109,6 +116,7 @@ final class V3Produce {
         // The charge covers the report, also that of a record that fails.
         call.charge().add(4 * BodyBudget.BYTES_PER_RECORD);
         try {
+            if (paused != null && System.nanoTime() - pausedUntilNanos < 0) throw paused;
             Members record = reading.get();
             for (String name : record.all().keySet()) {
                 if (!FIELDS.contains(name)) throw new ProxyError(ProxyError.INVALID, "a record has no field " + name);
@@ -121,8 +129,16 @@ final class V3Produce {
         } catch (RuntimeException e) {
             ProxyError failure = ProxyError.of(e);
             if (failure == null) throw e;
+            // The proxy's own refusals have not waited for anything.
+            if (!(e instanceof ProxyError)) pauseIfUnavailable(failure);
             pending.add(new Pending(null, null, failure));
         }
+    }
+
+    private void pauseIfUnavailable(ProxyError failure) {
+        if (failure == null || failure.status() != ProxyError.UNAVAILABLE) return;
+        paused = failure.at("the record was not sent, because an earlier one failed");
+        pausedUntilNanos = System.nanoTime() + PAUSE.toNanos();
     }
 
     private static long timestampMs(Members record) {
@@ -184,6 +200,7 @@ final class V3Produce {
         var reports = new ArrayList<Map<String, Object>>();
         for (Pending each : pending) {
             Result result = each.failure == null ? results.next() : Result.failed(each.failure);
+            if (each.failure == null) pauseIfUnavailable(result.failure());
             reports.add(result.failure() != null
                     ? PlainJson.object("error_code", result.failure().code(), "message", result.failure().getMessage())
                     : PlainJson.object("error_code", 200, "cluster_id", clusterId, "topic_name", call.topic(),
