@@ -98,8 +98,8 @@ public final class AnalyticsDemo implements AutoCloseable {
         var journal = new Dashboard.SiteView(JOURNAL, new Funnel(JournalReaders.FUNNEL), "30d");
         var content = new Dashboard.Content(hasJournal ? List.of(shop, journal) : List.of(shop), zone,
                 TOPICS.deadLetters(), true);
-        new Dashboard(content, counting, () -> new Dashboard.Intake(beacons.refused(), sender.lost(), List.of()))
-                .answerOn(routes::get);
+        new Dashboard(content, counting, () -> new Dashboard.Intake(beacons.refused(), sender.lost(),
+                List.of(sender.problem(System.currentTimeMillis())))).answerOn(routes::get);
     }
 
     /// Of the page that shows it.

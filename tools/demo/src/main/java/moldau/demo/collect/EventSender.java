@@ -23,6 +23,13 @@ public final class EventSender implements AutoCloseable {
             "metadata.max.idle.ms", Long.toString(Duration.ofDays(365).toMillis()));
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
     private static final long LOG_INTERVAL_MS = 10_000;
+    private static final long WAIT_MS_MAX = 10_000;
+    /// A failure is reported for this long, unless a later page view is written.
+    private static final long FAILURE_MS = 60_000;
+
+    private record Sample(CompletableFuture<?> outcome, long sentAtMs) {}
+
+    private record Failure(String why, long atMs) {}
 
     private final Producer producer;
     private final String topic;
@@ -30,6 +37,10 @@ public final class EventSender implements AutoCloseable {
     private final AtomicLong written = new AtomicLong();
     private final AtomicLong lost = new AtomicLong();
     private volatile long loggedAtMs;
+    /// One page view at a time is watched. A partition that takes none soon has the watched one.
+    private volatile Sample watched = new Sample(CompletableFuture.completedFuture(null), 0);
+    /// Null if the last page view was written.
+    private volatile Failure lastFailure;
 
     public EventSender(Map<String, String> connection, String topic) {
         var settings = new HashMap<>(DEFAULTS);
@@ -42,7 +53,10 @@ public final class EventSender implements AutoCloseable {
     /// @return completes with whether the cluster has acknowledged the page view
     public CompletableFuture<Boolean> send(String visitor, PageView view) {
         sent.incrementAndGet();
-        return producer.send(Event.of(topic, visitor.getBytes(UTF_8), view.json())).handle((_, failure) -> {
+        var outcome = producer.send(Event.of(topic, visitor.getBytes(UTF_8), view.json()));
+        if (watched.outcome.isDone()) watched = new Sample(outcome, System.currentTimeMillis());
+        return outcome.handle((_, failure) -> {
+            lastFailure = failure == null ? null : new Failure(failure.getMessage(), System.currentTimeMillis());
             if (failure == null) written.incrementAndGet();
             else report(lost.incrementAndGet(), failure);
             return failure == null;
@@ -55,6 +69,20 @@ public final class EventSender implements AutoCloseable {
         loggedAtMs = nowMs;
         LOG.error("A page view could not be written to {} ({} since the start): {}",
                 topic, count, failure.getMessage());
+    }
+
+    /// Says why page views do not reach the topic, as on a full disk, where the cluster still answers everything else.
+    ///
+    /// @return empty if all is well
+    public String problem(long nowMs) {
+        Sample sample = watched;
+        if (!sample.outcome.isDone() && nowMs - sample.sentAtMs > WAIT_MS_MAX) {
+            return "New page views wait in memory, because they cannot be written to " + topic + ": "
+                    + producer.waitingFor();
+        }
+        Failure failure = lastFailure;
+        return failure == null || nowMs - failure.atMs > FAILURE_MS ? ""
+                : "New page views are lost, because they cannot be written to " + topic + ": " + failure.why;
     }
 
     /// How many page views were handed over since the start.

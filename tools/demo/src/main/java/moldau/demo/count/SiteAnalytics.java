@@ -14,6 +14,7 @@ import moldau.streams.kstream.Grouped;
 import moldau.streams.kstream.KStream;
 import moldau.streams.kstream.Materialized;
 import moldau.streams.kstream.Produced;
+import moldau.streams.kstream.Repartitioned;
 import moldau.streams.state.Stores;
 
 /// Turns a topic of page views into the state stores from which the dashboard is drawn.
@@ -27,6 +28,7 @@ import moldau.streams.state.Stores;
 /// The key of a record is the visitor, so all that one visitor does reaches the same task. The program runs with
 /// `processing.guarantee=exactly_once_v2`: the input offsets, the changelogs of the stores and the dead letters are
 /// committed in one transaction. After a crash, each record has therefore had all of its effects or none.
+/// [ReplayFilter] keeps that true after the offsets have expired.
 ///
 /// @param events the input topic
 /// @param defaultSite the site of records that name none
@@ -37,6 +39,8 @@ public record SiteAnalytics(
     static final String TOTALS = "totals";
     static final String TRAILS = "trails";
     static final String FIRST_SEEN = "first-seen";
+    static final String EVENTS_POSITION = "events-position";
+    static final String OUTCOMES_POSITION = "outcomes-position";
 
     /// A changelog is compacted one segment at a time, so small segments keep a restart short.
     private static final Map<String, String> CHANGELOG = Map.of("segment.bytes", Integer.toString(32 << 20));
@@ -44,11 +48,13 @@ public record SiteAnalytics(
     public Topology topology() {
         Serde<String> text = Serdes.String();
         var builder = new StreamsBuilder();
+        builder.addStateStore(ReplayFilter.store(EVENTS_POSITION)).addStateStore(ReplayFilter.store(OUTCOMES_POSITION));
 
         // Anyone can write anything to a topic. The program reads bytes and parses them itself, so that a bad record
         // is an ordinary value and not an exception that stops the stream thread.
         KStream<byte[], Incoming> all = builder.stream(events, Consumed.with(Serdes.ByteArray(), Serdes.ByteArray())
                         .withTimestampExtractor((record, _) -> Math.max(0, record.timestamp())))
+                .processValues(() -> new ReplayFilter<byte[], byte[]>(EVENTS_POSITION), EVENTS_POSITION)
                 .mapValues((key, value) -> Incoming.parse(key, value, defaultSite));
 
         all.filter((_, record) -> record.outcome() == Incoming.Outcome.DEAD_LETTER)
@@ -58,7 +64,9 @@ public record SiteAnalytics(
 
         // A new key sends the records through a repartition topic, so that one task counts each outcome.
         all.map((_, record) -> KeyValue.pair(record.outcome().name(), ""))
-                .groupByKey(Grouped.with("outcomes", text, text))
+                .repartition(Repartitioned.with(text, text).withName("outcomes"))
+                .processValues(() -> new ReplayFilter<String, String>(OUTCOMES_POSITION), OUTCOMES_POSITION)
+                .groupByKey(Grouped.with(text, text))
                 .count(Materialized.as(TOTALS));
 
         // Unique visitors, funnels and filters cannot be added up from counters, so the program keeps what each

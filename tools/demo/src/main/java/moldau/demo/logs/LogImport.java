@@ -90,7 +90,8 @@ public final class LogImport implements AutoCloseable {
             send(line, summary);
             uncommitted = line;
             // The mark must not lie before the first request, where `resume` starts to look for it.
-            if (pending.isEmpty() && line.number() - committedLines() >= LINES_PER_TRANSACTION) {
+            boolean isDue = checkpoint.isFull() || line.number() - committedLines() >= LINES_PER_TRANSACTION;
+            if (pending.isEmpty() && isDue) {
                 checkpoint.commit(line);
                 uncommitted = null;
             }
@@ -185,7 +186,7 @@ public final class LogImport implements AutoCloseable {
             var json = new StringBuilder("{\"unreadable\":\"");
             JsonStringEncoder.getInstance()
                     .quoteAsString(source.file + ", " + countUnreadable(line, e.getMessage(), summary), json);
-            checkpoint.send(identity, json.append("\"}").toString().getBytes(UTF_8));
+            checkpoint.add(identity, json.append("\"}").toString().getBytes(UTF_8));
             return;
         }
         if (request.host().isEmpty() && source.site == null) {
@@ -203,13 +204,13 @@ public final class LogImport implements AutoCloseable {
         Anonymizer.Identified event = target.anonymizer.anonymize(new Anonymizer.PageRequest(site, request.atMs(), page,
                 request.referrer(), target.proxies.client(request.address(), request.forwardedFor()),
                 request.userAgent(), "", "", 0));
-        checkpoint.send(event.visitor(), event.view().json());
+        checkpoint.add(event.visitor(), event.view().json());
         if (event.view().isBot()) summary.bots++;
         else summary.pageViews++;
         summary.earliestMs = Math.min(summary.earliestMs, request.atMs());
     }
 
-    /// Aborts what has not been committed. The next [#read] continues from the committed position.
+    /// Drops what has not been committed. The next [#read] continues from the committed position.
     @Override
     public void close() {
         if (checkpoint != null) checkpoint.close();

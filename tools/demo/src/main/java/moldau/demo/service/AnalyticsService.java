@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import moldau.client.Admin;
 import moldau.console.http.HttpListener;
 import moldau.console.http.Refusal;
@@ -90,7 +91,8 @@ public final class AnalyticsService implements AutoCloseable {
                 new Dashboard.SiteView(name, serving.funnels.getOrDefault(name, Funnel.NONE), DEFAULT_PERIOD)).toList();
         var pages = new Dashboard(new Dashboard.Content(sites, settings.zone(), settings.topics().deadLetters(), false),
                 counting, () -> new Dashboard.Intake(beacons.refused(), sender.lost(),
-                        followers.stream().map(LogFollower::problem).toList()));
+                        Stream.concat(Stream.of(sender.problem(System.currentTimeMillis())),
+                                followers.stream().map(LogFollower::problem)).toList()));
         counting.whenCounted(WARM_UP_PAGE_VIEWS, pages::warmUp);
         var password = new DashboardPassword(serving.password, settings.proxies());
         // The routes accept any host name, as they must behind a reverse proxy. The password protects them.

@@ -102,6 +102,36 @@ class SiteAnalyticsTest {
         assertEquals(new StoreQueries.Totals(7, 1, 0), stores.totals());
     }
 
+    /// A new driver begins at offset 0, as a program does whose offsets have expired or whose topic is new.
+    ///
+    /// @param kept the store with a position that the new driver gets
+    /// @return the total and the page views that three records add
+    private List<Long> countedAfterRestart(String kept, Instant timestamp) {
+        try (var restarted = new TopologyTestDriver(program.topology(), settings(), NOW)) {
+            try (var entries = driver.getKeyValueStore(kept).all()) {
+                entries.forEachRemaining(each -> restarted.getKeyValueStore(kept).put(each.key, each.value));
+            }
+            var input = restarted.createInputTopic("events", new StringSerializer(), new StringSerializer());
+            for (int i = 0; i < 3; i++) input.pipeInput("ann", "{\"page\":\"/\"}", timestamp);
+
+            var queries = new StoreQueries(program, restarted::getKeyValueStore);
+            var views = new ArrayList<PageView>();
+            long atMs = timestamp.toEpochMilli();
+            queries.forEachVisitor("a.example", atMs, atMs + 1, (_, all) -> views.addAll(all));
+            return List.of(queries.totals().people(), (long) views.size());
+        }
+    }
+
+    @Test
+    void recordsThatAreReadAgainAreNotCountedAgainButThoseOfANewTopicAre() {
+        view("ann", "30T06:00", "/", "");
+        view("ann", "30T06:01", "/", "");
+
+        assertEquals(List.of(1L, 1L), countedAfterRestart(SiteAnalytics.EVENTS_POSITION, NOW));
+        assertEquals(List.of(1L, 3L), countedAfterRestart(SiteAnalytics.OUTCOMES_POSITION, NOW));
+        assertEquals(List.of(3L, 3L), countedAfterRestart(SiteAnalytics.EVENTS_POSITION, NOW.plusSeconds(1)));
+    }
+
     @Test
     void aFilterSelectsVisitsAndAnEmptyValueIsAFilter() {
         visitInAnyOrder(2);
