@@ -81,6 +81,8 @@ final class WorkerSettings {
         }
         // With Apache's default of a minute, a sink that keeps up would be shown as lagging.
         settings.putIfAbsent("offset.flush.interval.ms", "5000");
+        // With Apache's default, a sink would store the records of aborted transactions.
+        settings.putIfAbsent("consumer.isolation.level", "read_committed");
         // A connector's settings are stored in a topic and served over REST, so its passwords stay in variables.
         if (settings.putIfAbsent("config.providers", "env") == null) {
             settings.putIfAbsent("config.providers.env.class", APACHE + "common.config.provider.EnvVarConfigProvider");

@@ -79,6 +79,11 @@ class WorkerSettingsTest {
     }
 
     @Test
+    void sinksGetNoAbortedRecordsByDefault() {
+        assertEquals("read_committed", new WorkerSettings(Map.of()).withDefaults().get("consumer.isolation.level"));
+    }
+
+    @Test
     void theRestApiIsOnLoopbackByDefault() {
         assertEquals("http://127.0.0.1:8083", new WorkerSettings(Map.of()).withDefaults().get("listeners"));
     }
