@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -300,5 +302,24 @@ class DataCommandsTest {
             assertFalse(said.toString().contains("swordfish"), each);
         }
         assertFalse(Files.exists(copy));
+    }
+
+    @Test
+    void aGroupPrintsWhatItCommitsWhenTheRegistryFailsDuringAnExport() throws IOException {
+        fill("half-encoded", "{\"id\":17}\n\0\0\0\0\1x\n");
+        HttpServer registry = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        registry.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(503, -1);
+            exchange.close();
+        });
+        registry.start();
+        try {
+            Said said = say("", "consume", "half-encoded", "-g", "exporters", "--from-beginning", "--exit",
+                    "-o", "csv", "--registry", "http://127.0.0.1:" + registry.getAddress().getPort());
+
+            assertTrue(said.exit() != Exit.OK && said.out().contains(",17"), said.toString());
+        } finally {
+            registry.stop(0);
+        }
     }
 }

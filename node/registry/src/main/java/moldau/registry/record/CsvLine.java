@@ -11,7 +11,8 @@ public final class CsvLine {
     private static final Pattern FORMULA = Pattern.compile("'*(?:[\\t\\r\\n]|\\s*[-=+@＝＋－＠])");
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\\t\\r\\n]|^\\s|\\s$");
     /// Quotes tell a reader that this is a text, although it looks like another value.
-    private static final Pattern LOOKS_TYPED = Pattern.compile("(?i)[\\d.]*|true|false|null");
+    private static final Pattern LOOKS_TYPED = Pattern.compile("(?i)[−(]?[\\d.'’ \\u00a0\\u202f０-９．，]*"
+            + "(?:(?<=\\d)e[-+]?\\d+)?[-)]?|true|false|null|\\\\N|#?N/A|NA|NaN");
 
     private CsvLine() {}
 

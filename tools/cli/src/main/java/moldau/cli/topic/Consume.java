@@ -267,6 +267,8 @@ public final class Consume {
             try {
                 return printer.print(record);
             } catch (RegistryError e) {
+                // The records before this one count as printed, also those that wait for the header of a CSV file.
+                printer.pause();
                 for (Received each : polled.subList(polled.indexOf(record), polled.size()).reversed()) {
                     consumer.seek(new TopicPartition(each.topic(), each.partition()), each.offset());
                 }

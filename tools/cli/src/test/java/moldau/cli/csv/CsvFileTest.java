@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Failure;
+import moldau.registry.json.PlainJson;
+import moldau.registry.record.CsvLine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -135,6 +137,14 @@ class CsvFileTest {
     @Test
     void anExportedEmptyValueDoesNotBecomeATombstone() throws IOException {
         assertEquals(Arrays.asList("", null, "{\"n\":1}"), read("_offset,_key,n,_value\n0,a,,\"\"\n1,b,,\n2,c,1,\n"));
+    }
+
+    @Test
+    void anExportedTextDoesNotComeBackAsANumberOrAsMissing() throws IOException {
+        for (String text : List.of("601 234 567", "1'000", "(5)", "5-", "1e+5", "１２", "−3", "N/A", "NaN", "\\N")) {
+            assertEquals(List.of("{\"a\":3}", PlainJson.write(Map.of("a", text))),
+                    read("_offset,a\n0,3\n" + CsvLine.of(List.of(1, text)) + "\n"));
+        }
     }
 
     @Test
