@@ -133,7 +133,7 @@ class ProducerTest {
     /// The scripted leader recognizes no duplicate, like a real one that knows only a later batch of the producer.
     @Test
     void anUnansweredBatchWithALaterOneBehindItIsNotWrittenTwice() {
-        Producer producer = open("batch.size", "100", "request.timeout.ms", "50000");
+        Producer producer = open("batch.size", "100", "request.timeout.ms", "50000", "delivery.timeout.ms", "900000");
         send(producer, 0, 1, "");
         topic.answersLeft = 0;
         var answers = send(producer, 1, 3, " ".repeat(200));
@@ -143,7 +143,56 @@ class ProducerTest {
         universe.run(120 * SECOND);
 
         assertWrittenInOrder(3);
-        assertTrue(answers.getFirst().isCompletedExceptionally());
+        assertTrue(answers.getFirst().isCompletedExceptionally(), "a retry cannot help, so the partition goes on");
+    }
+
+    @Test
+    void aNewLeaderGetsNoBatchWhileAnEarlierOneIsInFlightToTheOldLeader() {
+        assertNewLeaderGetsBatchesInOrder("enable.idempotence", "true");
+    }
+
+    @Test
+    void oneRequestInFlightKeepsTheOrderThroughALeaderChangeWithoutIdempotence() {
+        topic.partitions = 2;
+        assertNewLeaderGetsBatchesInOrder("enable.idempotence", "false", "max.in.flight.requests.per.connection", "1");
+    }
+
+    private void assertNewLeaderGetsBatchesInOrder(String... settings) {
+        var all = new ArrayList<>(List.of("metadata.max.age.ms", "1000", "request.timeout.ms", "50000",
+                "bootstrap.servers", topic.near.endpoint().toString()));
+        all.addAll(List.of(settings));
+        Producer producer = open(all.toArray(String[]::new));
+        sendToFirstPartition(producer, 0);
+        topic.leader.mute(true);
+        sendToFirstPartition(producer, 1);
+        topic.leaderId = 2;
+        universe.run(5 * SECOND);
+
+        sendToFirstPartition(producer, 2);
+        universe.run(60 * SECOND);
+
+        assertWrittenInOrder(3);
+        assertEquals(3, topic.batchSizes.size(), "no batch arrives before its turn");
+    }
+
+    private void sendToFirstPartition(Producer producer, int number) {
+        byte[] value = ("" + number).getBytes(UTF_8);
+        world.loops().data(0).insist(() -> producer.send(new Event("t", 0, Event.NOW, null, value, List.of())));
+        universe.run(5 * SECOND);
+    }
+
+    @Test
+    void noNewBatchFollowsARetryUntilThatIsAnswered() {
+        Producer producer = open("request.timeout.ms", "30000");
+        send(producer, 0, 1, "");
+        topic.refusal = Errors.NOT_ENOUGH_REPLICAS;
+        topic.answersLeft = 1;
+        sendToFirstPartition(producer, 1);
+        assertEquals(3, topic.batchSizes.size());
+
+        sendToFirstPartition(producer, 2);
+
+        assertEquals(3, topic.batchSizes.size());
     }
 
     /// Notes what it hears; the tag of a record is its number.

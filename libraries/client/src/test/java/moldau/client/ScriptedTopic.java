@@ -34,6 +34,7 @@ final class ScriptedTopic {
     /// Of all batches that came, also those that were refused.
     final List<Integer> batchSizes = new ArrayList<>();
     int partitions = 1;
+    int leaderId = 1;
     int batchBytesMax = Integer.MAX_VALUE;
     /// What is said to whoever writes.
     short refusal = Errors.NONE;
@@ -77,7 +78,8 @@ final class ScriptedTopic {
     private MetadataResponse metadata() {
         var rows = new ArrayList<MetadataResponse.Partition>();
         for (int i = 0; i < partitions; i++) {
-            rows.add(MetadataResponse.Partition.DEFAULT.withPartitionIndex(i).withLeaderId(1).withLeaderEpoch(0));
+            rows.add(MetadataResponse.Partition.DEFAULT.withPartitionIndex(i).withLeaderId(leaderId)
+                    .withLeaderEpoch(leaderId - 1));
         }
         return MetadataResponse.DEFAULT
                 .withBrokers(List.of(new MetadataResponse.Broker(1, leader.endpoint().host(), 9092, null),

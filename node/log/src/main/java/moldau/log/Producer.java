@@ -1,5 +1,7 @@
 package moldau.log;
 
+import java.util.ArrayList;
+import java.util.List;
 import moldau.wire.batch.Batch;
 
 /// What one log knows of one producer: its epoch, its newest batches, its open transaction.
@@ -49,6 +51,20 @@ final class Producer {
 
     int lastOffsetDelta() {
         return count == 0 ? 0 : offsetDeltas[slot(count - 1)];
+    }
+
+    /// A batch that is remembered.
+    record Kept(int lastSequence, long lastOffset, int offsetDelta, long timestampMs) {}
+
+    /// The batches before the last one that a client could send again, the oldest first.
+    List<Kept> earlierBatches() {
+        var earlier = new ArrayList<Kept>();
+        for (int i = 0; i < count - 1; i++) {
+            int slot = slot(i);
+            if (lastSequences[slot] == NONE) continue;
+            earlier.add(new Kept(lastSequences[slot], lastOffsets[slot], offsetDeltas[slot], timestamps[slot]));
+        }
+        return earlier;
     }
 
     /// Takes over a new epoch; what was sent in another is forgotten.

@@ -21,7 +21,9 @@ import moldau.wire.batch.Checksum;
 ///          38   8  first offset of the open transaction, -1 none
 /// ```
 ///
-/// Only the newest batch of a producer is kept.
+/// A producer has an entry for each batch that the log remembers, the oldest first, so that every batch in flight is
+/// still recognized after a restart or a truncation. Apache Kafka writes only the last entry of a producer. When it
+/// reads several, the last one replaces the others.
 final class ProducerSnapshot {
     static final String SUFFIX = ".snapshot";
     static final int HEADER_BYTES = 10;
@@ -33,17 +35,28 @@ final class ProducerSnapshot {
     private ProducerSnapshot() {}
 
     static ByteBuffer encode(Producers producers) {
-        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + producers.count() * ENTRY_BYTES);
-        bytes.putShort(VERSION).putInt(0).putInt(producers.count());
-        for (Producer producer : producers.sorted()) {
-            bytes.putLong(producer.id).putShort(producer.epoch).putInt(producer.lastSequence())
-                .putLong(producer.lastOffset()).putInt(producer.lastOffsetDelta())
-                .putLong(producer.lastTimestampMs).putInt(producer.coordinatorEpoch)
-                .putLong(producer.transactionStart);
+        Producer[] sorted = producers.sorted();
+        int entries = 0;
+        for (Producer producer : sorted) entries += producer.earlierBatches().size() + 1;
+        ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + entries * ENTRY_BYTES);
+        bytes.putShort(VERSION).putInt(0).putInt(entries);
+        for (Producer producer : sorted) {
+            for (Producer.Kept earlier : producer.earlierBatches()) encodeEntry(bytes, producer, earlier);
+            encodeEntry(bytes, producer, new Producer.Kept(producer.lastSequence(), producer.lastOffset(),
+                producer.lastOffsetDelta(), producer.lastTimestampMs));
         }
         assert !bytes.hasRemaining();
         int crc = (int) Checksum.crc32c(bytes, AT_COUNT, bytes.capacity() - AT_COUNT);
         return bytes.putInt(AT_CRC, crc).flip();
+    }
+
+    /// Apache Kafka skips expired entries as it reads. No entry has a later timestamp than the last one of its
+    /// producer, so that an earlier batch is never taken for the last.
+    private static void encodeEntry(ByteBuffer bytes, Producer producer, Producer.Kept batch) {
+        bytes.putLong(producer.id).putShort(producer.epoch).putInt(batch.lastSequence())
+            .putLong(batch.lastOffset()).putInt(batch.offsetDelta())
+            .putLong(Math.min(batch.timestampMs(), producer.lastTimestampMs)).putInt(producer.coordinatorEpoch)
+            .putLong(producer.transactionStart);
     }
 
     /// Adds what is in `bytes` to `into`, which is empty.

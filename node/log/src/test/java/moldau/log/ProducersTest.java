@@ -223,7 +223,7 @@ final class ProducersTest {
     }
 
     @Test
-    void stateSurvivesACleanStopWithTheNewestBatchOfEach() {
+    void stateSurvivesACleanStopWithTheLastFiveBatchesOfEach() {
         for (int i = 0; i < 6; i++) append(log, from(9, 0, i, "v" + i));
         append(log, transactional(10, 2, 0, "open"));
         Written.close(log);
@@ -233,9 +233,23 @@ final class ProducersTest {
         assertEquals(6, again.lastStableOffset());
         assertTrue(again.producers().hasOpenTransaction(10, (short) 2));
         assertFalse(again.producers().hasOpenTransaction(10, (short) 1));
-        assertInstanceOf(Appended.Duplicate.class, append(again, from(9, 0, 5, "v5")));
-        assertInstanceOf(Appended.OutOfOrder.class, append(again, from(9, 0, 4, "v4")));
+        for (int i = 1; i < 6; i++) {
+            assertEquals(new Appended.Duplicate(i, i, 1000), append(again, from(9, 0, i, "v" + i)));
+        }
+        assertInstanceOf(Appended.OutOfOrder.class, append(again, from(9, 0, 0, "v0")));
         assertInstanceOf(Appended.At.class, append(again, from(9, 0, 6, "v6")));
+    }
+
+    @Test
+    void batchesOfAnEarlierSegmentAreRecognizedAfterATruncation() {
+        int count = 0;
+        while (log.segmentCount() < 3) append(log, from(9, 0, count++, "v"));
+
+        log.truncateTo(count - 1, NOW);
+
+        for (int i = count - 6; i < count - 1; i++) {
+            assertEquals(new Appended.Duplicate(i, i, 1000), append(log, from(9, 0, i, "v")));
+        }
     }
 
     @Test

@@ -8,9 +8,7 @@ import moldau.base.sim.SimHost;
 import moldau.base.sim.SimWorld;
 import moldau.client.Event;
 import moldau.client.Producer;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.wire.Errors;
 import moldau.wire.batch.Header;
 
 /// An idempotent producer for one topic that never crashes and never gives a record up, so that all its records end up
@@ -41,8 +39,6 @@ final class TopicWriter {
         producer = Producer.open(world, Map.of(
                 "bootstrap.servers", stage.bootstrap(),
                 "batch.size", "" + batchBytes,
-                // A restarted broker recognizes only the last batch of a producer, and refuses to repeat earlier ones.
-                "max.in.flight.requests.per.connection", "1",
                 "request.timeout.ms", "" + stage.profile().load().requestTimeoutMs(),
                 "delivery.timeout.ms", LONGER_THAN_A_RUN_MS));
         world.loops().data(0).insist(() -> take(turn));
@@ -65,20 +61,12 @@ final class TopicWriter {
                 .whenComplete((sent, failure) -> {
                     unheard--;
                     if (failure == null) stage.ledger().acknowledged(number, sent.offset());
-                    else failed(number, failure);
+                    else stage.verdict().broken("client", host + " could not write record " + number + ": " + failure);
                 });
         return number;
     }
 
-    /// A batch that an old leader wrote is refused as out of order if it is repeated after more than five later ones.
-    /// Its records are in the log, so whoever reads the topic must still find them.
-    private void failed(long number, Throwable why) {
-        boolean isRepeated = why instanceof Refused refused && refused.code() == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER;
-        stage.verdict().check(isRepeated, "client", host + " could not write record " + number + ": " + why);
-        stage.ledger().failed(number);
-    }
-
-    /// Whether it has sent its last record, and all are answered.
+    /// Whether it has sent its last record, and all are acknowledged.
     boolean isDone() {
         return hasSentAll && unheard == 0;
     }

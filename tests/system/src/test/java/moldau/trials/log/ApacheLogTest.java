@@ -125,6 +125,26 @@ final class ApacheLogTest {
         checked.close();
     }
 
+    /// Our snapshot has an entry for each of a producer's last batches. Apache Kafka drops the expired entries.
+    @Test
+    void apacheTakesNoEarlierBatchOfASnapshotForTheLast() throws Exception {
+        Log ours = used(Log.create(disk(), PARTITION, TOPIC_ID, SETTINGS, start));
+        append(ours, 0);
+        try (var builder = new BatchBuilder()) {
+            builder.append(1_000, null, PADDING);
+            ours.appendAsLeader(builder.build(Head.DEFAULT.withProducer(7, (short) 0, sequence++)), 0, Origin.CLIENT,
+                start);
+        }
+        assertTrue(ours.write());
+        stop(ours);
+
+        UnifiedLog apache = apache(true);
+        append(apache, 1);
+
+        assertEquals(3, apache.logEndOffset());
+        apache.close();
+    }
+
     private Disk disk() {
         return world.disk(new LogDir(directory.getPath()));
     }

@@ -20,6 +20,9 @@ final class BatchQueue {
     ProducerBatch filling;
     final ArrayDeque<ProducerBatch> ready = new ArrayDeque<>();
     int underWay;
+    /// The broker that got the last batch, and whether that batch was a retry.
+    private int lastBroker;
+    private boolean wasLastRetry;
     int nextSequence;
     /// The sequence behind the last batch that a broker has said it wrote.
     int writtenEnd;
@@ -114,6 +117,20 @@ final class BatchQueue {
         if (first == null || first.notBeforeNanos - nowNanos > 0) return false;
         boolean isFirst = nextSequence > 0 && !isBegun;
         return underWay == 0 || first.tries == 0 && !isFirst;
+    }
+
+    /// Whether a batch for `broker` could get ahead of one that is in flight: a broker answers in order, but two
+    /// brokers do not, and later batches may have been acknowledged before a retry. A broker recognizes only the last
+    /// five batches of a producer, so it would refuse the retry of a stored batch that is left further behind.
+    boolean wouldOvertake(int broker) {
+        return underWay > 0 && (broker != lastBroker || wasLastRetry);
+    }
+
+    /// Takes out the first ready batch, which is sent to `broker` now.
+    void leaveFor(int broker) {
+        wasLastRetry = ready.removeFirst().tries > 0;
+        lastBroker = broker;
+        underWay++;
     }
 
     boolean isIdle() {

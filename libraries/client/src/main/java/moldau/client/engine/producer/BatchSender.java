@@ -168,6 +168,7 @@ final class BatchSender {
                 return;
             }
             if (!isNumberable || underWayTo(leader).size() >= limits.underWayMax()) return;
+            if (limits.keepsOrder() && lane.wouldOvertake(leader)) return;
             // Here it can still grow, go to another leader, or time out without being written.
             if (requests.heldNanos(leader, nowNanos) > 0) return;
             long size = sizes.getOrDefault(leader, 0L);
@@ -177,8 +178,7 @@ final class BatchSender {
             boolean sharesEpoch = transactions != null && !transactions.machine.hasOwnEpoch();
             byBroker.computeIfAbsent(leader, _ -> new Leaving(leader, at, new ArrayList<>(), sharesEpoch))
                     .batches().add(batch);
-            lane.ready.pollFirst();
-            lane.underWay++;
+            lane.leaveFor(leader);
             if (limits.idempotent()) identity.number(lane, batch);
             batch.isUncertain = batch.hasSequence();
             batch.tries++;

@@ -57,15 +57,16 @@ final class BatchSettlement {
         // All before it are written, so the batches that wait or are under way are later ones, and cannot help.
         boolean isNext = isUnwritten && batch.sequence == batch.lane.writtenEnd;
         boolean loses = isNext || first && batch.lane.underWay == 0;
-        // An earlier try may have written it: a broker that started anew knows a producer's last batch
-        // alone, and takes older ones for out of order. With a new number it would be there twice.
+        // An earlier try may have written it: after a restart, Apache Kafka knows only a producer's last batch, and
+        // refuses older ones as out of order. With a new sequence the batch could be there twice. Waiting does not
+        // help either, because a retry is sent only when all earlier batches are settled.
         boolean mayBeThere = !isUnwritten && outcome.error() == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER
                 && !isOnlyOpenBatch(batch);
-        if (!mayBeThere) batch.isUncertain = false;
-        if (loses && !mayBeThere) identity.lose();
+        if (mayBeThere) return false;
+        batch.isUncertain = false;
+        if (loses) identity.lose();
         // A number that was lost cannot be made good within a transaction.
-        return limits.idempotent() && !(loses && mayBeThere)
-                && (limits.transactionalId() == null || !identity.isLost());
+        return limits.idempotent() && (limits.transactionalId() == null || !identity.isLost());
     }
 
     /// Whether all earlier batches are acknowledged and no later one has left. A leader that held this batch would

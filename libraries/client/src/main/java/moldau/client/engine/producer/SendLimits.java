@@ -52,6 +52,11 @@ record SendLimits(
         return Math.max(batchBytes, Math.min(GROWN_BATCH_BYTES, s.get(ProducerSettings.MAX_REQUEST_SIZE) / 2));
     }
 
+    /// Whether the settings promise that the records of a partition are stored in the order in which they were sent.
+    boolean keepsOrder() {
+        return idempotent || underWayMax == 1;
+    }
+
     /// As Kafka: idempotence that nobody asked for gives way to who wants fewer acks or no retries, and so plainly
     /// wants less. More requests in flight are a wish for speed, which must not cost the order unnoticed.
     private static boolean isIdempotent(Settings s, short acks) {
