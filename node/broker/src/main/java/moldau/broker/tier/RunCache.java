@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import moldau.base.Loop;
 import moldau.log.AbortedTransaction;
 import moldau.log.Log;
 import moldau.log.tier.RemoteRun;
@@ -17,8 +18,9 @@ import moldau.log.tier.TierMap;
 ///
 /// All loops share one [RunRoom]. Runs on their way count against it, and one that nobody has read to its end makes
 /// way only after a while: so however many readers there are, memory is bounded and some of them advance.
+/// [RunSize] keeps slow readers from having the same bytes downloaded again and again.
 final class RunCache {
-    private static final long UNREAD_KEPT_MS = 2_000;
+    static final long UNREAD_KEPT_MS = 2_000;
 
     /// Compaction counts on it that what it replaced is not read for ever.
     private static final long KEPT_MS = 30_000;
@@ -34,10 +36,24 @@ final class RunCache {
     private final Set<Held> held = new LinkedHashSet<>();
     private final Set<TieredPartition> waiting = new LinkedHashSet<>();
 
+    /// Why a run is loaded. Only a reader that has nothing else takes the room of an unfinished run.
+    private enum Need {
+        /// No reader waits for it yet.
+        AHEAD,
+        /// Its reader has records of other partitions, and will come back for it.
+        SOON,
+        NOW
+    }
+
     private static final class Runs {
         final TreeMap<Long, Held> byOffset = new TreeMap<>();
         final Set<Long> loading = new HashSet<>();
+        final RunSize size;
         long pausedUntilMs = Long.MIN_VALUE;
+
+        Runs(int runBytes) {
+            this.size = new RunSize(runBytes);
+        }
     }
 
     private static final class Held {
@@ -72,22 +88,23 @@ final class RunCache {
 
     /// As [Tier#read], of an offset that the partition's map has.
     RemoteRun read(TieredPartition of, long offset, int bytesMax, boolean wholeFirst, boolean committedOnly) {
-        Runs runs = partitions.computeIfAbsent(of, _ -> new Runs());
+        Runs runs = partitions.computeIfAbsent(of, _ -> new Runs(tier.runBytes));
         Held found = at(runs, offset);
         if (found != null && committedOnly && offset >= found.decidedEnd) {
             drop(found);
             found = null;
         }
         if (found == null) {
-            if (!load(of, runs, offset, false)) wakeLater(of);
+            if (!load(of, runs, offset, bytesMax, wholeFirst ? Need.NOW : Need.SOON)) wakeLater(of);
             return null;
         }
         long upTo = committedOnly ? found.decidedEnd : of.partition.visibleEnd(false);
         RemoteRun part = found.run.part(offset, bytesMax, wholeFirst, upTo);
         found.isRead |= part != null && part.to() == found.run.to();
+        if (part != null) runs.size.served(part.batches().remaining(), nowMs());
         long next = found.run.to();
-        if (of.partition.isRemote(next) && at(runs, next) == null && of.map().at(next) != null) {
-            load(of, runs, next, true);
+        if (runs.size.isFull() && of.partition.isRemote(next) && at(runs, next) == null && of.map().at(next) != null) {
+            load(of, runs, next, bytesMax, Need.AHEAD);
         }
         return part;
     }
@@ -97,9 +114,8 @@ final class RunCache {
         return floor == null || floor.getValue().run.to() <= offset ? null : floor.getValue();
     }
 
-    /// @param isAhead whether no reader waits for it yet
     /// @return whether it is on its way
-    private boolean load(TieredPartition of, Runs runs, long offset, boolean isAhead) {
+    private boolean load(TieredPartition of, Runs runs, long offset, int fetchBytes, Need need) {
         if (runs.loading.contains(offset)) return true;
         if (nowMs() < runs.pausedUntilMs || tier.fetchRate.isExceeded()) return false;
         TierMap map = of.map();
@@ -110,15 +126,18 @@ final class RunCache {
         ReaderPace pace = at(runs, offset - 1) instanceof Held before && before.run.to() == offset
                 ? before.pace.next(nowMs()) : ReaderPace.first(nowMs());
         if (!tier.admitsRead()) return false;
-        if (!takeRoom(isAhead)) {
+        if (!takeRoom(need)) {
             tier.reads.decrementAndGet();
             return false;
         }
         runs.loading.add(offset);
         all.meters.count(TierMeters.FETCHES, of.id.topic(), 1);
-        List<Runnable> downloads = tier.reader.readAhead(map, offset, log.startOffset(), pace.blocksAhead(), nowMs());
+        int blocksAhead = runs.size.isFull() ? pace.blocksAhead() : 0;
+        List<Runnable> downloads = tier.reader.readAhead(map, offset, log.startOffset(), blocksAhead, nowMs());
+        int bytes = runs.size.bytesFor(fetchBytes);
         var run = new RemoteRun[1];
-        tier.readers.run(null, () -> run[0] = tier.reader.read(map, offset, aborts), all.shard.loop(), failure -> {
+        Loop owner = all.shard.loop();
+        tier.readers.run(null, () -> run[0] = tier.reader.read(map, offset, bytes, aborts), owner, failure -> {
             tier.reads.decrementAndGet();
             runs.loading.remove(offset);
             if (failure != null) failed(of, runs, failure);
@@ -127,7 +146,7 @@ final class RunCache {
             of.partition.news();
         });
         // A download that fails is repeated, and reported, by the read that needs it.
-        for (Runnable each : downloads) tier.readers.run(null, each::run, all.shard.loop(), _ -> {});
+        for (Runnable each : downloads) tier.readers.run(null, each::run, owner, _ -> {});
         return true;
     }
 
@@ -153,19 +172,25 @@ final class RunCache {
         return one.run.batches().array().length;
     }
 
-    private boolean takeRoom(boolean isAhead) {
-        while (!room.take(loop, isAhead, nowMs())) {
+    private boolean takeRoom(Need need) {
+        while (!room.take(loop, need == Need.AHEAD, nowMs())) {
             Held one = spare();
-            if (one == null) return false;
-            drop(one);
+            if (one == null || !one.isRead && need != Need.NOW) return false;
+            evict(one);
         }
         return true;
     }
 
-    /// @return the oldest run that may make way; null if there is none
+    /// @return the oldest finished run, or else the oldest unfinished one that may make way; null if there is none
     private Held spare() {
-        for (Held each : held) if (each.isRead || nowMs() - each.loadedMs > UNREAD_KEPT_MS) return each;
-        return null;
+        for (Held each : held) if (each.isRead) return each;
+        Held oldest = held.isEmpty() ? null : held.iterator().next();
+        return oldest != null && nowMs() - oldest.loadedMs > UNREAD_KEPT_MS ? oldest : null;
+    }
+
+    private void evict(Held one) {
+        if (!one.isRead) one.of.size.droppedUnfinished();
+        drop(one);
     }
 
     private void drop(Held one) {
@@ -186,8 +211,8 @@ final class RunCache {
     }
 
     void tick() {
-        while (!held.isEmpty() && nowMs() - held.iterator().next().loadedMs > KEPT_MS) drop(held.iterator().next());
-        while (room.isMissedByOthers(loop, nowMs()) && spare() instanceof Held one) drop(one);
+        while (!held.isEmpty() && nowMs() - held.iterator().next().loadedMs > KEPT_MS) evict(held.iterator().next());
+        while (room.isMissedByOthers(loop, nowMs()) && spare() instanceof Held one) evict(one);
         List<TieredPartition> woken = List.copyOf(waiting);
         waiting.clear();
         for (TieredPartition each : woken) each.partition.news();

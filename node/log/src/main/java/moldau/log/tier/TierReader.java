@@ -39,8 +39,13 @@ public final class TierReader {
     ///
     /// @param localAborts what the local log knows of aborted transactions that reach back into that piece
     public RemoteRun read(TierMap map, long offset, List<AbortedTransaction> localAborts) {
+        return read(map, offset, runBytes, localAborts);
+    }
+
+    /// As above, for a reader that may want less than a whole block.
+    public RemoteRun read(TierMap map, long offset, int wantedBytes, List<AbortedTransaction> localAborts) {
         Piece piece = map.at(offset);
-        var walk = new Walk(piece, offset);
+        var walk = new Walk(piece, offset, Math.min(wantedBytes, runBytes));
         ByteBuffer batches = walk.next();
         if (batches == null) return RemoteRun.gap(offset, piece.to(), piece.segment().epochAt(offset));
         walk.leaveBookmark();
@@ -142,7 +147,7 @@ public final class TierReader {
     ///
     /// @return false if it said no
     boolean each(Piece piece, long offset, Predicate<Batch> goesOn) {
-        var walk = new Walk(piece, offset);
+        var walk = new Walk(piece, offset, runBytes);
         for (ByteBuffer batches = walk.next(); batches != null; batches = walk.next()) {
             for (var all = new Batches().over(batches); all.next(); ) if (!goesOn.test(all.batch())) return false;
         }
@@ -155,6 +160,7 @@ public final class TierReader {
         private final Piece piece;
         private final RemoteSegment segment;
         private final long offset;
+        private final int blockBytes;
         private int position;
 
         /// The bytes from `position` on that are downloaded already.
@@ -162,7 +168,8 @@ public final class TierReader {
         private long next;
         private boolean isOver;
 
-        Walk(Piece piece, long offset) {
+        Walk(Piece piece, long offset, int blockBytes) {
+            this.blockBytes = blockBytes;
             this.piece = piece;
             this.segment = piece.segment();
             this.offset = offset;
@@ -204,7 +211,8 @@ public final class TierReader {
                 int size = Batch.sizeAt(window, 0, window.limit());
                 if (size > segment.bytes() - position) throw new Malformed("a batch is truncated");
                 if (size >= 0 && size <= window.limit()) return window;
-                ByteBuffer more = objects.log(segment, position + window.limit(), runBytes);
+                int wantedBytes = Math.clamp(size - (long) window.limit(), blockBytes, runBytes);
+                ByteBuffer more = objects.log(segment, position + window.limit(), wantedBytes);
                 if (!more.hasRemaining()) throw new Malformed("a batch is truncated");
                 window = window.limit() == 0 ? more
                         : ByteBuffer.allocate(window.limit() + more.limit()).put(window).put(more).flip();

@@ -28,6 +28,7 @@ final class SimObjectStore implements ObjectStore, ObjectStore.Buckets, RemoteSe
     private Outage outage = Outage.NONE;
     private long stalledUntilNanos;
     private int timesSlower = 1;
+    private long downloadedBytes;
 
     SimObjectStore(StoredObjects objects, Reached reached, Chance chance, long typicalNanos) {
         this.objects = objects;
@@ -46,6 +47,10 @@ final class SimObjectStore implements ObjectStore, ObjectStore.Buckets, RemoteSe
 
     void slowDown(int times) {
         timesSlower = times;
+    }
+
+    long downloadedBytes() {
+        return downloadedBytes;
     }
 
     @Override
@@ -95,7 +100,9 @@ final class SimObjectStore implements ObjectStore, ObjectStore.Buckets, RemoteSe
         if (object == null) throw new StoreFault("there is no object " + key, null);
         reached.saw("an object was read");
         int from = (int) Math.min(position, object.length);
-        return ByteBuffer.wrap(Arrays.copyOfRange(object, from, from + Math.min(bytes, object.length - from)));
+        int count = Math.min(bytes, object.length - from);
+        downloadedBytes += count;
+        return ByteBuffer.wrap(Arrays.copyOfRange(object, from, from + count));
     }
 
     @Override
