@@ -158,14 +158,16 @@ class ProducerTest {
     }
 
     private void assertNewLeaderGetsBatchesInOrder(String... settings) {
-        var all = new ArrayList<>(List.of("metadata.max.age.ms", "1000", "request.timeout.ms", "50000",
-                "bootstrap.servers", topic.near.endpoint().toString()));
+        var all = new ArrayList<>(List.of("metadata.max.age.ms", "1000", "request.timeout.ms", "50000"));
         all.addAll(List.of(settings));
+        // Metadata comes from broker 1, so the old leader that falls silent has to be the other one.
+        topic.leaderId = 2;
         Producer producer = open(all.toArray(String[]::new));
         sendToFirstPartition(producer, 0);
-        topic.leader.mute(true);
+        topic.near.mute(true);
         sendToFirstPartition(producer, 1);
-        topic.leaderId = 2;
+        topic.leaderId = 1;
+        topic.leaderEpoch++;
         universe.run(5 * SECOND);
 
         sendToFirstPartition(producer, 2);

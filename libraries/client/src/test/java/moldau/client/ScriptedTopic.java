@@ -35,6 +35,7 @@ final class ScriptedTopic {
     final List<Integer> batchSizes = new ArrayList<>();
     int partitions = 1;
     int leaderId = 1;
+    int leaderEpoch;
     int batchBytesMax = Integer.MAX_VALUE;
     /// What is said to whoever writes.
     short refusal = Errors.NONE;
@@ -79,7 +80,7 @@ final class ScriptedTopic {
         var rows = new ArrayList<MetadataResponse.Partition>();
         for (int i = 0; i < partitions; i++) {
             rows.add(MetadataResponse.Partition.DEFAULT.withPartitionIndex(i).withLeaderId(leaderId)
-                    .withLeaderEpoch(leaderId - 1));
+                    .withLeaderEpoch(leaderEpoch));
         }
         return MetadataResponse.DEFAULT
                 .withBrokers(List.of(new MetadataResponse.Broker(1, leader.endpoint().host(), 9092, null),
