@@ -91,7 +91,6 @@ public final class Cleaning {
 
     /// Null before the first piece.
     private KeyOffsets newest;
-    private long keys;
     private boolean areKeysKnown;
     private CleanedTransactions transactions;
     /// Which of the sources is being read, if one is.
@@ -210,11 +209,12 @@ public final class Cleaning {
         isScanning = true;
     }
 
+    /// Counts only until the table of keys would be full, because each further cleaning would read the rest again.
     private long dirtyRecords() {
         long count = 0;
         for (Segment view : views) {
             scan(view);
-            while (scan.next()) {
+            while (count < limits.keysMax() && scan.next()) {
                 Batch batch = scan.batch();
                 if (batch.lastOffset() < firstDirty) continue;
                 count += batch.recordCount() >= 0 ? batch.recordCount() : limits.keysMax();
@@ -248,8 +248,7 @@ public final class Cleaning {
     /// @return false if there is no room for them
     private boolean noteKeys(Batch batch) {
         records.over(batch, limits.unpackedBytesMax());
-        keys += records.count();
-        if (keys > limits.keysMax()) {
+        if (newest.count() + (long) records.count() > limits.keysMax()) {
             upTo = records.baseOffset();
             return false;
         }

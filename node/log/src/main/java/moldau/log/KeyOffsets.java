@@ -36,6 +36,10 @@ final class KeyOffsets {
         }
     }
 
+    int count() {
+        return count;
+    }
+
     boolean isFull() {
         return count >= countMax;
     }

@@ -267,10 +267,10 @@ final class CleaningTest {
 
     @Test
     void whatHasNoRoomForItsKeysWaitsForTheNextRun() {
-        for (int i = 0; i < 10; i++) put("k" + i + "=1");
-        for (int i = 0; i < 10; i++) put("k" + i + "=2");
+        for (int i = 0; i < 10; i++) put("k" + i % 5 + "=1");
+        for (int i = 0; i < 10; i++) put("k" + (9 - i) + "=2");
         roll();
-        Cleaning first = log.cleaning(new Cleaning.Limits(15, 1 << 20), NOW);
+        Cleaning first = log.cleaning(new Cleaning.Limits(10, 1 << 20), NOW);
         first.run();
         log.cleaned(first);
 
@@ -278,6 +278,17 @@ final class CleaningTest {
         assertEquals(15, content(log).size());
         clean(NOW);
         assertEquals(10, content(log).size());
+    }
+
+    @Test
+    void aKeyTakesRoomOnceHoweverManyRecordsItHas() {
+        for (int i = 0; i < 100; i++) put("k" + i % 3 + "=" + i);
+        roll();
+        Cleaning cleaning = log.cleaning(new Cleaning.Limits(10, 1 << 20), NOW);
+        cleaning.run();
+        log.cleaned(cleaning);
+
+        assertEquals(List.of("97:k1=97", "98:k2=98", "99:k0=99"), content(log));
     }
 
     @Test
