@@ -75,9 +75,9 @@ public final class Candidate {
 
     private ParsedSchema parsed() {
         if (parsed != null) return parsed;
-        parsed = cache.parse(sent, context, subjects::version);
+        parsed = cache.parseSent(sent, context, subjects::version);
         String meant = parsed.asMeantBySender(senderNormalizes, isJavaScript);
-        if (meant != null) parsed = cache.parse(sent.withText(meant), context, subjects::version);
+        if (meant != null) parsed = cache.parseSent(sent.withText(meant), context, subjects::version);
         return parsed;
     }
 
@@ -101,7 +101,7 @@ public final class Candidate {
     public SubjectVersion lookUp(boolean withDeleted) {
         SubjectVersion existing = existing(withDeleted);
         if (existing != null) return existing;
-        ParsedSchema asSent = cache.parse(sent, context, subjects::version);
+        ParsedSchema asSent = cache.parseSent(sent, context, subjects::version);
         for (SubjectVersion each : newestFirst(withDeleted, this::hasSameContract)) {
             boolean mayBe = mayHaveReferencesInside()
                     || Set.copyOf(sent.references()).equals(Set.copyOf(each.definition().references()));

@@ -19,11 +19,13 @@ public final class SchemaCache {
     private static final int SIZE_MAX = 1 << 20;
     private static final int SCHEMAS_MAX = 500;
     private static final int REFERENCES_MAX = 1_000;
+    /// Of a schema that a request brings, together with all that it refers to.
+    private static final int SENT_SIZE_MAX = 4 << 20;
     /// Parsing a large schema takes tens of megabytes.
     private static final int PARSED_AT_ONCE = 2;
 
     /// All that a parsed schema depends on.
-    private record Texts(String type, String text, Map<String, String> references) {
+    private record Texts(String type, String text, SequencedMap<String, String> references) {
         long size() {
             return text.length() + references.values().stream().mapToLong(String::length).sum();
         }
@@ -38,16 +40,33 @@ public final class SchemaCache {
     /// @throws RegistryError if it is no schema, or lacks a reference
     public ParsedSchema parse(SchemaDefinition definition, String context,
             BiFunction<String, Integer, SubjectVersion> versions) {
+        return parse(definition, texts(definition, context, versions));
+    }
+
+    /// As [#parse], for the schema of a request. A small one can refer to more text than the heap could hold parsed.
+    ParsedSchema parseSent(SchemaDefinition definition, String context,
+            BiFunction<String, Integer, SubjectVersion> versions) {
+        Texts texts = texts(definition, context, versions);
+        if (texts.size() <= SENT_SIZE_MAX) return parse(definition, texts);
+        throw new RegistryError(RegistryError.TOO_LARGE,
+                "the schema and its references together have more than " + (SENT_SIZE_MAX >> 20) + " MB");
+    }
+
+    private static Texts texts(SchemaDefinition definition, String context,
+            BiFunction<String, Integer, SubjectVersion> versions) {
         var references = new LinkedHashMap<String, String>();
         gather(definition, context, versions, new HashSet<>(), references);
-        var texts = new Texts(definition.type(), definition.text(), references);
+        return new Texts(definition.type(), definition.text(), references);
+    }
+
+    private ParsedSchema parse(SchemaDefinition definition, Texts texts) {
         synchronized (kept) {
             ParsedSchema known = kept.get(texts);
             if (known != null) return known;
         }
         parsing.acquireUninterruptibly();
         try {
-            return keep(texts, SchemaType.named(definition.type()).parse(definition.text(), references));
+            return keep(texts, SchemaType.named(definition.type()).parse(definition.text(), texts.references));
         } catch (IllegalArgumentException e) {
             throw invalid(definition, e);
         } finally {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import moldau.registry.json.JsonFields;
 import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SchemaRecord;
@@ -85,6 +86,17 @@ class CandidateTest {
                 "{\"id\":1,\"schema\":\"{}\",\"guid\":\"" + given + "\"}")));
         Subjects deleted = taken.with(Deletions.version(taken, taken.version("a", 1), false).records());
         assertEquals(List.of(deleted.version("a", 1)), deleted.withGuid(given), "that of another registry");
+    }
+
+    @Test
+    void aSmallSchemaCannotReferToMoreTextThanTheHeapHolds() {
+        Subjects large = register(Subjects.NONE, "large", "'a':{'title':'" + "x".repeat(100_000) + "'}", null);
+        List<SchemaDefinition.Use> references = IntStream.range(0, 50)
+                .mapToObj(i -> new SchemaDefinition.Use(i + ".json", "large", 1)).toList();
+        var sent = new SchemaDefinition("JSON", "{}", references, null, null);
+
+        assertRefused(RegistryError.TOO_LARGE, () -> new Candidate(large, new SchemaCache(), "a", sent, false)
+                .register(Candidate.NEXT, Candidate.NEXT));
     }
 
     @Test
