@@ -53,6 +53,11 @@ public enum SchemaMark {
         return null;
     }
 
+    /// Whether a serializer writes this header to name the schema. Readers believe it rather than an id in the payload.
+    public boolean isNamedBy(Header header) {
+        return header.key().equals(confluentHeader) || headerNames.contains(header.key());
+    }
+
     /// @param header from [#inHeader]; it is moved behind the GUID
     /// @return null if it has none
     public static UUID guid(ByteBuffer header) {

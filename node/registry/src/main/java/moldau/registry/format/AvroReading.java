@@ -43,6 +43,12 @@ final class AvroReading {
     }
 
     static Object read(Schema schema, ByteBuffer payload) {
+        // Confluent's serializers write a value that consists only of bytes as it is, without Avro's length.
+        if (schema.getType() == Schema.Type.BYTES) {
+            byte[] bytes = new byte[payload.remaining()];
+            payload.get(payload.position(), bytes);
+            return binary(schema, bytes);
+        }
         try {
             var reading = new AvroReading(payload);
             Object value = reading.value(schema, 0);

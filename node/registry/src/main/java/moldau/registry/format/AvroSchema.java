@@ -152,6 +152,7 @@ final class AvroSchema implements ParsedSchema {
 
     @Override
     public byte[] encode(Object value, String message) {
-        return AvroWriting.write(schema, value);
+        boolean isBytes = schema.getType() == Schema.Type.BYTES;
+        return isBytes ? AvroWriting.withoutLength(schema, value) : AvroWriting.write(schema, value);
     }
 }

@@ -50,6 +50,11 @@ final class AvroWriting {
         }
     }
 
+    /// A key or value whose whole schema is `bytes`. See [AvroReading#read].
+    static byte[] withoutLength(Schema schema, Object value) {
+        return new AvroWriting().binary(schema, value, "");
+    }
+
     private void value(Schema schema, Object value, String path) throws IOException {
         switch (schema.getType()) {
             case NULL -> {

@@ -311,6 +311,17 @@ class FormatsTest {
         assertEquals("{\"n\":1}", PlainJson.write(NamedBranch.unnamed(decoded)), "what a search sees");
     }
 
+    @Test
+    void aWholeValueOfAvroBytesHasNoLengthAsInConfluentsSerializers() {
+        ParsedSchema bytes = parse(SchemaType.AVRO, "'bytes'");
+        assertEquals("'AkE='", json(bytes, "0241"));
+        assertEquals("0241", hex(bytes, "'AkE='", null));
+
+        ParsedSchema price = parse(SchemaType.AVRO, "{'type':'bytes','logicalType':'decimal','precision':6,'scale':2}");
+        assertEquals("5.13", json(price, "0201"));
+        assertEquals("0201", hex(price, "5.13", null));
+    }
+
     private static ParsedSchema avroRecord(String fields) {
         return parse(SchemaType.AVRO, "{'type':'record','name':'R','fields':[" + fields + "]}");
     }

@@ -14,6 +14,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
 import moldau.registry.record.PackedJson;
 import moldau.registry.record.RecordEncoder;
+import moldau.wire.batch.Header;
 import moldau.wire.batch.SchemaMark;
 
 /// How `moldau produce` makes keys and values of the JSON that it is given.
@@ -51,7 +52,14 @@ record Encodings(RecordEncoder key, RecordEncoder value) {
     Event apply(Event event, long line) {
         if (key == null && value == null) return event;
         return new Event(event.topic(), event.partition(), event.timestampMs(), encoded(key, event.key(), line, "key"),
-                encoded(value, event.value(), line, "value"), event.headers());
+                encoded(value, event.value(), line, "value"), event.headers().stream().filter(this::stays).toList());
+    }
+
+    /// A record that `moldau consume` printed may have a header that names its former schema. With that header, no
+    /// reader could decode what is written now.
+    private boolean stays(Header header) {
+        return !(key != null && SchemaMark.KEY.isNamedBy(header))
+                && !(value != null && SchemaMark.VALUE.isNamedBy(header));
     }
 
     private static byte[] encoded(RecordEncoder encoder, byte[] text, long line, String part) {
