@@ -127,7 +127,7 @@ public final class Fetch {
                     answers.send(responder, listener, answer.sessionId(), List.of(), home.image()));
         }
         request.client().uses(reading.owners());
-        responder.whenGone(reading::abandon);
+        responder.whenGone(session == null ? () -> reading.abandon(() -> {}) : () -> session.abandon(reading));
         reading.start();
     }
 

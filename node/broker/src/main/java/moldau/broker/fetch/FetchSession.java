@@ -39,6 +39,13 @@ final class FetchSession {
         this.lastUsedMs = nowMs;
     }
 
+    /// The connection of the waiting request has closed. The session stays until its slot is needed, so it must not
+    /// keep that request and its connection in memory. It keeps them only while another loop still reads, because the
+    /// next request has to take over from that reading.
+    void abandon(Reading reading) {
+        reading.abandon(() -> waiting = null);
+    }
+
     /// The epoch the request after `epoch` carries: 0 means a new session, so it is passed over.
     static int next(int epoch) {
         return epoch == Integer.MAX_VALUE ? 1 : epoch + 1;

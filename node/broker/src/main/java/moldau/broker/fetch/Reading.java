@@ -3,6 +3,7 @@ package moldau.broker.fetch;
 import java.util.ArrayList;
 import java.util.Collection;
 import moldau.base.Loop;
+import moldau.base.Task;
 import moldau.broker.connection.Request;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
@@ -27,6 +28,8 @@ final class Reading {
     private boolean succeeded;
     private boolean timeUp;
     private Loop.Timer timer;
+    /// Null until the reading is abandoned.
+    private Task whenReleased;
 
     /// @param minBytes answered as soon as there are so many
     /// @param maxBytes not more than this, but for the first batch
@@ -173,8 +176,11 @@ final class Reading {
     }
 
     /// The client went: give everything back, once no loop reads any more.
-    void abandon() {
+    ///
+    /// @param whenReleased runs after that, unless another reading has taken over
+    void abandon(Task whenReleased) {
         if (finished) return;
+        this.whenReleased = whenReleased;
         end();
         if (awaited == 0) release();
     }
@@ -194,5 +200,6 @@ final class Reading {
 
     private void release() {
         for (Asked each : asked) each.releaseRecords();
+        whenReleased.run();
     }
 }

@@ -3,6 +3,8 @@ package moldau.broker.fetch;
 import static moldau.broker.partition.TwoLoops.DIR;
 import static moldau.broker.partition.TwoLoops.PARTITIONS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -36,13 +38,51 @@ class ReadingTest {
         }
 
         void read() {
-            Loop home = at[0].loop();
-            on(home, () -> {
-                var terms = new Reading.Terms(1, 1 << 20, world.clock().nowNanos() + PATIENCE_NANOS, false,
-                        CONSUMER, true, false);
-                new Reading(terms, home, asked, shards, () -> done++).start();
-            });
+            on(at[0].loop(), this::start);
         }
+
+        Reading start() {
+            Loop home = at[0].loop();
+            var terms = new Reading.Terms(1, 1 << 20, world.clock().nowNanos() + PATIENCE_NANOS, false,
+                    CONSUMER, true, false);
+            var reading = new Reading(terms, home, asked, shards, () -> done++);
+            reading.start();
+            return reading;
+        }
+    }
+
+    @Test
+    void aSessionForgetsTheWaitingRequestOfAClosedConnection() {
+        var broker = new Broker(1, Weather.CALM);
+        var session = new FetchSession(1, true, false, 0);
+        broker.on(broker.at[0].loop(), () -> session.waiting = new FetchSession.Waiting(broker.start(), () -> {}));
+        broker.universe.run(SECOND);
+
+        broker.on(broker.at[0].loop(), () -> session.abandon(session.waiting.reading()));
+        broker.universe.run(SECOND);
+
+        assertNull(session.waiting);
+        assertEquals(0, broker.done);
+    }
+
+    @Test
+    void aSessionForgetsAnAbandonedRequestOnlyWhenNoLoopReadsForIt() {
+        var broker = new Broker(1, Weather.CALM);
+        for (int i = 0; i < PARTITIONS; i++) broker.append(i);
+        broker.universe.run(SECOND);
+        var session = new FetchSession(1, true, false, 0);
+        var meanwhile = new ArrayList<FetchSession.Waiting>();
+
+        broker.on(broker.at[0].loop(), () -> {
+            session.waiting = new FetchSession.Waiting(broker.start(), () -> {});
+            session.abandon(session.waiting.reading());
+            meanwhile.add(session.waiting);
+        });
+        broker.universe.run(SECOND);
+
+        assertNotNull(meanwhile.getFirst());
+        assertNull(session.waiting);
+        assertEquals(0, broker.host.disk(DIR).slicesLent());
     }
 
     @Test
