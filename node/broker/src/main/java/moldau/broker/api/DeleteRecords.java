@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import moldau.base.Loop;
+import moldau.base.Task;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.coordinator.CoordinatorTopics;
@@ -21,6 +22,9 @@ import moldau.wire.message.DeleteRecordsResponse;
 /// Raises the start of logs (KIP-107, behaviour 108).
 public final class DeleteRecords implements Handler {
     private static final long HIGH_WATERMARK = -1;
+    /// How long a deletion waits for the leader's own disk after the request's timeout. A disk that hangs must not
+    /// block the connection forever.
+    private static final int CHECKPOINT_WAIT_MS = 30_000;
 
     private final Shards shards;
 
@@ -53,7 +57,7 @@ public final class DeleteRecords implements Handler {
         gather.allAsked();
     }
 
-    private static void delete(
+    static void delete(
             Shard shard, String topic, DeleteRecordsRequest.Partition row, int timeoutMs,
             Consumer<DeleteRecordsResponse.Partition> reply) {
         Partition partition = shard.partition(topic, row.partitionIndex());
@@ -78,7 +82,8 @@ public final class DeleteRecords implements Handler {
         return Errors.NONE;
     }
 
-    /// Waits until the followers have raised the start of their logs too.
+    /// Waits until the new start is on the leader's disk, and the followers have raised the start of their logs too.
+    /// The request's timeout limits only the wait for the followers.
     private static final class Deletion implements Waiter {
         private final Partition partition;
         private final DeleteRecordsRequest.Partition row;
@@ -95,11 +100,22 @@ public final class DeleteRecords implements Handler {
         }
 
         void await(int timeoutMs) {
-            partition.whenStartsAt(partition.log().earliestOffset(), this);
+            long start = partition.log().earliestOffset();
+            partition.whenStartsAt(start, this);
             if (answered) return;
+            after(Math.max(0, timeoutMs), () -> {
+                if (partition.followersStartAt(start)) after(CHECKPOINT_WAIT_MS, this::timeOut);
+                else timeOut();
+            });
+        }
+
+        private void after(int delayMs, Task task) {
             Shard shard = partition.shard();
-            long deadline = shard.clock().nowNanos() + Math.max(0, timeoutMs) * 1_000_000L;
-            timer = shard.loop().at(deadline, () -> failed(Errors.REQUEST_TIMED_OUT));
+            timer = shard.loop().at(shard.clock().nowNanos() + delayMs * 1_000_000L, task);
+        }
+
+        private void timeOut() {
+            failed(Errors.REQUEST_TIMED_OUT);
         }
 
         @Override

@@ -479,7 +479,16 @@ public final class Partition {
 
     /// The least start among the logs of all replicas that live; -1 while that is not known.
     public long lowWatermark() {
-        return leading.lowWatermark(confirmedStart(), id -> {
+        return leastStart(confirmedStart());
+    }
+
+    /// Whether this replica leads, and no follower that lives has anything before `offset`.
+    public boolean followersStartAt(long offset) {
+        return leading != null && leastStart(offset) >= offset;
+    }
+
+    private long leastStart(long ownStart) {
+        return leading.lowWatermark(ownStart, id -> {
             BrokerImage broker = shard.image().broker(id);
             return broker != null && !broker.fenced();
         });

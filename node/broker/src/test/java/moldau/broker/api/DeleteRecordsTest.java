@@ -1,0 +1,75 @@
+package moldau.broker.api;
+
+import static moldau.broker.partition.TwoLoops.SELF;
+import static moldau.broker.partition.TwoLoops.TOPIC;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.List;
+import moldau.base.sim.Weather;
+import moldau.broker.partition.Shard;
+import moldau.broker.partition.TwoLoops;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.message.DeleteRecordsRequest;
+import moldau.wire.message.DeleteRecordsResponse;
+import moldau.wire.record.PartitionChangeRecord;
+import moldau.wire.record.RegisterBrokerRecord;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// Requests with a timeout of 0, to a leader whose checkpoint is written only when the test says so.
+class DeleteRecordsTest {
+    private static final long SECOND = 1_000_000_000L;
+    private static final DeleteRecordsResponse.Partition TIMED_OUT =
+            new DeleteRecordsResponse.Partition(0, -1, Errors.REQUEST_TIMED_OUT);
+
+    private final TwoLoops broker = new TwoLoops(1, Weather.CALM);
+    private final Shard shard = broker.shard(0);
+    private final List<DeleteRecordsResponse.Partition> answers = new ArrayList<>();
+
+    @BeforeEach
+    void appendRecords() {
+        shard.starts(_ -> {});
+        for (int i = 0; i < 3; i++) broker.append(0);
+        broker.universe.run(SECOND);
+    }
+
+    private void deleteBefore(long offset) {
+        var row = new DeleteRecordsRequest.Partition(0, offset);
+        broker.on(shard.loop(), () -> DeleteRecords.delete(shard, "orders", row, 0, answers::add));
+        broker.universe.run(SECOND);
+    }
+
+    @Test
+    void theOnlyReplicaSucceedsOnceItsCheckpointIsWritten() {
+        deleteBefore(2);
+        assertEquals(List.of(), answers);
+
+        broker.on(shard.loop(), () -> shard.partition(TOPIC, 0).startCheckpointed(2));
+        broker.universe.run(60 * SECOND);
+
+        assertEquals(List.of(new DeleteRecordsResponse.Partition(0, 2, Errors.NONE)), answers);
+    }
+
+    @Test
+    void aCheckpointThatIsNeverWrittenEndsInATimeout() {
+        deleteBefore(2);
+        broker.universe.run(60 * SECOND);
+
+        assertEquals(List.of(TIMED_OUT), answers);
+    }
+
+    @Test
+    void theTimeoutLimitsTheWaitForAFollower() {
+        broker.metadata.apply(RegisterBrokerRecord.DEFAULT.withBrokerId(2).withBrokerEpoch(2).withFenced(false));
+        broker.metadata.apply(PartitionChangeRecord.DEFAULT.withTopicId(TOPIC).withPartitionId(0)
+                .withReplicas(List.of(SELF, 2)).withDirectories(List.of(new Uuid(1, 1), new Uuid(2, 2))));
+        broker.publish();
+        broker.universe.run(SECOND);
+
+        deleteBefore(2);
+
+        assertEquals(List.of(TIMED_OUT), answers);
+    }
+}
