@@ -45,7 +45,7 @@ public final class NodeBalancer implements AutoCloseable {
     private static final long SURVEY_MS = 10_000;
     private static final long SURVEY_MS_FOR_ADVICE = 60_000;
     private static final long SURVEY_MS_FOR_CONSOLE = 2_000;
-    /// The pause after a survey is at least this multiple of its duration, which bounds the load on a large cluster.
+    /// The pause after a survey is at least this multiple of its cost, which bounds the load on a large cluster.
     private static final int PAUSE_FACTOR = 20;
     private static final int PAUSE_FACTOR_BUSY = 3;
     private static final long VIEWED_MS = 30_000;
@@ -71,11 +71,11 @@ public final class NodeBalancer implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = Thread.ofVirtual().name("balancer").unstarted(this::run);
     private final AtomicLongArray done = new AtomicLongArray(MoveReason.values().length);
+    private final SurveyCost cost = new SurveyCost();
     /// Null until the first tick, as `client` is until the first survey.
     private Balancer balancer;
     private BalanceClient client;
     private long surveyedMs;
-    private long surveyTookMs;
     private long failingSinceMs = NEVER;
     private State loggedState = State.BALANCED;
     private List<String> loggedProblems = List.of();
@@ -161,10 +161,10 @@ public final class NodeBalancer implements AutoCloseable {
     }
 
     private long pauseMs(BalancePolicy policy, boolean isViewed, boolean hasLeftovers) {
-        if (balancer.isBusy() && isInCharge) return PAUSE_FACTOR_BUSY * surveyTookMs;
-        if (isViewed) return Math.max(status == null ? 0 : SURVEY_MS_FOR_CONSOLE, PAUSE_FACTOR_BUSY * surveyTookMs);
+        if (balancer.isBusy() && isInCharge) return PAUSE_FACTOR_BUSY * cost.ms();
+        if (isViewed) return Math.max(status == null ? 0 : SURVEY_MS_FOR_CONSOLE, PAUSE_FACTOR_BUSY * cost.ms());
         long usualMs = policy.mode() == BalancePolicy.Mode.ACT || hasLeftovers ? SURVEY_MS : SURVEY_MS_FOR_ADVICE;
-        return Math.max(Math.min(usualMs, policy.delayMs()), Math.min(PATIENCE_MS, PAUSE_FACTOR * surveyTookMs));
+        return Math.max(Math.min(usualMs, policy.delayMs()), Math.min(PATIENCE_MS, PAUSE_FACTOR * cost.ms()));
     }
 
     private void survey(BalancePolicy policy) {
@@ -179,7 +179,7 @@ public final class NodeBalancer implements AutoCloseable {
             refusals.moves().forEach((partition, why) -> balancer.refused(partition, why.getMessage()));
             if (refusals.moves().isEmpty() && !refusals.others().isEmpty()) throw refusals.others().getFirst();
             failingSinceMs = NEVER;
-            surveyTookMs = nowMs() - beganMs;
+            cost.add(nowMs() - beganMs, layout.brokers().values());
         } finally {
             surveyedMs = nowMs();
         }
