@@ -5,7 +5,7 @@
 
   <groupId>dev.moldau</groupId>
   <artifactId>moldau</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Moldau</name>
   <description>Event streaming: what Apache Kafka is, written anew in Java.</description>
@@ -44,6 +44,9 @@
   </modules>
 
   <properties>
+    <!-- Moldau's version. After you change it, run .ci/write-docs, which writes it into the manual and the chart. -->
+    <revision>0.4.0</revision>
+
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- The files in a jar get this date, so that two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -230,6 +233,57 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Class paths and packages take all jars of a directory, so the jars of another version must go. -->
+            <id>other-versions</id>
+            <phase>initialize</phase>
+            <goals><goal>clean</goal></goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <includes>
+                    <include>moldau-*.jar</include>
+                    <include>moldau-*.tar.gz*</include>
+                    <include>dist/lib/moldau-*-*.jar</include>
+                    <include>dist/lib/s3/moldau-*.jar</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/*-${project.version}.jar</exclude>
+                    <exclude>**/*-${project.version}-sim.jar</exclude>
+                    <exclude>**/*-${project.version}-sources.jar</exclude>
+                    <exclude>**/*-${project.version}-javadoc.jar</exclude>
+                    <exclude>**/*-${project.version}.tar.gz*</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Other projects cannot resolve the property in our version, so the POM that they get has its value. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+          <flattenedPomFilename>published.pom</flattenedPomFilename>
+        </configuration>
+        <executions>
+          <execution>
+            <id>published-pom</id>
+            <phase>prepare-package</phase>
+            <goals><goal>flatten</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
         <executions>
           <execution>
@@ -283,13 +337,18 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.3</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version></plugin>
+        <!-- Later versions do not run on Maven 3.8. -->
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>flatten-maven-plugin</artifactId><version>1.8.0</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
           <configuration>
-            <!-- The default entries name the Java version that runs Maven, so two builds of one commit would differ. -->
-            <archive><manifest><addDefaultEntries>false</addDefaultEntries></manifest></archive>
+            <archive>
+              <manifest>
+                <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
+              </manifest>
+            </archive>
           </configuration>
         </plugin>
         <plugin>
@@ -465,7 +524,7 @@
       <build><defaultGoal>verify</defaultGoal></build>
     </profile>
     <profile>
-      <!-- mvn -Ptorture -pl tests/system -am test [-Dtorture.rounds=100] [-Dtorture.seed=7]: CONTRIBUTING.md -->
+      <!-- mvn -Ptorture -pl tests/system -am test [-Dtorture.rounds=100] [-Dtorture.seed=7]: docs/internals/testing.md -->
       <id>torture</id>
       <properties>
         <test>TortureTest,ReplacementTest,MixedQuorumTest</test>
@@ -514,7 +573,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -Pfuzz test-compile [-pl node/log -am] [-Dfuzz.decoder=epochs] [-Dfuzz.seconds=60]: CONTRIBUTING.md -->
+      <!-- mvn -Pfuzz test-compile [-pl node/log -am] [-Dfuzz.decoder=epochs] [-Dfuzz.seconds=60]: docs/internals/testing.md -->
       <id>fuzz</id>
       <dependencies>
         <dependency><groupId>com.code-intelligence</groupId><artifactId>jazzer</artifactId><scope>test</scope></dependency>

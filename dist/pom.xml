@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.moldau</groupId>
     <artifactId>moldau</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>moldau-dist</artifactId>
   <packaging>pom</packaging>
@@ -24,6 +24,7 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-test</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams-test</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-kafka-streams-test-utils</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-bom</artifactId><version>${project.version}</version><type>pom</type></dependency>
   </dependencies>
 
   <build>

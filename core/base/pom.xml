@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.moldau</groupId>
     <artifactId>moldau</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>moldau-base</artifactId>
@@ -26,6 +26,10 @@
   </dependencies>
 
   <build>
+    <resources>
+      <!-- Writes the version into MoldauVersion.txt. -->
+      <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
+    </resources>
     <plugins>
       <plugin>
         <!-- The jar that programs get has no simulated machine in it. Tests take that by the classifier `sim`. -->

@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.moldau</groupId>
     <artifactId>moldau</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>moldau-swap</artifactId>
@@ -64,10 +64,6 @@
           <artifactId>maven-jar-plugin</artifactId>
           <configuration>
             <skipIfEmpty>true</skipIfEmpty>
-            <archive>
-              <!-- The metric commit-id tells this version. -->
-              <manifest><addDefaultImplementationEntries>true</addDefaultImplementationEntries></manifest>
-            </archive>
           </configuration>
         </plugin>
       </plugins>

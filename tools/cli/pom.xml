@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.moldau</groupId>
     <artifactId>moldau</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>moldau-cli</artifactId>
@@ -76,7 +76,6 @@
               <mainClass>moldau.cli.Main</mainClass>
               <addClasspath>true</addClasspath>
               <useUniqueVersions>false</useUniqueVersions>
-              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
             <manifestEntries>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>

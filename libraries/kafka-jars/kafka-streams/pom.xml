@@ -5,7 +5,7 @@
   <parent>
     <groupId>dev.moldau</groupId>
     <artifactId>moldau-swap</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>moldau-kafka-streams</artifactId>
   <name>moldau-kafka-streams</name>

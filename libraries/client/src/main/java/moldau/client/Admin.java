@@ -15,8 +15,8 @@ import moldau.client.config.AdminSettings;
 import moldau.client.config.IgnoredClientSettings;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
+import moldau.wire.conversation.Link;
 import moldau.wire.message.Api;
-import moldau.wire.message.ApiVersionsRequest;
 import moldau.wire.message.ApiVersionsResponse;
 import moldau.wire.message.CreatePartitionsRequest;
 import moldau.wire.message.CreatePartitionsResponse;
@@ -449,16 +449,12 @@ public final class Admin implements AutoCloseable {
 
     /// Features the cluster has, and what each broker's software could have (KIP-584).
     public ApiVersionsResponse features() {
-        return checked(links.askAny(greeting(), ApiVersionsResponse.class));
+        return checked(links.askAny(Link.HELLO, ApiVersionsResponse.class));
     }
 
     /// As one node knows them.
     public ApiVersionsResponse features(int node) {
-        return checked((ApiVersionsResponse) links.await(links.ask(links.broker(node), greeting())));
-    }
-
-    private static ApiVersionsRequest greeting() {
-        return ApiVersionsRequest.DEFAULT.withClientSoftwareName("moldau-java").withClientSoftwareVersion("0.1.0");
+        return checked((ApiVersionsResponse) links.await(links.ask(links.broker(node), Link.HELLO)));
     }
 
     private static ApiVersionsResponse checked(ApiVersionsResponse answer) {

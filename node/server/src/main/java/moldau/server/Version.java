@@ -1,13 +1,14 @@
 package moldau.server;
 
+import moldau.base.MoldauVersion;
+
 /// What this build calls itself.
 public final class Version {
     private Version() {}
 
-    /// Such as `Moldau 0.1.0`; of classes that were never packaged, `Moldau (development)`.
+    /// The name of the product and its version.
     public static String text() {
-        String version = Version.class.getPackage().getImplementationVersion();
-        return "Moldau " + (version == null ? "(development)" : version);
+        return "Moldau " + MoldauVersion.NUMBER;
     }
 
     /// What Kafka's scripts answer to `--version`: the release whose behaviour we have, and ourselves.

@@ -10,6 +10,7 @@ import moldau.base.Buffers;
 import moldau.base.Clock;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
+import moldau.base.MoldauVersion;
 import moldau.base.Network;
 import moldau.base.Network.Connection;
 import moldau.base.fault.Malformed;
@@ -38,7 +39,7 @@ public final class Link {
     /// What a node is asked first.
     public static final ApiVersionsRequest HELLO = ApiVersionsRequest.DEFAULT
             .withClientSoftwareName("moldau-java")
-            .withClientSoftwareVersion("0.1.0");
+            .withClientSoftwareVersion(MoldauVersion.NUMBER);
 
     private static final int UNANSWERED_MAX = 256;
     private static final int POOLED_BYTES_MIN = 16 << 10;

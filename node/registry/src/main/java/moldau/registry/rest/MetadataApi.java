@@ -1,7 +1,7 @@
 package moldau.registry.rest;
 
 import java.util.List;
-import java.util.Objects;
+import moldau.base.MoldauVersion;
 import moldau.registry.json.PlainJson;
 
 /// Of Confluent's API: `/v1/metadata`, by which tools tell registries apart.
@@ -9,9 +9,8 @@ final class MetadataApi {
     private MetadataApi() {}
 
     static void answerOn(RestRoutes routes) {
-        String version = Objects.requireNonNullElse(MetadataApi.class.getPackage().getImplementationVersion(),
-                "development");
-        routes.on("GET v1/metadata/version", _ -> PlainJson.object("version", version, "commitId", "unknown"))
+        routes.on("GET v1/metadata/version",
+                        _ -> PlainJson.object("version", MoldauVersion.NUMBER, "commitId", "unknown"))
                 .on("GET v1/metadata/id", call -> PlainJson.object("scope", PlainJson.object("path", List.of(),
                         "clusters", PlainJson.object("kafka-cluster", call.clusterId(),
                                 "schema-registry-cluster", "schema-registry"))));

@@ -1,6 +1,6 @@
 package moldau.client.common.utils;
 
-import java.util.Objects;
+import moldau.base.MoldauVersion;
 
 /// Which client this is, for frameworks that choose their calls by it.
 public class AppInfoParser {
@@ -11,6 +11,6 @@ public class AppInfoParser {
 
     /// Says that it is Moldau, and which.
     public static String getCommitId() {
-        return "moldau-" + Objects.toString(AppInfoParser.class.getPackage().getImplementationVersion(), "unknown");
+        return "moldau-" + MoldauVersion.NUMBER;
     }
 }
