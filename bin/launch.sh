@@ -205,9 +205,11 @@ launch() {
   if [ "${1:-}" = analytics ]; then jvm_options 2g; else jvm_options; fi
   find_cache "${1:-}"
   find_letters
-  # The JVM refuses the cache beside the options of class data sharing.
+  # The JVM refuses the cache beside the options of class data sharing. By default it would also move the cache to a
+  # random address, for which it rewrites every page, so that each process holds a private copy of all of it.
   [ -e "$CACHE" ] && [[ ! $GIVEN =~ -Xshare|-XX:(Shared|AOTCache|AOTConfiguration|ArchiveClasses|DumpLoaded) ]] \
-    && args+=(-XX:AOTCache="$CACHE" -Xlog:aot=off -Xlog:cds=off)
+    && args+=(-XX:AOTCache="$CACHE" -Xlog:aot=off -Xlog:cds=off) \
+    && args=(-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 "${args[@]}")
   [ -t 0 ] && tty=i
   [ -t 1 ] && tty=${tty}o
   [ -t 2 ] && tty=${tty}e

@@ -107,8 +107,18 @@ node_options() {
   args+=(-Djdk.nio.maxCachedBufferSize=262144)
   # glibc keeps what the compiler has freed, some 8 MB, until it is asked for it. Elsewhere this does nothing.
   args+=(-XX:TrimNativeHeapInterval=10000 -Xlog:trimnative=off)
+  ((MEMORY_MB >= 1024)) || small_node_options
   # The serial collector is the smallest and cheapest, but its pauses grow with the heap, and it uses one core.
   if [[ $GIVEN =~ -XX:[+-]?G1 ]] || ((CORES > 2 && heap > 512)); then COLLECTOR=(-XX:+UseG1GC -XX:MaxGCPauseMillis=20); fi
+}
+
+# The JVM and glibc size their own memory by the cores alone. With 64 cores, 18 compiler threads take 70 MB at once,
+# and each thread keeps what it has freed in a pool of its own. A small container has no room for that.
+small_node_options() {
+  [[ $GIVEN == *-XX:CICompilerCount* ]] || args+=(-XX:CICompilerCount=2)
+  # A method that would take the optimizing compiler more memory than this keeps the code of the quick compiler.
+  ((MEMORY_MB >= 512)) || args+=(-XX:CompileCommand=quiet '-XX:CompileCommand=MemLimit,*.*,24m')
+  export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2}
 }
 
 # Adds the JVM's options to `args`, and sets GIVEN to all that the user has set, in whichever variable.
