@@ -5,22 +5,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import moldau.cli.race.Heat.Rival;
 import moldau.cli.race.Heat.Unit;
-import moldau.client.common.serialization.StringSerializer;
-import moldau.client.producer.KafkaProducer;
-import moldau.client.producer.ProducerRecord;
 
 /// Runs the heats: on both sides in turn, round after round, so that what else the machine does hits both.
 final class Race {
     private static final String NODE = "Node";
     private static final String MEGABYTES = "MB resident";
-    private static final int RETRY_MS = 10;
     private static final int IDLE_MS = 3000;
     /// A broker rests when it uses less than a tenth of a core for so long.
     private static final int REST_MS = 200;
@@ -87,11 +81,10 @@ final class Race {
     /// @param racesMirror whether the mirror is compared with MirrorMaker 2
     void run(List<Heat> heats, boolean racesNodes, boolean racesMirror) throws IOException, InterruptedException {
         List<Heat> ofBrokers = of(heats, Rival.BROKER);
-        double ourStart = secondsToFirstRecord(ours, true);
-        if (racesNodes || racesMirror || !ofBrokers.isEmpty()) {
-            double theirStart = secondsToFirstRecord(theirs, true);
-            if (racesNodes) nodes(ourStart, theirStart);
-        }
+        // These starts also warm up this process's producer and the page cache, for the starts that are measured.
+        ours.secondsToFirstRecord(true);
+        if (racesNodes || racesMirror || !ofBrokers.isEmpty()) theirs.secondsToFirstRecord(true);
+        if (racesNodes) nodes();
         libraries(of(heats, Rival.CLIENT));
         libraries(of(heats, Rival.STREAMS));
         for (Heat each : of(heats, Rival.RABBIT)) rabbit(each);
@@ -104,7 +97,7 @@ final class Race {
         try {
             int port = RaceFolder.freePort();
             RacedNode node = RacedNode.moldauWithProxy(folder, keys, "http://127.0.0.1:" + port);
-            secondsToFirstRecord(node, true);
+            node.secondsToFirstRecord(true);
             node.awaitPort(port);
             new HttpRace(size, node, port).run().forEach(this::add);
             node.stop();
@@ -120,7 +113,7 @@ final class Race {
             return;
         }
         try {
-            if (isOursStopped) secondsToFirstRecord(ours, false);
+            if (isOursStopped) ours.secondsToFirstRecord(false);
             new MirrorRace(folder, size, theirs, ours).run(peers).forEach(this::add);
         } catch (IOException e) {
             hasFailures = true;
@@ -133,7 +126,7 @@ final class Race {
         var nodes = new LinkedHashMap<String, RacedNode>();
         for (int loops : LOOPS) {
             RacedNode node = RacedNode.moldau(folder, keys, loops);
-            secondsToFirstRecord(node, true);
+            node.secondsToFirstRecord(true);
             nodes.put(", " + loops + (loops == 1 ? " event loop" : " event loops"), node);
         }
         try (var client = new LoadProcess(folder, "client-of-brokers", theirLoads, LoadClasses.KAFKA_MAIN)) {
@@ -156,32 +149,32 @@ final class Race {
         return heats.stream().filter(each -> each.rival() == rival).toList();
     }
 
-    private void nodes(double ourStart, double theirStart) throws IOException, InterruptedException {
-        ofNodes("from no data to the first record", "s", ourStart, theirStart);
+    private void nodes() throws IOException, InterruptedException {
         ours.stop();
         theirs.stop();
-        ofNodes("the same at a restart", "s", secondsToFirstRecord(ours, false), secondsToFirstRecord(theirs, false));
+        starts("from no data to the first record", true);
+        starts("the same at a restart", false);
+        ours.secondsToFirstRecord(false);
+        theirs.secondsToFirstRecord(false);
         Thread.sleep(IDLE_MS);
         ofNodes("memory at rest", MEGABYTES, ours.meter().residentMb(), theirs.meter().residentMb());
     }
 
-    private void ofNodes(String name, String unit, double our, double their) {
-        add(new RaceLine(NODE, Rival.BROKER.peer, name, unit, List.of(our), List.of(their), ""));
+    /// Each node starts while the other is stopped, since a JVM that has just started keeps compiling for a while.
+    private void starts(String name, boolean isNew) throws IOException, InterruptedException {
+        var our = new ArrayList<Double>();
+        var their = new ArrayList<Double>();
+        for (int round = 0; round < size.rounds(); round++) {
+            our.add(ours.secondsToFirstRecord(isNew));
+            ours.stop();
+            their.add(theirs.secondsToFirstRecord(isNew));
+            theirs.stop();
+        }
+        add(new RaceLine(NODE, Rival.BROKER.peer, name, "s", our, their, ""));
     }
 
-    private static double secondsToFirstRecord(RacedNode node, boolean isNew) throws IOException, InterruptedException {
-        long beganNanos = System.nanoTime();
-        if (isNew) node.format();
-        node.start();
-        try (var producer = new KafkaProducer<>(Map.of("bootstrap.servers", node.address(false), "linger.ms", 0,
-                "retry.backoff.ms", RETRY_MS, "retry.backoff.max.ms", RETRY_MS),
-                new StringSerializer(), new StringSerializer())) {
-            producer.send(new ProducerRecord<>("first", "record")).get();
-            return (System.nanoTime() - beganNanos) / 1e9;
-        } catch (ExecutionException e) {
-            throw new IOException("the node at " + node.address(false) + " did not accept a record: " + e.getMessage(),
-                    e);
-        }
+    private void ofNodes(String name, String unit, double our, double their) {
+        add(new RaceLine(NODE, Rival.BROKER.peer, name, unit, List.of(our), List.of(their), ""));
     }
 
     private void libraries(List<Heat> heats) throws IOException, InterruptedException {

@@ -77,12 +77,19 @@ final class RaceFolder implements AutoCloseable {
         process.onExit().join();
     }
 
+    /// Deletes a directory with all that it holds, if it exists.
+    static void delete(Path directory) throws IOException {
+        if (!Files.exists(directory)) return;
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
+        }
+    }
+
     private synchronized void clear() {
         isOver = true;
         started.forEach(RaceFolder::kill);
-        if (!Files.exists(work)) return;
-        try (Stream<Path> all = Files.walk(work)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) Files.delete(each);
+        try {
+            delete(work);
         } catch (IOException e) {
             System.err.println("moldau: could not delete " + work + ": " + e.getMessage());
         }

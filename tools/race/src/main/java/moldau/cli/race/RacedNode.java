@@ -12,7 +12,12 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import moldau.cli.local.Launcher;
+import moldau.client.common.serialization.StringSerializer;
+import moldau.client.producer.KafkaProducer;
+import moldau.client.producer.ProducerRecord;
 
 /// A node of Moldau or of Apache Kafka, broker and controller, from the same file of settings. Each has the flags of
 /// the JVM that its own start script gives it.
@@ -22,6 +27,7 @@ final class RacedNode {
             "-XX:MaxGCPauseMillis=20", "-XX:InitiatingHeapOccupancyPercent=35", "-XX:+ExplicitGCInvokesConcurrent");
     private static final long START_NANOS_MAX = 120_000_000_000L;
     private static final int PROBE_MS = 10;
+    private static final int RETRY_MS = 10;
 
     private final RaceFolder folder;
     private final String name;
@@ -90,13 +96,31 @@ final class RacedNode {
         return all;
     }
 
-    void format() throws IOException, InterruptedException {
+    /// Starts the node, and leaves it running.
+    ///
+    /// @param isNew whether it starts with an empty directory, which it first formats
+    double secondsToFirstRecord(boolean isNew) throws IOException, InterruptedException {
+        if (isNew) RaceFolder.delete(settings.resolveSibling("data"));
+        long beganNanos = System.nanoTime();
+        if (isNew) format();
+        start();
+        try (var producer = new KafkaProducer<>(Map.of("bootstrap.servers", address(false), "linger.ms", 0,
+                "retry.backoff.ms", RETRY_MS, "retry.backoff.max.ms", RETRY_MS),
+                new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>("first", "record")).get();
+            return (System.nanoTime() - beganNanos) / 1e9;
+        } catch (ExecutionException e) {
+            throw new IOException("the node at " + address(false) + " did not accept a record: " + e.getMessage(), e);
+        }
+    }
+
+    private void format() throws IOException, InterruptedException {
         folder.run(name + "-format",
                 joined(format, "format", "--standalone", "-t", CLUSTER_ID, "-c", settings.toString()));
     }
 
     /// Returns when its port takes connections.
-    void start() throws IOException, InterruptedException {
+    private void start() throws IOException, InterruptedException {
         var command = new ProcessBuilder(joined(start, settings.toString()));
         // Flags that are meant for other nodes on this machine would hold for one side only.
         command.environment().keySet().removeIf(key -> key.startsWith("KAFKA_") || key.equals("JMX_PORT"));
