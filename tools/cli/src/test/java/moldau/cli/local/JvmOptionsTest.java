@@ -74,6 +74,18 @@ class JvmOptionsTest {
     }
 
     @Test
+    void onlyASmallContainerLimitsTheCompilersAndThePoolsOfMalloc() throws Exception {
+        String command = PRINT + "; echo \"pools=${MALLOC_ARENA_MAX:-}\"";
+        String small = run("server", Map.of("KAFKA_OPTS", "-XX:MaxRAM=256m", "MALLOC_ARENA_MAX", ""), command);
+        String large = run("server", Map.of("MALLOC_ARENA_MAX", ""), command);
+
+        for (String each : List.of("-XX:CICompilerCount=2", "MemLimit", "pools=2")) {
+            assertTrue(small.contains(each), small);
+            assertFalse(large.contains(each), large);
+        }
+    }
+
+    @Test
     void directMemoryIsWhatTheUsersHeapLeaves() throws Exception {
         assertChosen("-Xmx256m -XX:MaxDirectMemorySize=96m", Map.of("KAFKA_HEAP_OPTS", "-Xmx256m -XX:MaxRAM=512m"));
     }
