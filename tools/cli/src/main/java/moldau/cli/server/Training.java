@@ -30,6 +30,11 @@ public final class Training {
             "kafka-console-consumer --topic tour --from-beginning --max-messages 2",
             "kafka-consumer-groups --describe --group app");
 
+    /// A node first runs the code for reassignments and changes of the ISR when it already serves clients. Loading and
+    /// linking that code would then hold up an event loop for tens of milliseconds.
+    private static final List<String> MOVES = List.of("topic create moved -p 2 -r 1", "produce moved",
+            "broker drain 2 --yes");
+
     private static final String CLUSTER_ID = "bW9sZGF1LXRyYWluaW5nLQ";
 
     /// Runs a command, as `moldau.cli.Main` does.
@@ -62,13 +67,20 @@ public final class Training {
         }
     }
 
-    /// Formats and starts a node as operators do, from a file and with a TLS listener.
+    /// Formats and starts two nodes as operators do, from files, and moves partitions from one to the other.
     private static int startConfigured(Commands commands, Path folder) throws IOException {
-        String file = TrainingFiles.write(folder).toString();
+        var files = new TrainingFiles(folder);
+        String combined = files.combined().toString();
+        String broker = files.broker().toString();
         int exit = commands.run(silent(),
-                List.of("kafka-storage", "format", "--standalone", "-t", CLUSTER_ID, "-c", file));
-        if (exit == Exit.OK) start("-c", file).close();
-        return exit;
+                List.of("kafka-storage", "format", "--standalone", "-t", CLUSTER_ID, "-c", combined));
+        if (exit == Exit.OK) {
+            exit = commands.run(silent(), List.of("kafka-storage", "format", "-t", CLUSTER_ID, "-c", broker));
+        }
+        if (exit != Exit.OK) return exit;
+        try (Server first = start("-c", combined); Server _ = start("-c", broker)) {
+            return run(commands, MOVES, first.bootstrapServers().split(",")[0]);
+        }
     }
 
     private static Server start(String... words) {
@@ -88,9 +100,13 @@ public final class Training {
     ///
     /// @return the first exit code that is not [Exit#OK]
     public static int tour(Commands commands, String address) {
-        for (String tour : TOUR) {
-            String option = tour.startsWith("kafka-") ? " --bootstrap-server " : " -b ";
-            int exit = commands.run(silent(), List.of((tour + option + address).split(" ")));
+        return run(commands, TOUR, address);
+    }
+
+    private static int run(Commands commands, List<String> lines, String address) {
+        for (String line : lines) {
+            String option = line.startsWith("kafka-") ? " --bootstrap-server " : " -b ";
+            int exit = commands.run(silent(), List.of((line + option + address).split(" ")));
             if (exit != Exit.OK) return exit;
         }
         return Exit.OK;

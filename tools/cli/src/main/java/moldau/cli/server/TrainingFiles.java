@@ -2,6 +2,8 @@ package moldau.cli.server;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -11,26 +13,42 @@ import java.util.Map;
 import java.util.Properties;
 import moldau.base.tls.Authority;
 
-/// The configuration file and the keystore of the node that [Training] starts as operators do. The node listens on
-/// free ports of the loopback address, and is stopped as soon as it is ready.
+/// The configuration files and the keystore of the nodes that [Training] starts as operators do. The nodes listen on
+/// free ports of the loopback address.
 final class TrainingFiles {
     private static final String PASSWORD = "training";
 
-    private TrainingFiles() {}
+    private final Path directory;
+    private final String controller;
 
-    /// @return the configuration file
-    static Path write(Path directory) throws IOException {
-        var settings = new Properties();
-        settings.putAll(Map.of("process.roles", "broker,controller", "node.id", "1",
-                "listeners", "PLAINTEXT://127.0.0.1:0,SSL://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
-                "controller.listener.names", "CONTROLLER",
-                "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,SSL:SSL,CONTROLLER:PLAINTEXT",
-                // The only voter of a quorum connects to no other controller.
-                "controller.quorum.bootstrap.servers", "127.0.0.1:0",
-                "log.dirs", directory.resolve("configured").toString(), "moldau.http.listeners", ""));
-        settings.putAll(Map.of("ssl.keystore.location", keystore(directory).toString(), "ssl.keystore.type", "PKCS12",
+    TrainingFiles(Path directory) throws IOException {
+        this.directory = directory;
+        try (var socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            controller = "127.0.0.1:" + socket.getLocalPort();
+        }
+    }
+
+    /// @return the configuration file of node 1, which is a broker with a TLS listener and the controller
+    Path combined() throws IOException {
+        return write(1, Map.of("process.roles", "broker,controller",
+                "listeners", "PLAINTEXT://127.0.0.1:0,SSL://127.0.0.1:0,CONTROLLER://" + controller,
+                "ssl.keystore.location", keystore(directory).toString(), "ssl.keystore.type", "PKCS12",
                 "ssl.keystore.password", PASSWORD));
-        Path file = directory.resolve("server.properties");
+    }
+
+    /// @return the configuration file of node 2, which is only a broker
+    Path broker() throws IOException {
+        return write(2, Map.of("process.roles", "broker", "listeners", "PLAINTEXT://127.0.0.1:0"));
+    }
+
+    private Path write(int id, Map<String, String> own) throws IOException {
+        var settings = new Properties();
+        settings.putAll(Map.of("node.id", Integer.toString(id), "controller.listener.names", "CONTROLLER",
+                "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,SSL:SSL,CONTROLLER:PLAINTEXT",
+                "controller.quorum.bootstrap.servers", controller, "broker.heartbeat.interval.ms", "100",
+                "log.dirs", directory.resolve("node-" + id).toString(), "moldau.http.listeners", ""));
+        settings.putAll(own);
+        Path file = directory.resolve("node-" + id + ".properties");
         try (OutputStream out = Files.newOutputStream(file)) {
             settings.store(out, null);
         }
