@@ -20,6 +20,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Measures what a producer with `acks=all` notices while a fourth broker takes its share, and while the replicas of a
 /// dead broker are replaced. The build does not run it: `.ci/test system BalancingLatency`.
+///
+/// With `-Dbalance.compilers=idle`, the nodes' JIT compilers run only when a core has nothing else to do. That
+/// separates what the moves cost from what it costs that five JVMs compile on the same few cores.
 class BalancingLatency {
     private static final int RECORDS_PER_SECOND = 500;
     private static final int SECONDS_MAX = 600;
@@ -44,6 +47,7 @@ class BalancingLatency {
     void measure() throws Exception {
         try (var cluster = new GrowingCluster(dir, Make.MOLDAU, Map.of("moldau.balance.bytes.per.second", "5000000"))) {
             cluster.fill(10_000);
+            idleCompilersIfAsked();
             Thread sender = Thread.ofPlatform().start(() -> send(cluster.brokers.producer()));
             try {
                 // The first call of each admin request loads and compiles code in the producer's process.
@@ -53,6 +57,7 @@ class BalancingLatency {
                 Thread.sleep(CALM_MS);
                 end("before");
                 cluster.brokers.broker(4).start();
+                idleCompilersIfAsked();
                 end("while broker 4 starts");
                 cluster.awaitEven(Set.of(1, 2, 3, 4));
                 end("while broker 4 takes its share, " + cluster.bytes(Set.of(1, 2, 3, 4)));
@@ -83,6 +88,15 @@ class BalancingLatency {
                     if (failure != null) refused.add(number);
                 });
             }
+        }
+    }
+
+    private static void idleCompilersIfAsked() throws Exception {
+        if (!"idle".equals(System.getProperty("balance.compilers"))) return;
+        for (ProcessHandle node : ProcessHandle.current().children().toList()) {
+            String script = "for each in $(grep -l CompilerThre /proc/$0/task/*/comm | cut -d/ -f5); do"
+                    + " chrt --idle --pid 0 $each || exit; done";
+            assertEquals(0, new ProcessBuilder("sh", "-c", script, "" + node.pid()).start().waitFor());
         }
     }
 
