@@ -3,6 +3,7 @@ package moldau.broker.storage;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -19,6 +20,11 @@ public final class CheckpointNotes {
             new EnumMap<>(Logs.Checkpoint.class);
     /// The moment up to which what was noted of a log is of another one.
     private final Map<TopicPartition, Long> forgotten = new HashMap<>();
+    /// The same for start offsets. They outlive a truncation, or deleted records would come back after a crash.
+    private final Map<TopicPartition, Long> replaced = new HashMap<>();
+    /// The start offsets from before the node started, of the logs that no event loop has noted since. A log can be
+    /// open for a minute before its own loop notes it, while the other loops already replace the file.
+    private final Map<TopicPartition, Long> inheritedStarts;
     private long moment;
 
     /// What somebody noted at a moment.
@@ -26,6 +32,8 @@ public final class CheckpointNotes {
 
     CheckpointNotes(Logs logs, Logs.Inventory inventory) {
         this.logs = logs;
+        this.inheritedStarts = new HashMap<>(inventory.startOffsets());
+        inheritedStarts.keySet().retainAll(new HashSet<>(inventory.live()));
         written.put(Logs.Checkpoint.RECOVERY_POINT, inventory.recoveryPoints());
         written.put(Logs.Checkpoint.LOG_START, inventory.startOffsets());
         written.put(Logs.Checkpoint.HIGH_WATERMARK, inventory.highWatermarks());
@@ -42,20 +50,25 @@ public final class CheckpointNotes {
         return new Note(0, offsets);
     }
 
-    /// Replaces a file; later notes of a log count more than earlier ones.
+    /// Replaces a file; later notes of a log count more than earlier ones. A start offset of 0 is not written.
     public synchronized void write(Logs.Checkpoint kind, Collection<Note> notes) {
         var all = new TreeMap<TopicPartition, Long>();
         for (Note note : notes) {
             note.offsets.forEach((name, offset) -> {
-                if (isOf(note.moment, name)) all.put(name, offset);
+                if (isOf(kind, note.moment, name)) all.put(name, offset);
             });
+        }
+        if (kind == Logs.Checkpoint.LOG_START) {
+            inheritedStarts.keySet().removeIf(all::containsKey);
+            all.putAll(inheritedStarts);
+            all.values().removeIf(offset -> offset == 0);
         }
         logs.write(kind, all);
         written.put(kind, all);
     }
 
-    private boolean isOf(long moment, TopicPartition name) {
-        return moment >= forgotten.getOrDefault(name, 0L);
+    private boolean isOf(Logs.Checkpoint kind, long moment, TopicPartition name) {
+        return moment >= (kind == Logs.Checkpoint.LOG_START ? replaced : forgotten).getOrDefault(name, 0L);
     }
 
     /// Whether what an earlier life noted is of another log than there is.
@@ -70,12 +83,16 @@ public final class CheckpointNotes {
 
     /// The log was cut: where its recovery began is not on the platter any more, and what was clean may be
     /// written again.
-    synchronized void forgetWhatWasCut(TopicPartition name) {
+    public synchronized void forgetWhatWasCut(TopicPartition name) {
         forget(name, List.of(Logs.Checkpoint.RECOVERY_POINT, Logs.Checkpoint.CLEANER));
     }
 
     private void forget(TopicPartition name, List<Logs.Checkpoint> kinds) {
         forgotten.put(name, ++moment);
+        if (kinds.contains(Logs.Checkpoint.LOG_START)) {
+            replaced.put(name, moment);
+            inheritedStarts.remove(name);
+        }
         for (Logs.Checkpoint each : kinds) {
             if (!written.get(each).containsKey(name)) continue;
             var rest = new TreeMap<>(written.get(each));

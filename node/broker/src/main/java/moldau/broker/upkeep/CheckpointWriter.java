@@ -60,7 +60,8 @@ public final class CheckpointWriter implements LogUpkeep.Notes {
         var shards = noted.computeIfAbsent(directory + " " + kind, _ -> new TreeMap<>());
         if (note.equals(shards.put(shard, note))) return;
         var all = new ArrayList<CheckpointNotes.Note>();
-        all.add(CheckpointNotes.found(directory.stillNoted(kind)));
+        // The directory's notes keep the earlier start offsets themselves, also those of logs that are open by now.
+        if (kind != Logs.Checkpoint.LOG_START) all.add(CheckpointNotes.found(directory.stillNoted(kind)));
         all.addAll(shards.values());
         try {
             directory.noted().write(kind, all);

@@ -204,8 +204,7 @@ public final class LogUpkeep implements Component {
     }
 
     private void noteStartOffsets() {
-        note(Logs.Checkpoint.LOG_START, partition ->
-                partition.log().tier().deletedBefore() > 0 ? partition.log().tier().deletedBefore() : -1);
+        note(Logs.Checkpoint.LOG_START, partition -> Math.max(0, partition.log().tier().deletedBefore()));
     }
 
     private void note(Logs.Checkpoint kind, OffsetOf offset) {

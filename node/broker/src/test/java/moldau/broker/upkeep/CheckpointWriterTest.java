@@ -15,6 +15,7 @@ import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.broker.storage.DataDirectories;
 import moldau.broker.storage.DataDirectory;
+import moldau.log.LogName;
 import moldau.log.Logs;
 import moldau.log.TopicPartition;
 import moldau.wire.Uuid;
@@ -71,6 +72,39 @@ class CheckpointWriterTest {
         assertEquals(other, logs.read(Logs.Checkpoint.HIGH_WATERMARK));
         note();
         assertEquals(2, logs.read(Logs.Checkpoint.HIGH_WATERMARK).size());
+    }
+
+    @Test
+    void theStartOfAnOpenedLogIsKeptUntilItsOwnEventLoopNotesIt() {
+        var opened = new TopicPartition("t", 0);
+        var other = new TopicPartition("u", 0);
+        disk.createDirectory(LogName.live(opened));
+        logs.write(Logs.Checkpoint.LOG_START, Map.of(opened, 21L));
+        DataDirectory found = DataDirectory.of(new Uuid(1, 1), disk, logs, new Logs(disk).takeInventory());
+        var writer = new CheckpointWriter(new DataDirectories(List.of(DIR.path()), List.of(DIR), List.of(found)),
+                world.work(), world.loops().data(0), (_, why) -> failures.add(why));
+        found.unopened().remove(opened);
+
+        assertEquals(Map.of(opened, 21L, other, 3L), startsAfter(writer, 1, Map.of(other, 3L)));
+        assertEquals(Map.of(other, 3L), startsAfter(writer, 0, Map.of(opened, 0L)));
+    }
+
+    @Test
+    void aTruncationDoesNotTakeAStartOutOfTheFile() {
+        var truncated = new TopicPartition("t", 0);
+        var other = new TopicPartition("u", 0);
+        startsAfter(checkpoints, 0, Map.of(truncated, 21L));
+
+        directory.noted().forgetWhatWasCut(truncated);
+
+        assertEquals(Map.of(truncated, 21L, other, 3L), startsAfter(checkpoints, 1, Map.of(other, 3L)));
+    }
+
+    /// Returns what the file holds after one event loop has noted these start offsets.
+    private Map<TopicPartition, Long> startsAfter(CheckpointWriter writer, int loop, Map<TopicPartition, Long> starts) {
+        world.loops().data(0).post(() -> writer.note(DIR, Logs.Checkpoint.LOG_START, loop, starts));
+        universe.run(SECOND);
+        return logs.read(Logs.Checkpoint.LOG_START);
     }
 
     @Test
