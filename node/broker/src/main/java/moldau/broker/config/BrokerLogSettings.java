@@ -38,7 +38,7 @@ public final class BrokerLogSettings {
                     .note("How long an idle cleaner sleeps."));
     public static final Setting<Long> LOG_CLEANER_DEDUPE_BUFFER_SIZE =
             TABLE.add(ofLong("log.cleaner.dedupe.buffer.size", 134_217_728).clusterWide()
-                    .note("Memory for all cleaners' tables of keys."));
+                    .note("Memory for all cleaners' tables of keys. A node uses at most a quarter of its heap."));
     public static final Setting<Long> LOG_CLEANER_DELETE_RETENTION_MS =
             TABLE.add(ofLong("log.cleaner.delete.retention.ms", 86_400_000).atLeast(0).clusterWide()
                     .note("How long a tombstone stays in a compacted log."));

@@ -204,7 +204,7 @@ public final class BrokerSettings {
                     .note("Receive buffer of client sockets; -1 leaves it to the system."));
     public static final Setting<Integer> SOCKET_REQUEST_MAX_BYTES =
             TABLE.add(ofInt("socket.request.max.bytes", 104_857_600).atLeast(1).high()
-                    .note("Largest request; larger ones close the connection."));
+                    .note("Largest request, up to a quarter of direct memory; larger ones close the connection."));
     public static final Setting<Integer> SOCKET_SEND_BUFFER_BYTES =
             TABLE.add(ofInt("socket.send.buffer.bytes", 102_400).high()
                     .note("Send buffer of client sockets; -1 leaves it to the system."));

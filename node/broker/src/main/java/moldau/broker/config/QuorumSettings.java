@@ -79,7 +79,8 @@ public final class QuorumSettings {
                     .note("Length of one sample when changes of metadata are measured."));
     public static final Setting<Integer> CONTROLLER_SOCKET_TIMEOUT_MS =
             TABLE.add(ofInt("controller.socket.timeout.ms", 30_000)
-                    .note("How long a socket between controller and broker may stay silent."));
+                    .note("How long a node waits for a response of the active controller, unless"
+                            + " `request.timeout.ms` is shorter."));
     public static final Setting<Integer> INITIAL_BROKER_REGISTRATION_TIMEOUT_MS =
             TABLE.add(ofInt("initial.broker.registration.timeout.ms", 60_000)
                     .note("A broker that could not register within this time gives up and stops."));

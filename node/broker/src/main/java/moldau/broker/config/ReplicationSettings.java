@@ -26,10 +26,10 @@ public final class ReplicationSettings {
                             + "of them."));
     public static final Setting<Integer> NUM_REPLICA_FETCHERS =
             TABLE.add(ofInt("num.replica.fetchers", 1).atLeast(1).high().clusterWide()
-                    .note("Fetchers per leader to copy from."));
+                    .note("Fetchers per leader to copy from, divided among the event loops; each has at least one."));
     public static final Setting<Integer> REPLICA_FETCH_BACKOFF_MS =
             TABLE.add(ofInt("replica.fetch.backoff.ms", 1_000).atLeast(0)
-                    .note("Pause of a fetcher after an error."));
+                    .note("Longest pause of a fetcher after repeated errors."));
     public static final Setting<Integer> REPLICA_FETCH_MAX_BYTES =
             TABLE.add(ofInt("replica.fetch.max.bytes", 1_048_576).atLeast(0)
                     .note("Bytes of one partition a follower asks for."));
@@ -54,7 +54,8 @@ public final class ReplicationSettings {
                     .note("Plug-in that picks the replica from which a consumer reads."));
     public static final Setting<Integer> REPLICA_SOCKET_RECEIVE_BUFFER_BYTES =
             TABLE.add(ofInt("replica.socket.receive.buffer.bytes", 65_536).high()
-                    .note("Receive buffer of a follower's sockets."));
+                    .note("Receive buffer of a follower's sockets. The operating system chooses it unless"
+                            + " this is set."));
     public static final Setting<Integer> REPLICA_SOCKET_TIMEOUT_MS =
             TABLE.add(ofInt("replica.socket.timeout.ms", 30_000).high()
                     .note("How long a follower waits for an answer."));

@@ -138,10 +138,12 @@ public final class TopicSettings {
                     .note("Largest record that is accepted, after decompression."));
     public static final Setting<Long> REMOTE_COPY_LAG_BYTES =
             TABLE.add(ofLong("remote.copy.lag.bytes", -1).atLeast(-1)
-                    .note("Newest bytes that are not copied to remote storage yet; -1 means as little as can be."));
+                    .note("A closed segment that waits for its age is copied earlier once this many bytes follow it;"
+                            + " -1 means as `local.retention.bytes`."));
     public static final Setting<Long> REMOTE_COPY_LAG_MS =
             TABLE.add(ofLong("remote.copy.lag.ms", 0).atLeast(-1)
-                    .note("How old a closed segment is when it is copied to remote storage."));
+                    .note("How old a closed segment is when it is copied to remote storage;"
+                            + " -1 means as `local.retention.ms`."));
 
     /// Ours: when a batch counts as written. Hidden from listings unless set or asked for.
     public static final Setting<String> MOLDAU_DURABILITY =

@@ -29,6 +29,14 @@ import moldau.streams.StreamsSettings;
 final class SettingsPages {
     private static final String REMOTE_STORAGE = "Remote storage";
     private static final String WITHOUT_EFFECT = "Settings without effect";
+    private static final String REFUSED = """
+            A node refuses to start if `sasl.server.callback.handler.class` or `ssl.engine.factory.class` names a class
+            that is not Apache Kafka's own.
+
+            """;
+    /// A node accepts these at runtime, as Apache Kafka does, but reads them only from its file when it starts.
+    private static final List<String> READ_FROM_THE_FILE =
+            List.of("metric.reporters", "num.io.threads", "principal.builder.class");
     /// The sections of the node's page. A setting goes to the first section whose pattern its key contains.
     private static final List<Map.Entry<String, String>> NODE_SECTIONS = List.of(
             Map.entry("Moldau's own settings", "^moldau\\."),
@@ -62,11 +70,13 @@ final class SettingsPages {
                 configuration file. [Configuration](../configuration.md) explains how to set them.
 
                 A change needs a restart, unless the description says *dynamic*. You can change a dynamic setting at
-                runtime with `kafka-configs.sh --entity-type brokers` or in the web console.
+                runtime with `kafka-configs.sh --entity-type brokers` or in the web console. Of the dynamic security
+                settings, only the keystore and the truststore change on an open listener. The others apply to
+                listeners that you add later.
                 """);
         var table = new SettingsTable("", WithoutEffect.BROKER, SettingsPages::updateMode);
         sections.forEach((title, settings) -> {
-            page.append(section(title, table.of(settings)));
+            page.append(section(title, (title.equals(WITHOUT_EFFECT) ? REFUSED : "") + table.of(settings)));
             if (title.equals(REMOTE_STORAGE)) {
                 page.append("\n### Object store\n\n").append(prefixed("rsm.config.", TierStoreSettings.STORE));
                 page.append("\n### Remote log metadata\n\n").append(prefixed("rlmm.config.", TierStoreSettings.TOPIC));
@@ -87,6 +97,7 @@ final class SettingsPages {
     }
 
     private static String updateMode(Setting<?> setting) {
+        if (READ_FROM_THE_FILE.contains(setting.key())) return "Only the value in the configuration file counts.";
         return switch (setting.traits().updateMode()) {
             case READ_ONLY -> "";
             case PER_BROKER -> "*Dynamic, per broker.*";

@@ -26,7 +26,7 @@ public final class RaceCommand {
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, new Grammar("moldau race [--quick] [--only LINE]")
-                .flag("--quick", "run fewer and shorter rounds, in a few minutes")
+                .flag("--quick", "run fewer and shorter rounds")
                 .value("--only", "line", "run only benchmarks whose names begin with this, such as node, broker,"
                         + " client or streams-join; can be repeated")
                 .value("--kafka", "directory", "an installation of Apache Kafka; without it, Maven fetches version "
