@@ -107,6 +107,9 @@ final class HeartbeatMembership implements HeartbeatSchedule<ConsumerGroupHeartb
         if (state != State.IN) return;
         if (!truth.owned.stream().allMatch(each -> keeps(owned, each))) tenure++;
         truth = new Said(truth.topics, truth.expression, List.copyOf(owned));
+        // Every assignment is acknowledged, even if it changes nothing here. The coordinator may have assigned a
+        // partition and revoked it between two polls, and gives it to nobody else until the member reports.
+        if (said != null) said = new Said(said.topics, said.expression, null);
     }
 
     private static boolean keeps(List<TopicPartitions> owned, TopicPartitions before) {
