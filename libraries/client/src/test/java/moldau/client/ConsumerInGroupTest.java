@@ -302,6 +302,18 @@ class ConsumerInGroupTest {
         assertTrue(heartbeats(group.second) >= 3, "heartbeats: " + heartbeats(group.second));
     }
 
+    @Test
+    void heartbeatsFollowTheCoordinatorWhileARebalanceWaitsForTheNextPoll() {
+        readAll("classic");
+        group.heartbeatErrors.add(Errors.REBALANCE_IN_PROGRESS);
+        universe.run(5 * SECOND);
+        group.coordinator = 2;
+
+        universe.run(20 * SECOND);
+
+        assertTrue(heartbeats(group.second) >= 3, "heartbeats: " + heartbeats(group.second));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
     void nothingIsHandedOutUntilTheListenerHasHeardOfItsPartition(String protocol) {

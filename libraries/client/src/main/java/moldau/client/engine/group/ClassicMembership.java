@@ -164,6 +164,8 @@ final class ClassicMembership {
     /// @param generation that the heartbeat was for
     Step beaten(short error, int generation, long nowMs) {
         beating = false;
+        // During a rebalance the next poll may be far off, and only the new coordinator can keep the session alive.
+        if (state != State.IN && CoordinatorFinder.hasMoved(error)) coordinatorKnown = false;
         return told(error, generation, nowMs);
     }
 
