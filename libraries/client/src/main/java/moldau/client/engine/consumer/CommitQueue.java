@@ -49,6 +49,8 @@ final class CommitQueue {
     private final ArrayList<Commit> repeats = new ArrayList<>();
     private int sent;
     private long count;
+    /// The number of the latest commit that the group has taken, or may have taken.
+    private long lastStanding;
 
     /// How many were asked for so far; the last of them has this number.
     long count() {
@@ -83,14 +85,16 @@ final class CommitQueue {
     void answered(Commit commit, RuntimeException failure, boolean again) {
         assert sent > 0 : "an answer to nothing";
         sent--;
-        if (again && !commit.isDone) {
+        // A former coordinator may refuse a commit after the new one has taken a later commit.
+        if (again && !commit.isDone && commit.number > lastStanding) {
             commit.failure = failure;
             repeats.add(commit);
         } else {
             end(commit, failure);
             // Who was not answered may have come through as well.
             boolean mayStand = failure == null || failure instanceof Unreachable;
-            if (mayStand) repeats.removeIf(each -> each.number < commit.number && end(each, each.failure));
+            if (mayStand) lastStanding = Math.max(lastStanding, commit.number);
+            repeats.removeIf(each -> each.number < lastStanding && end(each, each.failure));
         }
         if (sent > 0) return;
         repeats.sort((one, two) -> Long.compare(two.number, one.number));
