@@ -27,7 +27,11 @@ final class Taken<K, V> implements BiConsumer<TopicPartition, Object> {
     /// @param engine knows where each partition goes on
     ConsumerRecords<K, V> records(moldau.client.Consumer engine) {
         var next = new LinkedHashMap<TopicPartition, OffsetAndMetadata>();
-        for (TopicPartition each : all.keySet()) next.put(each, engine.next(each));
+        for (TopicPartition each : all.keySet()) {
+            OffsetAndMetadata position = engine.next(each);
+            // A partition has no position if this poll has found that its topic was deleted and created again.
+            if (position != null) next.put(each, position);
+        }
         return new ConsumerRecords<>(all, next);
     }
 }

@@ -1,0 +1,31 @@
+package moldau.client.consumer;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.List;
+import java.util.Map;
+import moldau.base.sim.Universe;
+import moldau.base.sim.Weather;
+import moldau.client.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+class TakenTest {
+    @Test
+    void aPartitionThatLostItsPositionDuringThePollHasNoNextOffset() {
+        var kept = new TopicPartition("orders", 0);
+        var recreated = new TopicPartition("clicks", 0);
+        var engine = moldau.client.Consumer.open(
+                new Universe(1, Weather.CALM).host("consumer").boot(1), Map.of("bootstrap.servers", "broker:9092"));
+        engine.assign(List.of(kept, recreated));
+        var taken = new Taken<String, String>();
+        taken.accept(kept, new ConsumerRecord<>("orders", 0, 4, "key", "value"));
+        taken.accept(recreated, new ConsumerRecord<>("clicks", 0, 7, "key", "value"));
+        engine.seek(kept, 5);
+        engine.seekToBeginning(List.of(recreated));
+
+        ConsumerRecords<String, String> records = taken.records(engine);
+
+        assertEquals(2, records.count());
+        assertEquals(Map.of(kept, new OffsetAndMetadata(5)), records.nextOffsets());
+    }
+}
