@@ -14,10 +14,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
+import moldau.base.settings.Settings;
 import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
+import moldau.client.config.ProducerSettings;
+import moldau.client.engine.producer.FutureReceipt;
+import moldau.client.engine.producer.ProducerEngine;
+import moldau.client.engine.producer.SendObserver;
 import moldau.client.engine.producer.SharedReceipt;
+import moldau.client.engine.producer.TransactionDriver;
 import moldau.wire.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +81,31 @@ class ProducerTest {
         assertTrue(topic.batchSizes.getFirst() <= 16_384, topic.batchSizes::toString);
         int largest = Collections.max(topic.batchSizes);
         assertTrue(largest > 120_000 && largest <= 131_072, topic.batchSizes::toString);
+    }
+
+    @Test
+    void aCommitDoesNotWaitForTheLingerOfItsLastBatch() {
+        // Simulated time stands still while this thread waits. So each call times out at once, and is repeated.
+        Settings settings = Settings.parse(ProducerSettings.TABLE, Map.of("bootstrap.servers", "leader:9092",
+                "transactional.id", "billing", "linger.ms", "60000", "batch.size", "16384", "max.block.ms", "0"))
+                .orThrow();
+        ProducerEngine engine = ProducerEngine.open(ProducerEngine.Face.KAFKA, world, settings, SendObserver.NOBODY);
+        TransactionDriver transactions = engine.transactions();
+        engine.leaders().refresh(List.of("t"));
+        assertThrows(Unreachable.class, transactions::init);
+        universe.run(5 * SECOND);
+        transactions.init();
+        transactions.begin();
+        for (int i = 0; i < 20; i++) {
+            Event event = Event.of("t", null, (i + " ".repeat(1_000)).getBytes(UTF_8));
+            assertTrue(engine.append(engine.admit(), event, new FutureReceipt(), 0));
+        }
+
+        assertThrows(Unreachable.class, transactions::commit);
+        universe.run(5 * SECOND);
+
+        transactions.commit();
+        assertWrittenInOrder(20);
     }
 
     @Test

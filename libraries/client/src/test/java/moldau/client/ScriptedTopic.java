@@ -12,8 +12,14 @@ import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
+import moldau.wire.message.AddPartitionsToTxnRequest;
+import moldau.wire.message.AddPartitionsToTxnResponse;
+import moldau.wire.message.EndTxnRequest;
+import moldau.wire.message.EndTxnResponse;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
+import moldau.wire.message.FindCoordinatorRequest;
+import moldau.wire.message.FindCoordinatorResponse;
 import moldau.wire.message.InitProducerIdRequest;
 import moldau.wire.message.InitProducerIdResponse;
 import moldau.wire.message.MetadataRequest;
@@ -67,6 +73,10 @@ final class ScriptedTopic {
             case InitProducerIdRequest _ -> newProducer();
             case ProduceRequest produce -> produced(produce);
             case FetchRequest fetch -> fetched(broker, fetch);
+            case FindCoordinatorRequest _ -> FindCoordinatorResponse.DEFAULT.withCoordinators(List.of(
+                    FindCoordinatorResponse.Coordinator.DEFAULT.withHost(leader.endpoint().host()).withPort(9092)));
+            case AddPartitionsToTxnRequest _ -> AddPartitionsToTxnResponse.DEFAULT;
+            case EndTxnRequest _ -> EndTxnResponse.DEFAULT;
             default -> throw new AssertionError("nobody answers " + request);
         };
     }

@@ -92,7 +92,8 @@ final class BatchSender {
     private List<Leaving> take() {
         long nowNanos = links.nowNanos();
         boolean mayNumber = !limits.idempotent() || transactions != null || ids.haveId();
-        long lingerNanos = gathered.takeHurry() ? 0 : limits.lingerNanos();
+        boolean isCommitting = transactions != null && transactions.machine.isCommitting();
+        long lingerNanos = gathered.takeHurry() || isCommitting ? 0 : limits.lingerNanos();
         var departures = new Departures(nowNanos);
         List<ProducerBatch> late = new ArrayList<>();
         long nextNanos = tendHeld(nowNanos, late);

@@ -178,6 +178,7 @@ public final class ProducerEngine {
             if (added != Accumulator.Added.JOINS) {
                 inUse.use(event.topic());
                 boolean mayWait = added == Accumulator.Added.OPENS && !gathered.isFlushing()
+                        && (machine == null || !machine.isCommitting())
                         && sender.alarm.ringsWithin(limits.lingerNanos(), links.nowNanos());
                 if (!mayWait) sender.alarm.wake();
             }

@@ -143,7 +143,6 @@ public final class TransactionDriver {
             if (call == null) return;
             result = resultOf(call);
             if (call.kind != Call.Kind.OFFSETS) ending++;
-            if (call.kind == Call.Kind.COMMIT) gathered.hurry();
             alarm.wake();
         }
         boolean isHeard = false;

@@ -282,6 +282,11 @@ final class TransactionMachine {
         return false;
     }
 
+    /// Whether a commit waits for the records that are left, so that no batch should wait for `linger.ms`.
+    boolean isCommitting() {
+        return stage == Stage.COMMITTING;
+    }
+
     boolean hasOwnEpoch() {
         return hasOwnEpoch;
     }
