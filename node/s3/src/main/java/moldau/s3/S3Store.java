@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import moldau.log.tier.ObjectStore;
 import moldau.log.tier.StoreFault;
+import software.amazon.awssdk.core.exception.NonRetryableException;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
@@ -131,15 +132,30 @@ final class S3Store implements ObjectStore {
         String range = "bytes=" + position + "-" + (position + bytes - 1);
         return ByteBuffer.wrap(call("read", key, () -> client.getObject(
                 it -> it.bucket(bucket.name()).key(key).range(range),
-                (response, body) -> content(body, response.contentLength(), bytes))));
+                (response, body) -> {
+                    checkStart(response.contentRange(), position);
+                    return content(body, response.contentLength(), bytes);
+                })));
+    }
+
+    /// A store or proxy that ignores `Range` sends the object from its start, and no `Content-Range`.
+    private static void checkStart(String contentRange, long position) {
+        if (contentRange == null ? position == 0 : startOf(contentRange).equals(Long.toString(position))) return;
+        throw NonRetryableException.create("the response does not start at byte " + position
+                + ": the object store, and any proxy in front of it, must support the Range header");
+    }
+
+    private static String startOf(String contentRange) {
+        return contentRange.replaceFirst("^\\D*(\\d+)-.*", "$1");
     }
 
     /// Reads into an array of the right size. The client's own reader grows one, which takes three times the memory.
+    /// What the store sends beyond `bytesMax` is not read.
     ///
     /// @param length as the response announces it, or null
     private static byte[] content(InputStream body, Long length, int bytesMax) {
         try {
-            if (length == null || length > bytesMax) return body.readAllBytes();
+            if (length == null || length > bytesMax) return body.readNBytes(bytesMax);
             byte[] content = new byte[length.intValue()];
             // Reading on to the end lets the connection be used again.
             if (body.readNBytes(content, 0, content.length) < content.length || body.read() >= 0) {
