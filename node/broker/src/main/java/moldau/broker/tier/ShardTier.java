@@ -85,8 +85,12 @@ public final class ShardTier implements Component {
         shard.loop().at(shard.clock().nowNanos() + Math.min(TICK_MS, tier.intervalMs()) * 1_000_000, this::tick);
         for (TieredPartition each : List.copyOf(partitions.values())) {
             try {
-                if (each.isOver()) runs.forget(partitions.remove(each.partition));
-                else each.tick();
+                if (each.isOver()) {
+                    runs.forget(partitions.remove(each.partition));
+                    steps.uploadFailures.forget(each.id);
+                } else {
+                    each.tick();
+                }
             } catch (DiskFault fault) {
                 shard.broken(each.partition, fault);
             }
@@ -129,7 +133,7 @@ public final class ShardTier implements Component {
 
     /// Returns why uploads to remote storage fail, or null if they do not.
     public String uploadFailure() {
-        return steps.uploadFailure();
+        return steps.uploadFailures.latest(shard.clock().nowMs());
     }
 
     /// @return tells the figures of this moment, on any thread

@@ -153,7 +153,11 @@ final class TierLeader {
         Log log = partition.log();
         if (!log.settings().tiering().movesOut() || all.tier.copyRate.isExceeded()) return false;
         ClosedSegment next = log.tier().nextToCopy(all.shard.wallMs());
-        if (next == null || leftovers(next.outline().start()) >= LEFTOVERS_MAX) return false;
+        if (next == null) return false;
+        if (leftovers(next.outline().start()) >= LEFTOVERS_MAX) {
+            all.steps.uploadFailures.heldBack(tiered.id, nowMs());
+            return false;
+        }
         SegmentObjects.Content content = each -> {
             next.read(each);
             return new SegmentObjects.Beside(next.producers(), next.outline().history(), next.aborted());

@@ -22,16 +22,13 @@ import org.slf4j.LoggerFactory;
 /// is done; so whoever comes after a crash finds what is left. On one loop.
 final class TierSteps {
     private static final Logger LOG = LoggerFactory.getLogger(TierSteps.class);
-    private static final long RETRIED_WITHIN_MS = 300_000;
 
     private final Shard shard;
     private final BrokerTier tier;
     private final CatalogTopic topic;
     private final TierMeters meters;
     private final Seldom troubles;
-    /// Why the latest upload failed, and when; null if it succeeded.
-    private String uploadFailure;
-    private long uploadFailedMs;
+    final UploadFailures uploadFailures = new UploadFailures();
 
     TierSteps(Shard shard, BrokerTier tier, CatalogTopic topic, TierMeters meters) {
         this.shard = shard;
@@ -63,9 +60,10 @@ final class TierSteps {
         String name = segment.of().topic();
         meters.count(TierMeters.COPIES, name, 1);
         tier.copiers.run(null, () -> tier.objects.write(segment, source.content), shard.loop(), failure -> {
-            uploadFailure = failure == null ? null : Printable.escape(String.valueOf(failure.getMessage()));
-            uploadFailedMs = shard.clock().nowMs();
-            if (failure != null) {
+            if (failure == null) {
+                uploadFailures.forget(segment.of());
+            } else {
+                uploadFailures.failed(segment.of(), String.valueOf(failure.getMessage()), shard.clock().nowMs());
                 meters.count(TierMeters.COPY_ERRORS, name, 1);
                 if (failure instanceof DiskFault fault) source.unreadable.accept(fault);
                 else warn("copy to", segment.of(), failure);
@@ -125,11 +123,6 @@ final class TierSteps {
             warn("delete from", of, failure);
             done.accept(false);
         });
-    }
-
-    /// Returns why uploads fail, or null if they do not. A failure without a retry means that nothing needs uploading.
-    String uploadFailure() {
-        return shard.clock().nowMs() - uploadFailedMs < RETRIED_WITHIN_MS ? uploadFailure : null;
     }
 
     RemoteRecord says(RemoteSegment segment, State next) {

@@ -96,7 +96,10 @@ final class TieredPartition implements Tier {
     }
 
     void tick() {
-        if (leader != null && !leader.isCurrent()) leader = null;
+        if (leader != null && !leader.isCurrent()) {
+            leader = null;
+            all.steps.uploadFailures.forget(id);
+        }
         if (leader == null && isAppointed()) leader = new TierLeader(this, all);
         if (catalog() == null) return;
         if (leader != null) leader.tick();
