@@ -345,6 +345,8 @@
           <version>3.5.1</version>
           <configuration>
             <archive>
+              <!-- The plugin always names the JDK that runs Maven. Only a manifest file can replace that entry. -->
+              <manifestFile>${maven.multiModuleProjectDirectory}/.mvn/MANIFEST.MF</manifestFile>
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>
@@ -419,6 +421,8 @@
             <configuration>
               <!-- Machinery and generated messages are many pages that no program may rely on. -->
               <excludePackageNames>*.engine:*.engine.*:moldau.client.net:moldau.client.net.*:moldau.base.sim:moldau.wire.message:moldau.wire.record</excludePackageNames>
+              <!-- The default entries name the JDK that runs Maven. -->
+              <archive><manifest><addDefaultEntries>false</addDefaultEntries></manifest></archive>
               <doclint>none</doclint>
               <additionalOptions>--no-fonts</additionalOptions>
               <detectOfflineLinks>false</detectOfflineLinks>
