@@ -88,10 +88,19 @@ final class Tables {
 
     /// @return has the number of records that the instance restores
     static LongAdder countRestored(KafkaStreams streams) {
+        return countRestored(streams, () -> { });
+    }
+
+    /// As above.
+    ///
+    /// @param begun is called when a restore begins
+    static LongAdder countRestored(KafkaStreams streams, Runnable begun) {
         LongAdder restored = new LongAdder();
         streams.setGlobalStateRestoreListener(new StateRestoreListener() {
             @Override
-            public void onRestoreStart(TopicPartition changelog, String store, long first, long end) {}
+            public void onRestoreStart(TopicPartition changelog, String store, long first, long end) {
+                begun.run();
+            }
 
             @Override
             public void onBatchRestored(TopicPartition changelog, String store, long last, long count) {

@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import moldau.base.os.LibraryWorld;
+import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.streams.KafkaStreams;
 import moldau.streams.StreamsBuilder;
@@ -139,6 +141,68 @@ class TrustedStateTest {
         settings.put("state.cleanup.dir.max.age.ms", "600000");
         age(state("old"), Duration.ofHours(2));
         assertEquals(ROWS + 2, run(Tables.of("old", settings), settings, ROWS + 2));
+    }
+
+    /// Starts an instance that is paused, and waits until it has checked its store and would read the changelog.
+    ///
+    /// @return has the number of records that the instance restores
+    private static LongAdder startPaused(KafkaStreams streams) throws InterruptedException {
+        AtomicBoolean hasBegun = new AtomicBoolean();
+        LongAdder restored = Tables.countRestored(streams, () -> hasBegun.set(true));
+        streams.pause();
+        streams.start();
+        Lab.until("about to restore", hasBegun::get);
+        return restored;
+    }
+
+    private static void keepTombstones(String topic, Duration time) throws InterruptedException {
+        String key = "delete.retention.ms";
+        String value = Long.toString(time.toMillis());
+        lab.admin().alterConfigs(Admin.TOPIC, topic, List.of(new Admin.ConfigOp(key, Admin.ConfigOp.SET, value)));
+        Lab.until("set", () -> lab.admin().configs(Admin.TOPIC, topic, List.of(key)).getFirst().value().equals(value));
+    }
+
+    @Test
+    void aStoreThatWasPausedForLongerThanTombstonesAreKeptIsRestoredInFull() throws Exception {
+        Properties settings = application("paused");
+        run(Tables.of("paused", settings), settings, ROWS);
+        Tables.fill(lab, "paused-rows-changelog", ROWS, ROWS + 1);
+        age(state("paused"), Duration.ofHours(2));
+        try (KafkaStreams streams = new KafkaStreams(Tables.of("paused", settings), settings)) {
+            LongAdder restored = startPaused(streams);
+            keepTombstones("paused-rows-changelog", Duration.ofHours(1));
+            streams.resume();
+            Tables.untilHas(streams, ROWS + 1);
+            assertEquals(ROWS + 1, restored.sum());
+        }
+    }
+
+    @Test
+    void aStoreThatIsClosedDuringAPauseKeepsItsAge() throws Exception {
+        Properties settings = application("closed");
+        run(Tables.of("closed", settings), settings, ROWS);
+        Tables.fill(lab, "closed-rows-changelog", ROWS, ROWS + 1);
+        age(state("closed"), Duration.ofHours(2));
+        try (KafkaStreams streams = new KafkaStreams(Tables.of("closed", settings), settings)) {
+            startPaused(streams);
+        }
+        keepTombstones("closed-rows-changelog", Duration.ofHours(1));
+        assertEquals(ROWS + 1, run(Tables.of("closed", settings), settings, ROWS + 1));
+    }
+
+    @Test
+    void aStoreWhoseChangelogWasTrimmedDuringAPauseIsRestoredInFull() throws Exception {
+        Properties settings = application("trimmed", "topology.optimization=all");
+        run(Tables.of("trimmed", settings), settings, ROWS);
+        TopicPartition input = new TopicPartition("trimmed", 0);
+        Tables.fill(lab, "trimmed", ROWS, ROWS + 10);
+        lab.admin().groups().commit("trimmed", Map.of(input, ROWS + 10L));
+        try (KafkaStreams streams = new KafkaStreams(Tables.of("trimmed", settings), settings)) {
+            startPaused(streams);
+            lab.admin().deleteRecords(Map.of(input, ROWS + 7L));
+            streams.resume();
+            Tables.untilHas(streams, 3);
+        }
     }
 
     @Test

@@ -192,7 +192,9 @@ final class GlobalStores implements Runnable {
     /// Reads from where the stores are to where their topics end now.
     private void restore(TaskConsumer reader) {
         Path directory = application.directory().global();
-        unusedMs = StateDirectory.unusedMs(directory);
+        long nowMs = application.world().clock().wallMs();
+        StoreAge age = new StoreAge(directory, StateDirectory.unusedMs(directory), nowMs);
+        unusedMs = age.uncheckedMs(nowMs);
         open();
         Map<TopicPartition, Long> starts = application.admin().offsets(inputs.keySet(), Admin.EARLIEST);
         Map<TopicPartition, Long> ends = reader.endOffsets(inputs.keySet());
@@ -227,6 +229,7 @@ final class GlobalStores implements Runnable {
                 listener.onRestoreEnd(each, inputs.get(each), counts.remove(each));
             }
         }
+        if (counts.isEmpty()) age.caughtUp();
     }
 
     /// A topic that was cut since its `end` was looked up may never reach it again.

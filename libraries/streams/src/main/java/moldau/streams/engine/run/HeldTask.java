@@ -24,6 +24,7 @@ final class HeldTask {
     final TaskId id;
     final StreamTask task;
     final TaskProgress progress;
+    final StoreAge age;
     Stage stage;
     /// Whether its changelogs are being read for this stage, and its inputs are where the group has got to.
     boolean isPrepared;
@@ -41,11 +42,9 @@ final class HeldTask {
     boolean hasToldFilling;
     /// At which its stores are filled in this stage.
     Pace pace = new Pace();
-    /// For how long its directory had not been used when it was opened; 0 once its stores have been checked.
-    long unusedMs;
 
-    HeldTask(TaskId id, StreamTask task, Stage stage, long unusedMs) {
-        this.unusedMs = unusedMs;
+    HeldTask(TaskId id, StreamTask task, Stage stage, StoreAge age) {
+        this.age = age;
         this.id = id;
         this.task = task;
         this.progress = new TaskProgress(id, task.inputs());

@@ -184,6 +184,8 @@ final class SnapshotExchange implements SnapshotSource {
     @Override
     public List<OpenStore> stores(TaskId task) {
         List<OpenStore> stores = new ArrayList<>();
+        // The receiver takes a snapshot for current, and would not notice that tombstones since then are gone.
+        if (StoreAge.isBehind(application.directory().of(task))) return stores;
         Map<String, String> ids = ChangelogIds.noted(application.directory().of(task));
         for (OpenTask each : open.get()) {
             if (!each.id().equals(task)) continue;

@@ -1,6 +1,7 @@
 package moldau.streams.engine.run;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,24 +59,54 @@ final class StateChecks {
     /// @param committed the offsets of the group
     /// @return the tasks that have such a store, and have to be closed and opened again
     Set<TaskId> distrustOutdated(List<HeldTask> fresh, Map<TopicPartition, Groups.Committed> committed) {
-        Set<TopicPartition> filled = new TreeSet<>();
-        for (HeldTask held : fresh) for (ChangelogState each : filled(held)) filled.add(each.changelog());
-        if (filled.isEmpty()) return Set.of();
-        Map<TopicPartition, Long> ends = application.admin().offsets(filled, Admin.LATEST);
+        Set<TopicPartition> filled = filled(fresh);
+        Map<TopicPartition, Long> ends =
+                filled.isEmpty() ? Map.of() : application.admin().offsets(filled, Admin.LATEST);
         TombstoneRetention retention = new TombstoneRetention(application.admin(), filled);
         Set<TaskId> outdated = new TreeSet<>();
         for (HeldTask held : fresh) {
+            Map<TopicPartition, Long> behind = new HashMap<>();
             for (ChangelogState log : filled(held)) {
                 long end = log.isSource() ? next(committed, log.changelog()) : ends.get(log.changelog());
+                if (isBehind(log, end)) behind.put(log.changelog(), end);
                 String objection = objection(held, log, end, retention);
                 if (objection == null) continue;
-                LOG.warn("Store {} of task {} is restored from the beginning of {}: {}", log.store(), held.id,
-                        log.changelog(), objection);
-                held.task.distrust(log.store());
+                distrust(held, log, objection);
                 outdated.add(held.id);
             }
+            if (!outdated.contains(held.id)) held.age.checked(behind);
         }
         return outdated;
+    }
+
+    /// Has the stores deleted whose changelogs no longer have the records that come next for them.
+    ///
+    /// @return the tasks that have such a store, and have to be closed and opened again
+    Set<TaskId> distrustTrimmed(List<HeldTask> tasks) {
+        Set<TopicPartition> filled = filled(tasks);
+        if (filled.isEmpty()) return Set.of();
+        Map<TopicPartition, Long> starts = application.admin().offsets(filled, Admin.EARLIEST);
+        Set<TaskId> trimmed = new TreeSet<>();
+        for (HeldTask held : tasks) {
+            for (ChangelogState log : filled(held)) {
+                if (log.lastOffset() + 1 >= starts.get(log.changelog())) continue;
+                distrust(held, log, "records that it has not seen have been deleted");
+                trimmed.add(held.id);
+            }
+        }
+        return trimmed;
+    }
+
+    private static void distrust(HeldTask held, ChangelogState log, String objection) {
+        LOG.warn("Store {} of task {} is restored from the beginning of {}: {}", log.store(), held.id, log.changelog(),
+                objection);
+        held.task.distrust(log.store());
+    }
+
+    private static Set<TopicPartition> filled(List<HeldTask> tasks) {
+        Set<TopicPartition> filled = new TreeSet<>();
+        for (HeldTask held : tasks) for (ChangelogState each : filled(held)) filled.add(each.changelog());
+        return filled;
     }
 
     /// The changelogs of which a task's stores have something.
@@ -92,16 +123,19 @@ final class StateChecks {
     /// @param end up to which the store is to have its changelog
     /// @return null if the store can be trusted
     private String objection(HeldTask held, ChangelogState log, long end, TombstoneRetention retention) {
-        long missing = end - (log.lastOffset() + 1);
-        if (log.isSource() && missing < 0) {
+        if (log.isSource() && log.lastOffset() >= end) {
             return "it has records that the group has not committed, as after a reset of the offsets";
         }
-        // The marker of the last transaction is the one offset that a complete store does not have.
-        boolean isBehind = missing > (application.config().exactlyOnce() && !log.isSource() ? 1 : 0);
-        if (isBehind && held.unusedMs > 0 && retention.mayHaveLost(log.changelog().topic(), held.unusedMs)) {
-            return "it was last used " + held.unusedMs + " ms ago, which is more than delete.retention.ms, so"
+        long ageMs = held.age.uncheckedMs(application.world().clock().wallMs());
+        if (isBehind(log, end) && ageMs > 0 && retention.mayHaveLost(log.changelog().topic(), ageMs)) {
+            return "it was last up to date " + ageMs + " ms ago, which is more than delete.retention.ms, so"
                     + " compaction may have removed tombstones that it has not seen";
         }
         return null;
+    }
+
+    private boolean isBehind(ChangelogState log, long end) {
+        // The marker of the last transaction is the one offset that a complete store does not have.
+        return end - (log.lastOffset() + 1) > (application.config().exactlyOnce() && !log.isSource() ? 1 : 0);
     }
 }

@@ -230,6 +230,7 @@ final class StoreRestorer implements AutoCloseable {
             if (isEndless && consumer.lag(each.changelog) < 0) continue;
             long position = consumer.position(each.changelog);
             each.held.isAheadOfLog |= position < each.next;
+            each.held.age.read(each.changelog, position);
             // Gaps at the end, such as markers of transactions, are passed over without records.
             if (!isEndless) each.next = Math.max(each.next, Math.min(each.end, position));
         }

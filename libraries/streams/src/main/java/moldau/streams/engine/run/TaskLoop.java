@@ -291,8 +291,11 @@ final class TaskLoop implements Runnable {
         receive(isRestoring ? Duration.ZERO : isResting ? TaskWork.BESIDE : work.patience(isPaused));
         if (isEnding) return;
         abortIfDue();
+        // Another thread may resume the instance meanwhile, and no changelog is read before its store is checked.
+        boolean staysPaused = isPaused;
         if (tasks.isWaiting()) tasks.open();
-        work.restore(isPaused, member.assignment().directions().coming());
+        tasks.followPause(staysPaused);
+        work.restore(staysPaused, member.assignment().directions().coming());
         if (isAssigned && !tasks.isWaitingToRun() && !tasks.isRestoring()) watch.changed(this, ThreadState.RUNNING);
         if (!isPaused && !isResting) work.process();
         work.regulate();

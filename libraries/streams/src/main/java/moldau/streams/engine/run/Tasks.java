@@ -196,7 +196,7 @@ final class Tasks {
         Set<String> changelogs = new HashSet<>();
         sub.changelogs().values().forEach(each -> changelogs.add(each.name()));
         StreamTask task = null;
-        long unusedMs = 0;
+        StoreAge age;
         SnapshotExchange.Outcome snapshot = SnapshotExchange.Outcome.NONE;
         try {
             snapshot = application.snapshots().bring(id, changelogs(sub, id, inputs), inputs);
@@ -205,7 +205,9 @@ final class Tasks {
                 application.directory().unlock(id, this);
                 return;
             }
-            if (snapshot == SnapshotExchange.Outcome.NONE) unusedMs = application.directory().unusedMs(id);
+            age = new StoreAge(application.directory().of(id), application.directory().unusedMs(id),
+                    application.world().clock().wallMs());
+            if (snapshot == SnapshotExchange.Outcome.INSTALLED) age.caughtUp();
             task = new StreamTask(id, sub, inputs, around.withOutput(sender.of(id, changelogs)));
             task.open();
         } catch (Throwable failure) {
@@ -229,7 +231,7 @@ final class Tasks {
             return;
         }
         meters.taskCreated();
-        held.put(id, new HeldTask(id, task, stage, unusedMs));
+        held.put(id, new HeldTask(id, task, stage, age));
         application.idleState().taken(id);
     }
 
@@ -267,16 +269,35 @@ final class Tasks {
         }
         Set<TaskId> strange = checks.ofFormerTopics(fresh);
         Set<TaskId> outdated = checks.distrustOutdated(without(fresh, strange), committed);
-        for (TaskId each : outdated) close(held.get(each), false);
+        reopen(outdated);
         strange.addAll(restorer.begin(without(without(fresh, strange), outdated), committed));
-        for (HeldTask each : fresh) {
-            each.isPrepared = true;
-            each.unusedMs = 0;
-        }
+        for (HeldTask each : fresh) each.isPrepared = true;
         for (TaskId each : strange) {
             LOG.warn("The state of task {} no longer matches its changelog, and is rebuilt", each);
             wipe(held.get(each));
         }
+    }
+
+    /// Lets the stores age whose changelogs are not read during a pause. After it, closes the tasks whose stores cannot
+    /// catch up any more, so that those stores are restored from the beginning.
+    void followPause(boolean isPaused) {
+        List<HeldTask> resumed = new ArrayList<>();
+        for (HeldTask each : held.values()) {
+            if (each.isRunning()) continue;
+            if (isPaused) each.age.paused(application.world().clock().wallMs());
+            else if (!each.age.isChecked()) resumed.add(each);
+        }
+        if (resumed.isEmpty()) return;
+        Map<TopicPartition, Groups.Committed> committed =
+                application.committed(resumed.stream().flatMap(each -> each.task.inputs().stream()).toList());
+        reopen(checks.distrustTrimmed(resumed));
+        resumed.retainAll(held.values());
+        reopen(checks.distrustOutdated(resumed, committed));
+    }
+
+    private void reopen(Set<TaskId> tasks) {
+        isWaiting |= !tasks.isEmpty();
+        for (TaskId each : tasks) close(held.get(each), false);
     }
 
     private static List<HeldTask> without(List<HeldTask> tasks, Set<TaskId> others) {
@@ -323,6 +344,7 @@ final class Tasks {
         task.hasToldFilling = false;
         // If the thread has to drop the task, what was restored need not be read again.
         task.task.checkpoint();
+        task.age.caughtUp();
         // From here on its stores may have what is not committed: processors write to them as they are made.
         if (application.config().exactlyOnce() && hasOwnLoggedStore(task)) application.directory().markUnclean(task.id);
         task.stage = Stage.RUNNING;
@@ -370,8 +392,7 @@ final class Tasks {
         // Under exactly-once, changes that were never committed must not be found again.
         if (application.config().exactlyOnce() && isInDoubt) cleanup.run(() -> deleteState(task.id));
         else cleanup.run(() -> application.directory().markClean(task.id));
-        // State that was opened but never brought up to date is as old as before.
-        application.directory().used(task.id, task.unusedMs);
+        application.directory().used(task.id, 0);
         application.directory().unlock(task.id, this);
         cleanup.rethrow();
     }

@@ -1,0 +1,107 @@
+package moldau.streams.engine.run;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.client.TopicPartition;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Since when the stores of a task have not followed their changelogs, because they were closed or paused. That age is
+/// compared with [TombstoneRetention] before they read on.
+///
+/// Opening and closing a store changes the times of its files. So until the stores have caught up, the time is also in
+/// the name of an empty file, `<task>/moldau-behind-since-<ms>`, where the next owner of the directory finds it.
+final class StoreAge {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreAge.class);
+    private static final String PREFIX = "moldau-behind-since-";
+    private static final long CURRENT = Long.MAX_VALUE;
+
+    private final Path directory;
+    /// The offsets up to which the stores have to read before they count as current.
+    private final Map<TopicPartition, Long> ends = new HashMap<>();
+    /// By the wall clock.
+    private long sinceMs;
+    private boolean isChecked;
+
+    /// Must be called before the stores are opened.
+    ///
+    /// @param unusedMs for how long the directory has not been used
+    StoreAge(Path directory, long unusedMs, long nowMs) {
+        this.directory = directory;
+        this.sinceMs = nowMs - unusedMs;
+        List<File> notes = notes(directory);
+        for (File each : notes) sinceMs = Math.min(sinceMs, Long.parseLong(each.getName().substring(PREFIX.length())));
+        if (notes.isEmpty()) note();
+    }
+
+    /// Whether the stores in a directory have yet to catch up. Callable from any thread.
+    static boolean isBehind(Path directory) {
+        return !notes(directory).isEmpty();
+    }
+
+    private static List<File> notes(Path directory) {
+        File[] found = directory.toFile().listFiles((_, name) -> name.matches(PREFIX + "\\d{1,18}"));
+        return found == null ? List.of() : List.of(found);
+    }
+
+    private void note() {
+        if (!Files.isDirectory(directory)) return;
+        try {
+            Files.write(directory.resolve(PREFIX + Math.max(0, sinceMs)), new byte[0]);
+        } catch (IOException failure) {
+            LOG.warn("The age of the state in {} could not be saved", directory, failure);
+        }
+    }
+
+    /// Tells that the changelogs are not being read.
+    void paused(long nowMs) {
+        isChecked = false;
+        if (sinceMs != CURRENT) return;
+        sinceMs = nowMs;
+        note();
+    }
+
+    /// Whether the stores may read on without another look at their age.
+    boolean isChecked() {
+        return isChecked;
+    }
+
+    /// The age of the stores; 0 if it has been checked.
+    long uncheckedMs(long nowMs) {
+        return isChecked ? 0 : Math.max(0, nowMs - sinceMs);
+    }
+
+    /// Tells that the changelogs still have all that the stores lack.
+    ///
+    /// @param behind the ends of those changelogs of which the stores lack something
+    void checked(Map<TopicPartition, Long> behind) {
+        isChecked = true;
+        ends.clear();
+        ends.putAll(behind);
+        if (ends.isEmpty()) caughtUp();
+    }
+
+    /// Tells that a store has its changelog up to this position.
+    void read(TopicPartition changelog, long position) {
+        Long end = ends.get(changelog);
+        if (end == null || position < end) return;
+        ends.remove(changelog);
+        if (ends.isEmpty()) caughtUp();
+    }
+
+    /// Tells that the stores are current.
+    void caughtUp() {
+        isChecked = true;
+        ends.clear();
+        if (sinceMs == CURRENT) return;
+        sinceMs = CURRENT;
+        for (File each : notes(directory)) {
+            if (!each.delete()) LOG.warn("{} could not be deleted, so the state will seem older than it is", each);
+        }
+    }
+}
