@@ -1,8 +1,10 @@
 package moldau.broker.upkeep;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import moldau.base.LogDir;
 import moldau.base.Loop;
@@ -21,6 +23,8 @@ import moldau.log.TopicPartition;
 public final class CheckpointWriter implements LogUpkeep.Notes {
     private final Map<LogDir, DataDirectory> byPath = new TreeMap<>();
     private final Map<String, TreeMap<Integer, CheckpointNotes.Note>> noted = new TreeMap<>();
+    /// The notes that could not be written. Each is written at its shard's next note, even if nothing has changed.
+    private final Set<String> unwritten = new HashSet<>();
     private final Work work;
     private final Loop answerOn;
     private final LogOpener.Failures failures;
@@ -58,7 +62,9 @@ public final class CheckpointWriter implements LogUpkeep.Notes {
     /// In the lane of this object only.
     private void write(DataDirectory directory, Logs.Checkpoint kind, int shard, CheckpointNotes.Note note) {
         var shards = noted.computeIfAbsent(directory + " " + kind, _ -> new TreeMap<>());
-        if (note.equals(shards.put(shard, note))) return;
+        String noteName = directory + " " + kind + " " + shard;
+        boolean isOwed = unwritten.remove(noteName);
+        if (note.equals(shards.put(shard, note)) && !isOwed) return;
         var all = new ArrayList<CheckpointNotes.Note>();
         // The directory's notes keep the earlier start offsets themselves, also those of logs that are open by now.
         if (kind != Logs.Checkpoint.LOG_START) all.add(CheckpointNotes.found(directory.stillNoted(kind)));
@@ -66,8 +72,8 @@ public final class CheckpointWriter implements LogUpkeep.Notes {
         try {
             directory.noted().write(kind, all);
         } catch (DiskFault fault) {
-            // Not written, so to be written at the next note even if nothing changes.
-            shards.remove(shard);
+            // The note stays, or the next write for another shard would take this shard's logs out of the file.
+            unwritten.add(noteName);
             // What is on disk is older and still true; a full disk takes no directory offline.
             if (fault.kind() != DiskFault.Kind.FULL) throw fault;
         }

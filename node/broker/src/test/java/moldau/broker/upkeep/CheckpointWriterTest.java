@@ -100,6 +100,19 @@ class CheckpointWriterTest {
         assertEquals(Map.of(truncated, 21L, other, 3L), startsAfter(checkpoints, 1, Map.of(other, 3L)));
     }
 
+    @Test
+    void theStartsOfAnEventLoopThatMetAFullDiskStayInTheFile() {
+        var deleted = new TopicPartition("t", 0);
+        var other = new TopicPartition("u", 0);
+        startsAfter(checkpoints, 0, Map.of(deleted, 21L));
+        disk.ills().sizeBytes(0);
+        assertEquals(Map.of(deleted, 21L), startsAfter(checkpoints, 0, Map.of(deleted, 30L)));
+
+        disk.ills().heal();
+
+        assertEquals(Map.of(deleted, 30L, other, 3L), startsAfter(checkpoints, 1, Map.of(other, 3L)));
+    }
+
     /// Returns what the file holds after one event loop has noted these start offsets.
     private Map<TopicPartition, Long> startsAfter(CheckpointWriter writer, int loop, Map<TopicPartition, Long> starts) {
         world.loops().data(0).post(() -> writer.note(DIR, Logs.Checkpoint.LOG_START, loop, starts));
