@@ -1,17 +1,15 @@
 package moldau.trials.soak;
 
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Random;
 import java.util.TreeMap;
 import moldau.trials.soak.KeyHistory.Update;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /// A compacted topic. A window of keys moves on, and a key is overwritten while it is in the window. Every second key
 /// is then deleted, and the others must keep their last value until the end.
-final class CompactionLoad extends SoakLoad {
+final class CompactionLoad extends OneProducerLoad {
     private static final int WRITES_PER_KEY = 10;
     private static final int WINDOW = 4;
     /// The newest records are in the active segment, which is not compacted.
@@ -19,20 +17,15 @@ final class CompactionLoad extends SoakLoad {
 
     private final SoakTopic topic;
     private final KeyHistory history = new KeyHistory();
-    private final BlockingProducer producer;
-    private final Random random;
-    private final Routine sending;
     private int writes;
 
     CompactionLoad(SoakCluster cluster, long seed) throws InterruptedException {
-        super("compaction", cluster);
-        random = new Random(seed);
+        super("compaction", cluster, seed);
         // A replica that is away for longer than `delete.retention.ms` may miss a tombstone, as in Apache Kafka.
         topic = new SoakTopic(cluster, "profiles", 1).create(SoakCluster.NODES, Map.of("cleanup.policy", "compact",
                 "segment.ms", "10000", "min.cleanable.dirty.ratio", "0.0001", "moldau.durability", "fsync",
                 "delete.retention.ms", "" + Polling.PATIENCE.multipliedBy(2).toMillis()));
-        producer = new BlockingProducer(cluster.bootstrap());
-        sending = repeat("the producer of keys", Duration.ofMillis(500), this::write);
+        startSending("the producer of keys", this::write);
     }
 
     private void write() throws InterruptedException {
@@ -57,13 +50,7 @@ final class CompactionLoad extends SoakLoad {
     }
 
     @Override
-    void stopSending() {
-        sending.stop();
-    }
-
-    @Override
-    SoakOutcome verify() throws InterruptedException {
-        sending.finish();
+    SoakOutcome verifySent() throws InterruptedException {
         var log = new TreeMap<Long, Update>();
         Polling.until("the compaction of " + topic.name(), () -> {
             log.clear();

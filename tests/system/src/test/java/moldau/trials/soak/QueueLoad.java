@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
@@ -19,7 +18,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /// Two workers of a share group. Some jobs are delayed, and some are released at their first delivery.
-final class QueueLoad extends SoakLoad {
+final class QueueLoad extends OneProducerLoad {
     private static final String GROUP = "workers";
     private static final String DUE_HEADER = "at";
     private static final int PARTITIONS = 3;
@@ -31,22 +30,17 @@ final class QueueLoad extends SoakLoad {
     private final SoakTopic topic;
     private final JobHistory history = new JobHistory();
     private final AtomicLongArray confirmed = new AtomicLongArray(PARTITIONS);
-    private final BlockingProducer producer;
-    private final Random random;
-    private final Routine sending;
     private final List<Routine> workers = new ArrayList<>();
     private int jobs;
 
     QueueLoad(SoakCluster cluster, long seed) throws InterruptedException {
-        super("queue", cluster);
-        random = new Random(seed);
+        super("queue", cluster, seed);
         topic = new SoakTopic(cluster, "jobs", PARTITIONS).create(SoakCluster.NODES, Map.of());
         cluster.configure(new ConfigResource(ConfigResource.Type.GROUP, GROUP), Map.of(
                 "share.auto.offset.reset", "earliest", "share.delivery.count.limit", "10",
                 "share.record.lock.duration.ms", "15000", "moldau.share.not.before.header", DUE_HEADER,
                 "moldau.share.retry.backoff.ms", "500"));
-        producer = new BlockingProducer(cluster.bootstrap());
-        sending = repeat("the producer of jobs", Duration.ofMillis(500), this::send);
+        startSending("the producer of jobs", this::send);
         for (int i = 0; i < WORKERS; i++) {
             var worker = new KafkaShareConsumer<>(Map.<String, Object>of("bootstrap.servers", cluster.bootstrap(),
                     "group.id", GROUP, "share.acknowledgement.mode", "explicit"),
@@ -96,13 +90,7 @@ final class QueueLoad extends SoakLoad {
     }
 
     @Override
-    void stopSending() {
-        sending.stop();
-    }
-
-    @Override
-    SoakOutcome verify() throws InterruptedException {
-        sending.finish();
+    SoakOutcome verifySent() throws InterruptedException {
         Polling.until("the share group to have no lag", () -> {
             requireAlive();
             var offsets = cluster.admin().listShareGroupOffsets(Map.of(GROUP, new ListShareGroupOffsetsSpec()))
