@@ -34,11 +34,13 @@ const lag = (it) =>
 
 function risks(mirror) {
   const behind = mirror.topics.filter((it) => it.lag !== 0);
+  const unlisted = mirror.topicCount - mirror.topics.length + Math.max(0, behind.length - RISKS_MAX);
   return h(
     'div.loss',
     {},
     h('p', {}, h('b', {}, 'Records that were not copied stay missing, and open transactions are aborted.')),
     behind.slice(0, RISKS_MAX).map((it) => h('p', {}, `${it.topic}: ${lag(it)}`)),
+    unlisted > 0 && h('p', {}, `${counted(unlisted, 'more topic')} may be behind.`),
     h('p', {}, 'The command lists every partition and every open transaction.'),
   );
 }
