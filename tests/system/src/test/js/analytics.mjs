@@ -119,6 +119,11 @@ await dashboard.getByLabel('Steps of the funnel').fill('/pricing, Signup')
 await dashboard.keyboard.press('Enter')
 await eventually(() => dashboard.locator('#funnel b').allTextContents(), ['2', '1'])
 
+await dashboard.getByRole('region', { name: 'Countries' }).getByText('Details').click()
+await dashboard.getByLabel('Search').fill('germ')
+await eventually(() => dashboard.locator('tbody td:first-child').allTextContents(), ['Germany'])
+await dashboard.getByLabel('Close').click()
+
 await dashboard.getByRole('button', { name: /^Czechia/ }).click()
 await eventually(figures, ['1', '1', '3', '3.00', '0%'])
 await dashboard.getByRole('region', { name: 'Pages' }).getByText('Details').click()
@@ -141,6 +146,10 @@ assert.deepEqual(await dashboard.locator('.tip b').allTextContents(), ['2', '–
 await dashboard.keyboard.press('Enter')
 await dashboard.getByText('Visitors per hour').waitFor()
 assert.deepEqual(await figures(), ['2', '2', '3', '1.50', '50%'])
+
+await dashboard.goto(new URL('?period=2001-01-01..2001-01-02&funnel=/,/pricing', dashboard.url()).href)
+await eventually(() => dashboard.locator('#funnel b').allTextContents(), ['–', '–'])
+await dashboard.getByRole('region', { name: 'Pages' }).getByText('No data for this period.').waitFor()
 
 assert.deepEqual(errors, [])
 await browser.close()

@@ -12,10 +12,10 @@ const REVENUE = { label: 'Revenue', of: (row) => row.cents / 100, format: decima
 let dimension, list, order, typing;
 let request = 0;
 
-function columns() {
+function columns(rows = list.rows) {
   const { visitors, visits, views, bounce, duration } = METRICS;
   const all = dimension === 'event' ? [visitors, EVENTS] : [visitors, visits, views, bounce, duration];
-  return list.rows.some((row) => row.cents) ? [...all, REVENUE] : all;
+  return rows.some((row) => row.cents) ? [...all, REVENUE] : all;
 }
 
 const sorted = (rows) => rows.toSorted((a, b) => order.of(b) - order.of(a));
@@ -43,12 +43,22 @@ function draw() {
     : list.count ? '' : 'No row matches.');
 }
 
+function countriesMatching(all, search) {
+  const rows = all.rows.filter(({ name }) =>
+    [name, rowName('country', name)].some((text) => text.toLowerCase().includes(search.toLowerCase())));
+  return { rows, count: rows.length };
+}
+
 /** Resolves to nothing if the request failed, or if a newer one has been made. */
 async function fetchList(limit) {
   const mine = ++request;
+  const search = $('details-search').value;
+  // The service knows a country only by its code. All countries fit into one answer, so the page searches them.
+  const isCountry = dimension === 'country';
   try {
-    const report = await ask('report', { lists: dimension, limit, search: $('details-search').value });
-    return mine === request ? report.lists[dimension] : null;
+    const report = await ask('report', { lists: dimension, limit, search: isCountry ? '' : search });
+    if (mine !== request) return null;
+    return isCountry ? countriesMatching(report.lists.country, search) : report.lists[dimension];
   } catch (failure) {
     put($('details-note'), `${failure.message}.`);
     return null;
@@ -68,8 +78,9 @@ const csvText = (text) => `"${text.replace(/^\s*[=+\-@]|^[\t\r]/, "'$&").replace
 async function exportCsv() {
   const all = list && await fetchList(ROWS_EXPORTED);
   if (!all) return;
-  const headings = columns().map((column) => column.label + (column === METRICS.duration ? ' (s)' : ''));
-  const figures = (row) => columns().map((column) => +column.of(row).toFixed(4));
+  const exported = columns(all.rows);
+  const headings = exported.map((column) => column.label + (column === METRICS.duration ? ' (s)' : ''));
+  const figures = (row) => exported.map((column) => +column.of(row).toFixed(4));
   const lines = [
     [DIMENSIONS[dimension][0], ...headings],
     ...sorted(all.rows).map((row) => [csvText(rowName(dimension, row.name)), ...figures(row)]),

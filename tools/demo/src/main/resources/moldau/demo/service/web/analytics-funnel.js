@@ -1,7 +1,7 @@
 /* How many visitors took each step of a funnel. The steps can be changed for any period, also in the past. */
 import { $, h, put } from './dom.js';
 import { choose } from './analytics-state.js';
-import { percent, whole } from './analytics-words.js';
+import { hasData, percent, whole } from './analytics-words.js';
 
 const STEPS_MAX = 8;
 let steps = [];
@@ -24,14 +24,15 @@ $('funnel-form').onsubmit = (event) => {
   choose({ funnel: typed.join(',') || null });
 };
 
-export function showFunnel({ funnel, total }) {
+export function showFunnel(report) {
+  const { funnel, total } = report;
   steps = funnel;
   const entered = funnel[0]?.visitors;
   const item = ({ step, visitors }, i) => {
     const before = i ? funnel[i - 1].visitors : visitors;
     return h('li', {},
       h('span.cut', { title: step }, step),
-      h('b', {}, whole(visitors)),
+      h('b', {}, whole(hasData(report) ? visitors : NaN)),
       h('div.column', { '--part': visitors / entered || 0, '--before': before / entered || 0 }),
       h('span.faint', {}, i ? before > 0 && `${percent(visitors / before)} of the step before`
         : visitors > 0 && visitors <= total.visitors && `${percent(visitors / total.visitors)} of visitors`));

@@ -2,7 +2,7 @@
 import { $, h, put } from './dom.js';
 import { showDetails } from './analytics-details.js';
 import { choose } from './analytics-state.js';
-import { DIMENSIONS, change, decimal, rowName, share, whole } from './analytics-words.js';
+import { DIMENSIONS, change, decimal, hasData, rowName, share, whole } from './analytics-words.js';
 
 const CARDS = [
   { title: 'Sources', dimensions: ['source', 'channel', 'campaign', 'medium'] },
@@ -34,6 +34,7 @@ function columns(dimension, report, rows) {
 
 function rowsOf(dimension, report) {
   const { rows } = report.lists[dimension];
+  if (!rows.length && !hasData(report)) return h('p.empty', {}, 'No data for this period.');
   if (!rows.length) return h('p.empty', {}, HINTS[dimension] ?? 'No visits in this period.');
   const shown = columns(dimension, report, rows);
   const row = (each) => h('button.line-item',

@@ -68,6 +68,9 @@ export const DIMENSIONS = {
   event: ['Custom event', 'Custom events'],
 };
 
+/** A period that ended before anything was counted, or has not begun, has no figures rather than zeros. */
+export const hasData = (report) => report.points.some((point) => point.visitors !== undefined);
+
 export function rowName(dimension, value) {
   if (value === '') return dimension === 'source' ? 'Direct' : 'Unknown';
   return dimension === 'country' && /^[A-Z]{2}$/.test(value) ? REGIONS.of(value) : value;

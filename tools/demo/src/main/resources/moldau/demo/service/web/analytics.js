@@ -5,7 +5,7 @@ import { showChart } from './analytics-chart.js';
 import { showFunnel } from './analytics-funnel.js';
 import { showLists } from './analytics-lists.js';
 import { ask, choose, chosen, filters, onChoice } from './analytics-state.js';
-import { DIMENSIONS, METRICS, calendar, capital, change, counted, rowName, whole } from './analytics-words.js';
+import { DIMENSIONS, METRICS, calendar, capital, change, counted, hasData, rowName, whole } from './analytics-words.js';
 
 const PERIODS = {
   '5m': 'Last 5 minutes', '30m': 'Last 30 minutes', '24h': 'Last 24 hours', today: 'Today', yesterday: 'Yesterday',
@@ -66,8 +66,7 @@ function drawChoice() {
 
 function drawMetrics() {
   const { total, previous } = report;
-  // A period that ended before anything was counted has no figures, rather than zeros.
-  const isKnown = report.points.some((point) => point.visitors !== undefined);
+  const isKnown = hasData(report);
   put($('metrics'), Object.entries(METRICS).map(([key, each]) => h('button.metric', {
     onclick: () => choose({ metric: key }),
     'aria-pressed': String(each === metric()),
@@ -76,7 +75,7 @@ function drawMetrics() {
   },
   h('span.label', {}, each.label),
   h('b', {}, each.format(isKnown ? each.of(total) : NaN)),
-  previous.comparable && change(each.of(total), each.of(previous.total), each.isRate))));
+  isKnown && previous.comparable && change(each.of(total), each.of(previous.total), each.isRate))));
 }
 
 function drawReport() {
