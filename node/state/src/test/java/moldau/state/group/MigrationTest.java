@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.state.group.common.GroupRecord;
+import moldau.state.group.common.Topics;
 import moldau.state.group.consumer.ConsumerLimits;
 import moldau.state.group.consumer.ConsumerProtocol;
 import moldau.wire.Errors;
@@ -65,6 +66,22 @@ final class MigrationTest {
 
         assertEquals("orders-2", m1.holds());
         assertEquals(Errors.NONE, stage.beat(classic, 2));
+    }
+
+    @Test
+    void aClassicMemberGetsItsPartitionsThoughTheirTopicIsDeletedForAMoment() {
+        String classic = classicMember("orders-0 orders-1 orders-2");
+        m1.join("orders");
+        assertEquals(2, rejoin(classic, "").generationId());
+        stage.kept.put(stage.id("orders"), new Topics.Kept("orders", 3));
+        stage.topics.remove("orders");
+
+        assertEquals("orders-0 orders-1", sync(classic, 2));
+
+        stage.kept.clear();
+        stage.topics.put("orders", 3);
+        m1.beat();
+        assertEquals(Errors.NONE, stage.beat(classic, 2), "the group has no reason to rebalance");
     }
 
     @Test

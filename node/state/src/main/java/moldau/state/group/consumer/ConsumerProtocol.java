@@ -72,17 +72,20 @@ public final class ConsumerProtocol {
     }
 
     /// What a member holds, for it to read.
+    ///
+    /// A topic that was just deleted is included. If it is undeleted before the group has noticed, no new epoch
+    /// follows, and the member would never hear of these partitions.
     static byte[] bytes(Held held, int version, Topics topics) {
         var rows = new ArrayList<ConsumerProtocolAssignment.TopicPartitions>();
         held.byTopic().forEach((topic, partitions) ->
-                add(rows, topics.name(topic), List.copyOf(partitions.keySet())));
+                add(rows, topics.lastName(topic), List.copyOf(partitions.keySet())));
         return bytes(rows, version);
     }
 
     static byte[] bytes(Assignment assignment, int version, Topics topics) {
         var rows = new ArrayList<ConsumerProtocolAssignment.TopicPartitions>();
         assignment.byTopic().forEach((topic, partitions) ->
-                add(rows, topics.name(topic), List.copyOf(partitions)));
+                add(rows, topics.lastName(topic), List.copyOf(partitions)));
         return bytes(rows, version);
     }
 
