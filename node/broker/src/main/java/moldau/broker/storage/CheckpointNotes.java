@@ -22,9 +22,10 @@ public final class CheckpointNotes {
     private final Map<TopicPartition, Long> forgotten = new HashMap<>();
     /// The same for start offsets. They outlive a truncation, or deleted records would come back after a crash.
     private final Map<TopicPartition, Long> replaced = new HashMap<>();
-    /// The start offsets from before the node started, of the logs that no event loop has noted since. A log can be
-    /// open for a minute before its own loop notes it, while the other loops already replace the file.
-    private final Map<TopicPartition, Long> inheritedStarts;
+    /// The offsets from before the node started, of the logs that no event loop has noted since. A log can be open for
+    /// a minute before its own loop notes it, while the other loops already replace the file. Without its start offset,
+    /// a log gets deleted records back. Without the cleaner's offset, a recovery takes compaction's gaps for corruption.
+    private final Map<Logs.Checkpoint, Map<TopicPartition, Long>> inherited = new EnumMap<>(Logs.Checkpoint.class);
     private long moment;
 
     /// What somebody noted at a moment.
@@ -32,8 +33,10 @@ public final class CheckpointNotes {
 
     CheckpointNotes(Logs logs, Logs.Inventory inventory) {
         this.logs = logs;
-        this.inheritedStarts = new HashMap<>(inventory.startOffsets());
-        inheritedStarts.keySet().retainAll(new HashSet<>(inventory.live()));
+        inherited.put(Logs.Checkpoint.LOG_START, new HashMap<>(inventory.startOffsets()));
+        inherited.put(Logs.Checkpoint.CLEANER, new HashMap<>(inventory.cleanerOffsets()));
+        var found = new HashSet<>(inventory.live());
+        for (Map<TopicPartition, Long> each : inherited.values()) each.keySet().retainAll(found);
         written.put(Logs.Checkpoint.RECOVERY_POINT, inventory.recoveryPoints());
         written.put(Logs.Checkpoint.LOG_START, inventory.startOffsets());
         written.put(Logs.Checkpoint.HIGH_WATERMARK, inventory.highWatermarks());
@@ -50,7 +53,12 @@ public final class CheckpointNotes {
         return new Note(0, offsets);
     }
 
-    /// Replaces a file; later notes of a log count more than earlier ones. A start offset of 0 is not written.
+    /// Whether [#write] itself keeps what an earlier life left in this file. It then leaves out offsets of 0.
+    public boolean inherits(Logs.Checkpoint kind) {
+        return inherited.containsKey(kind);
+    }
+
+    /// Replaces a file; later notes of a log count more than earlier ones.
     public synchronized void write(Logs.Checkpoint kind, Collection<Note> notes) {
         var all = new TreeMap<TopicPartition, Long>();
         for (Note note : notes) {
@@ -58,9 +66,9 @@ public final class CheckpointNotes {
                 if (isOf(kind, note.moment, name)) all.put(name, offset);
             });
         }
-        if (kind == Logs.Checkpoint.LOG_START) {
-            inheritedStarts.keySet().removeIf(all::containsKey);
-            all.putAll(inheritedStarts);
+        if (inherits(kind)) {
+            inherited.get(kind).keySet().removeIf(all::containsKey);
+            all.putAll(inherited.get(kind));
             all.values().removeIf(offset -> offset == 0);
         }
         logs.write(kind, all);
@@ -89,10 +97,8 @@ public final class CheckpointNotes {
 
     private void forget(TopicPartition name, List<Logs.Checkpoint> kinds) {
         forgotten.put(name, ++moment);
-        if (kinds.contains(Logs.Checkpoint.LOG_START)) {
-            replaced.put(name, moment);
-            inheritedStarts.remove(name);
-        }
+        if (kinds.contains(Logs.Checkpoint.LOG_START)) replaced.put(name, moment);
+        for (Logs.Checkpoint each : kinds) if (inherits(each)) inherited.get(each).remove(name);
         for (Logs.Checkpoint each : kinds) {
             if (!written.get(each).containsKey(name)) continue;
             var rest = new TreeMap<>(written.get(each));

@@ -66,8 +66,7 @@ public final class CheckpointWriter implements LogUpkeep.Notes {
         boolean isOwed = unwritten.remove(noteName);
         if (note.equals(shards.put(shard, note)) && !isOwed) return;
         var all = new ArrayList<CheckpointNotes.Note>();
-        // The directory's notes keep the earlier start offsets themselves, also those of logs that are open by now.
-        if (kind != Logs.Checkpoint.LOG_START) all.add(CheckpointNotes.found(directory.stillNoted(kind)));
+        if (!directory.noted().inherits(kind)) all.add(CheckpointNotes.found(directory.stillNoted(kind)));
         all.addAll(shards.values());
         try {
             directory.noted().write(kind, all);

@@ -158,8 +158,7 @@ public final class Compactor {
     private void note(LogDir directory) {
         Map<TopicPartition, Long> ends = new TreeMap<>();
         for (Partition each : shard.partitions()) {
-            boolean lies = each.directory().equals(directory) && each.log().syncedCleanEnd() > 0;
-            if (lies) ends.put(each.name(), each.log().syncedCleanEnd());
+            if (each.directory().equals(directory)) ends.put(each.name(), each.log().syncedCleanEnd());
         }
         notes.note(directory, Logs.Checkpoint.CLEANER, shard.loop().index(), ends);
     }

@@ -90,6 +90,22 @@ class CheckpointWriterTest {
     }
 
     @Test
+    void theCleanersOffsetOfAnOpenedLogIsKeptUntilTheLogIsCut() {
+        var opened = new TopicPartition("t", 0);
+        var other = new TopicPartition("u", 0);
+        disk.createDirectory(LogName.live(opened));
+        logs.write(Logs.Checkpoint.CLEANER, Map.of(opened, 21L));
+        DataDirectory found = DataDirectory.of(new Uuid(1, 1), disk, logs, new Logs(disk).takeInventory());
+        var writer = new CheckpointWriter(new DataDirectories(List.of(DIR.path()), List.of(DIR), List.of(found)),
+                world.work(), world.loops().data(0), (_, why) -> failures.add(why));
+        found.unopened().remove(opened);
+
+        assertEquals(Map.of(opened, 21L, other, 3L), after(writer, Logs.Checkpoint.CLEANER, 1, Map.of(other, 3L)));
+        found.noted().forgetWhatWasCut(opened);
+        assertEquals(Map.of(other, 4L), after(writer, Logs.Checkpoint.CLEANER, 1, Map.of(other, 4L)));
+    }
+
+    @Test
     void aTruncationDoesNotTakeAStartOutOfTheFile() {
         var truncated = new TopicPartition("t", 0);
         var other = new TopicPartition("u", 0);
@@ -113,11 +129,16 @@ class CheckpointWriterTest {
         assertEquals(Map.of(deleted, 30L, other, 3L), startsAfter(checkpoints, 1, Map.of(other, 3L)));
     }
 
-    /// Returns what the file holds after one event loop has noted these start offsets.
     private Map<TopicPartition, Long> startsAfter(CheckpointWriter writer, int loop, Map<TopicPartition, Long> starts) {
-        world.loops().data(0).post(() -> writer.note(DIR, Logs.Checkpoint.LOG_START, loop, starts));
+        return after(writer, Logs.Checkpoint.LOG_START, loop, starts);
+    }
+
+    /// Returns what the file holds after one event loop has noted these offsets.
+    private Map<TopicPartition, Long> after(
+            CheckpointWriter writer, Logs.Checkpoint kind, int loop, Map<TopicPartition, Long> offsets) {
+        world.loops().data(0).post(() -> writer.note(DIR, kind, loop, offsets));
         universe.run(SECOND);
-        return logs.read(Logs.Checkpoint.LOG_START);
+        return logs.read(kind);
     }
 
     @Test
