@@ -1,10 +1,12 @@
 package moldau.trials.simulation;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.Path;
 import moldau.base.sim.SimDisk;
+import moldau.client.TopicPartition;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.KeptTopic;
@@ -52,9 +54,24 @@ final class Undeleter {
         ClusterImage image = cluster.image();
         TopicImage topic = image == null ? null : image.topic(VICTIMS.get(fault.victim() % VICTIMS.size()));
         if (topic == null || topic.name().equals(Archive.NAME) && !archive.isWritten(topic.id())) return false;
+        for (int i = 0; i < topic.partitionCount(); i++) if (!hasLastingLog(topic, i)) return false;
         noticedAtNanos.put(topic.id(), stage.universe().nowNanos() + fault.lastsNanos());
         delete(topic.id(), false);
         return true;
+    }
+
+    /// An undelete is refused if a partition has no log on any broker, because nobody can tell whether the log had
+    /// records. A log that is not yet created, or that a power failure of all its brokers takes away, is such a case.
+    private boolean hasLastingLog(TopicImage topic, int index) {
+        var partition = new TopicPartition(topic.name(), index);
+        boolean mayAllLosePower = stage.profile().storage().fsync();
+        return topic.partition(index).replicas().toList().stream().map(cluster::machine).anyMatch(machine ->
+                machine.look(() -> {
+                    Machine.Home home = machine.home(partition, topic.id());
+                    Path file = home.directory().child("partition.metadata");
+                    return mayAllLosePower
+                            ? home.disk().readPlatter(file, 0, ByteBuffer.allocate(1)) > 0 : home.disk().exists(file);
+                }));
     }
 
     private void delete(Uuid id, boolean purge) {
