@@ -12,6 +12,7 @@ import moldau.broker.controller.ControllerChannel;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
+import moldau.log.Log;
 import moldau.log.Origin;
 import moldau.log.Producers;
 import moldau.state.cluster.ClusterDelta;
@@ -122,12 +123,27 @@ public final class MissedMarkers implements Component {
 
     /// @return whether the producer's transaction lacked a marker
     private boolean end(Partition partition, Producers.State producer) {
-        int beganIn = partition.log().epochAt(producer.transactionStart());
-        KeptTopic.Outcome outcome =
-                KeptTopics.outcome(shard.image(), partition.topicId(), producer.producerId(), beganIn);
-        if (outcome == null || outcome.producerEpoch() < producer.epoch()) return false;
+        KeptTopic.Outcome outcome = outcome(partition, producer, beganIn(partition.log(), producer));
+        if (outcome == null) return false;
         partition.append(new EndMarker(outcome.isCommitted(), Math.max(0, producer.coordinatorEpoch()))
                 .batch(producer.producerId(), outcome.producerEpoch(), shard.clock().wallMs()), Origin.COORDINATOR);
         return true;
+    }
+
+    /// The leader epoch of a transaction's first record. If that record is deleted, the log's first record stands in
+    /// for it, because no leader takes a record before it has written the missing markers.
+    ///
+    /// @return -1 if the log has no record left
+    private static int beganIn(Log log, Producers.State producer) {
+        long first = Math.max(producer.transactionStart(), log.earliestOffset());
+        return first < log.endOffset() ? log.epochAt(first) : -1;
+    }
+
+    /// The first outcome since that leader epoch whose producer epoch is not older than the open transaction.
+    private KeptTopic.Outcome outcome(Partition partition, Producers.State producer, int leaderEpoch) {
+        KeptTopic.Outcome next =
+                KeptTopics.outcome(shard.image(), partition.topicId(), producer.producerId(), leaderEpoch);
+        boolean isOlder = next != null && next.producerEpoch() < producer.epoch();
+        return isOlder ? outcome(partition, producer, next.beforeLeaderEpoch()) : next;
     }
 }
