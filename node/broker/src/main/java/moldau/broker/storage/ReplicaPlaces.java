@@ -167,7 +167,8 @@ public final class ReplicaPlaces {
         if (dirs.isComplete()) return false;
         // An earlier life may have ended before it could tell where it had made the log.
         if (wanted.directory().equals(Directories.UNASSIGNED)) return wanted.counts();
-        for (DataDirectory each : directories) if (isTold(each, wanted)) return false;
+        // A directory that failed after the start may hold the kept log of an undeleted topic.
+        for (DataDirectory each : directories) if (isTold(each, wanted)) return dirs.isOffline(each.disk().dir());
         return true;
     }
 

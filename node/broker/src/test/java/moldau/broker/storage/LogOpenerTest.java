@@ -21,10 +21,12 @@ import moldau.broker.config.TopicTuning;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Throttle;
 import moldau.broker.partition.Throttles;
+import moldau.log.KeptLog;
 import moldau.log.Log;
 import moldau.log.LogName;
 import moldau.log.LogSettings;
 import moldau.log.Logs;
+import moldau.log.OpeningHints;
 import moldau.log.Origin;
 import moldau.log.TopicPartition;
 import moldau.log.Workbench;
@@ -58,6 +60,7 @@ class LogOpenerTest {
     private final class Start {
         private final SimWorld world = host.boot(1);
         private final List<DataDirectory> found = new ArrayList<>();
+        private final DataDirectories dirs;
         private final LogOpener opener;
         private final Shard shard;
 
@@ -72,7 +75,7 @@ class LogOpenerTest {
                 var logs = new Logs(disk);
                 found.add(DataDirectory.of(id(each), disk, logs, logs.takeInventory()));
             }
-            var dirs = new DataDirectories(List.of("/a", "/b"), DIRS, found);
+            dirs = new DataDirectories(List.of("/a", "/b"), DIRS, found);
             opener = new LogOpener(dirs, 16, (_, why) -> {
                 throw why;
             });
@@ -144,6 +147,19 @@ class LogOpenerTest {
         start.opener.kept().saw(ClusterImage.EMPTY, 1);
 
         assertNull(start.open(TOPIC, A));
+    }
+
+    @Test
+    void noEmptyLogTakesThePlaceOfAKeptLogInADirectoryThatHasFailed() {
+        leave(A, TOPIC);
+        new KeptLog(TOPIC, NAME).takeFound(disk(A), LogName.live(NAME), OpeningHints.unclean(0));
+        disk(B);
+        var start = new Start();
+        start.dirs.failed(A);
+
+        assertNull(start.open(TOPIC, A));
+        assertEquals(List.of(LogName.Kind.DELETE), kinds(A));
+        assertEquals(List.of(), kinds(B));
     }
 
     @Test
