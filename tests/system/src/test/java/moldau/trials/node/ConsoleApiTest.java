@@ -57,20 +57,20 @@ class ConsoleApiTest {
     void pagesShowEachRecordOnceAndTheNewestFirst() throws IOException {
         long first = write("uneven", 1_000, 10);
 
-        List<List<Long>> pages = pages("uneven", 70);
+        List<Page> pages = pages("uneven", 70);
 
-        assertEquals(70, pages.getFirst().size());
-        assertEquals(newestFirst(first, 1_000), pages.stream().flatMap(List::stream).toList());
+        if (!pages.getFirst().isCutShort()) assertEquals(70, pages.getFirst().times().size());
+        assertNewestFirst(first, 1_000, pages);
     }
 
     @Test
     void aPageOfLargeRecordsIsShorterAndLosesNone() throws IOException {
         long first = write("large", 150, 100_000);
 
-        List<List<Long>> pages = pages("large", 1_000);
+        List<Page> pages = pages("large", 1_000);
 
         assertTrue(pages.size() >= 3, pages.size() + " pages");
-        assertEquals(newestFirst(first, 150), pages.stream().flatMap(List::stream).toList());
+        assertNewestFirst(first, 150, pages);
     }
 
     @Test
@@ -120,29 +120,30 @@ class ConsoleApiTest {
         return first;
     }
 
-    private static List<Long> newestFirst(long first, int count) {
-        return LongStream.range(first, first + count).boxed().toList().reversed();
+    /// @param times of the records
+    /// @param isCutShort the console ends a search after three seconds with what it has, and a later page then has
+    ///     newer records of the partitions that it did not reach
+    private record Page(List<Long> times, boolean isCutShort) {}
+
+    private static void assertNewestFirst(long first, int count, List<Page> pages) {
+        List<Long> all = LongStream.range(first, first + count).boxed().toList();
+        List<Long> shown = pages.stream().flatMap(each -> each.times().stream()).toList();
+        assertEquals(all, shown.stream().sorted().toList());
+        for (Page each : pages) assertEquals(each.times().stream().sorted().toList().reversed(), each.times());
+        if (pages.stream().noneMatch(Page::isCutShort)) assertEquals(all.reversed(), shown);
     }
 
-    /// The times of the records on each page.
-    private static List<List<Long>> pages(String topic, int count) throws IOException {
-        var pages = new ArrayList<List<Long>>();
+    private static List<Page> pages(String topic, int count) throws IOException {
+        var pages = new ArrayList<Page>();
         String next = "";
         do {
-            JsonNode page = search("/api/topics/" + topic + "/records?count=" + count + "&next=" + next);
-            pages.add(page.get("records").findValues("at").stream().map(JsonNode::asLong).toList());
+            long began = System.nanoTime();
+            JsonNode page = get("/api/topics/" + topic + "/records?count=" + count + "&next=" + next);
+            pages.add(new Page(page.get("records").findValues("at").stream().map(JsonNode::asLong).toList(),
+                    System.nanoTime() - began >= Duration.ofSeconds(3).toNanos()));
             next = page.path("next").asText("");
         } while (!next.isEmpty());
         return pages;
-    }
-
-    /// The console ends a search after three seconds with what it has, so a page that took so long is asked for again.
-    private static JsonNode search(String path) throws IOException {
-        for (int tries = 1; ; tries++) {
-            long began = System.nanoTime();
-            JsonNode page = get(path);
-            if (System.nanoTime() - began < Duration.ofSeconds(3).toNanos() || tries == 5) return page;
-        }
     }
 
     private static JsonNode get(String path) throws IOException {

@@ -44,6 +44,8 @@ class TransactionAnswersTest {
         int[] ports = {FreePort.next(), FreePort.next()};
         return Member.both(make, 1, ports, home.resolve(make.toString()), Format.Quorum.None.FIXED, Map.of(
                 "controller.quorum.voters", "1@127.0.0.1:" + ports[1],
+                // The records have timestamps of 1970, so the first retention check would delete them.
+                "log.retention.ms", "-1",
                 "offsets.topic.replication.factor", "1", "transaction.state.log.num.partitions", "4",
                 "transaction.state.log.replication.factor", "1", "transaction.state.log.min.isr", "1"));
     }
