@@ -309,7 +309,7 @@ class BadInputTest {
 
     private static ByteBuffer batch(byte[] value, Codec codec) {
         try (var builder = new BatchBuilder()) {
-            builder.append(1, null, value);
+            builder.append(System.currentTimeMillis(), null, value);
             return builder.build(Head.DEFAULT.withCompression(Compression.of(codec)));
         }
     }

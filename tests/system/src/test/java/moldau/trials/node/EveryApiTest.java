@@ -70,7 +70,7 @@ class EveryApiTest {
     static List<ByteBuffer> batches() {
         return Stream.of(Codec.NONE, Codec.LZ4).map(codec -> {
             try (var builder = new BatchBuilder()) {
-                builder.append(1, null, "value".getBytes(StandardCharsets.UTF_8));
+                builder.append(System.currentTimeMillis(), null, "value".getBytes(StandardCharsets.UTF_8));
                 ByteBuffer batch = builder.build(Head.DEFAULT.withCompression(Compression.of(codec)));
                 byte[] bytes = new byte[batch.remaining()];
                 batch.duplicate().get(bytes);
