@@ -82,7 +82,7 @@ public final class ReplicaPlaces {
     /// @throws Unreadable
     synchronized DataDirectory choose(LogOpener.Wanted wanted, long nowMs) {
         DataDirectory found = found(wanted, nowMs);
-        if (found == null && mayLieOffline(wanted)) return null;
+        if (mayLieOffline(wanted) && (found == null || isNamesake(found, wanted))) return null;
         if (found != null) return found;
         DataDirectory wish = wishes.get(wanted.name());
         DataDirectory chosen = wish != null && !dirs.isOffline(wish.disk().dir()) ? wish : forNew(wanted);
@@ -141,6 +141,11 @@ public final class ReplicaPlaces {
         return isOf && end(one, wanted, nowMs).isAfter(end(other, wanted, nowMs));
     }
 
+    /// Whether the log that was found there is of another topic, so that an empty log would take its place.
+    private static boolean isNamesake(DataDirectory directory, LogOpener.Wanted wanted) {
+        return directory.unopened().contains(wanted.name()) && !isOf(directory, wanted);
+    }
+
     private static boolean isTold(DataDirectory directory, LogOpener.Wanted wanted) {
         return directory.id().equals(wanted.directory());
     }
@@ -183,6 +188,8 @@ public final class ReplicaPlaces {
 
     /// A cordoned directory is better than none: the controller has decided that the replica comes here.
     private boolean isBetter(int one, int other) {
+        boolean isOffline = dirs.isOffline(directories[one].disk().dir());
+        if (isOffline != dirs.isOffline(directories[other].disk().dir())) return !isOffline;
         boolean isOpen = dirs.takesReplicas(directories[one].disk().dir());
         if (isOpen != dirs.takesReplicas(directories[other].disk().dir())) return isOpen;
         return held[one] < held[other];

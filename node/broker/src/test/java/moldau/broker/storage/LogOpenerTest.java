@@ -163,6 +163,23 @@ class LogOpenerTest {
     }
 
     @Test
+    void noEmptyLogTakesThePlaceOfAnotherTopicsLogWhileItsOwnDirectoryIsOffline() {
+        leave(B, OTHER);
+
+        assertNull(new Start(List.of(B)).open(TOPIC, A));
+    }
+
+    @Test
+    void aNewLogAvoidsADirectoryThatHasFailedSinceTheStart() {
+        disk(A);
+        disk(B);
+        var start = new Start();
+        start.dirs.failed(A);
+
+        assertEquals(B, start.open(TOPIC, Directories.UNASSIGNED).directory().disk().dir());
+    }
+
+    @Test
     void aLogIsFoundWhereItIs() {
         leave(B, TOPIC);
 
