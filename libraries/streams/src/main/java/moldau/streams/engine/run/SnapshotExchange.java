@@ -254,6 +254,7 @@ final class SnapshotExchange implements SnapshotSource {
             application.directory().wipe(task);
             throw new ProcessorStateException("A snapshot cannot be moved into " + own + ": " + failure, failure);
         }
+        StoreAge.replaced(own, fetched.asOfMs());
         synchronized (this) {
             installedAtMs.put(task, application.world().clock().nowMs());
             syncs.put(task, submit(() -> sync(task, files)));

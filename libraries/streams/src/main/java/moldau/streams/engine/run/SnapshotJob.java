@@ -61,7 +61,8 @@ final class SnapshotJob implements Runnable {
     private long furthest;
 
     /// @param topicIds of the task's changelogs
-    record Fetched(SnapshotOffer offer, Map<String, String> topicIds) {}
+    /// @param asOfMs when its stores were up to date, by the wall clock, or [StoreAge#CURRENT]
+    record Fetched(SnapshotOffer offer, Map<String, String> topicIds, long asOfMs) {}
 
     /// @param changelogs by store
     /// @param inputs of the task, which may be changelogs too
@@ -180,7 +181,7 @@ final class SnapshotJob implements Runnable {
             call.take(offer, exchange.folder().incoming(task), count -> came(count, bytes));
             exchange.folder().verifyIncoming(task, offer);
             LOG.info("Task {} received its snapshot in {} ms", task, clock.nowMs() - sinceMs);
-            return new Fetched(offer, ids);
+            return new Fetched(offer, ids, StoreAge.CURRENT);
         } finally {
             exchange.turns().release();
         }
@@ -199,7 +200,7 @@ final class SnapshotJob implements Runnable {
             String objection = objection(each.offer(), ids);
             if (objection == null) objection = staleness(each);
             if (objection == null) objection = take(each);
-            if (objection == null) return new Fetched(each.offer(), ids);
+            if (objection == null) return new Fetched(each.offer(), ids, asOfMs(each));
             LOG.info("Task {} does not use the snapshot of {} in {}: {}", task, Instant.ofEpochMilli(each.wallMs()),
                     archive, objection);
         }
@@ -231,9 +232,7 @@ final class SnapshotJob implements Runnable {
     /// @return null if the changelogs still have all deletions since the snapshot
     private String staleness(ArchivedSnapshot snapshot) {
         TombstoneRetention retention = new TombstoneRetention(application.admin(), changelogs.values());
-        // Its stores are as of the commit before it.
-        long ageMs = clock.wallMs() - snapshot.wallMs()
-                + Math.min(application.config().commitIntervalMs(), TaskLoop.NEVER_MS);
+        long ageMs = clock.wallMs() - asOfMs(snapshot);
         for (SnapshotOffer.Store each : snapshot.offer().stores()) {
             String topic = changelogs.get(each.name()).topic();
             if (!retention.isKnown(topic)) {
@@ -244,6 +243,11 @@ final class SnapshotJob implements Runnable {
             }
         }
         return null;
+    }
+
+    /// The stores of a snapshot are as of the commit before it.
+    private long asOfMs(ArchivedSnapshot snapshot) {
+        return snapshot.wallMs() - Math.min(application.config().commitIntervalMs(), TaskLoop.NEVER_MS);
     }
 
     private void came(long count, long all) {

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class StoreAge {
     private static final Logger LOG = LoggerFactory.getLogger(StoreAge.class);
     private static final String PREFIX = "moldau-behind-since-";
-    private static final long CURRENT = Long.MAX_VALUE;
+    static final long CURRENT = Long.MAX_VALUE;
 
     private final Path directory;
     /// The offsets up to which the stores have to read before they count as current.
@@ -36,7 +36,15 @@ final class StoreAge {
         this.sinceMs = nowMs - unusedMs;
         List<File> notes = notes(directory);
         for (File each : notes) sinceMs = Math.min(sinceMs, Long.parseLong(each.getName().substring(PREFIX.length())));
-        if (notes.isEmpty()) note();
+        if (notes.isEmpty()) note(directory, sinceMs);
+    }
+
+    /// Tells that the stores in a directory have been replaced by a snapshot, whose files are new whatever its age.
+    ///
+    /// @param sinceMs when the snapshot was up to date, or [#CURRENT]
+    static void replaced(Path directory, long sinceMs) {
+        deleteNotes(directory);
+        if (sinceMs != CURRENT) note(directory, sinceMs);
     }
 
     /// Whether the stores in a directory have yet to catch up. Callable from any thread.
@@ -49,7 +57,7 @@ final class StoreAge {
         return found == null ? List.of() : List.of(found);
     }
 
-    private void note() {
+    private static void note(Path directory, long sinceMs) {
         if (!Files.isDirectory(directory)) return;
         try {
             Files.write(directory.resolve(PREFIX + Math.max(0, sinceMs)), new byte[0]);
@@ -63,7 +71,7 @@ final class StoreAge {
         isChecked = false;
         if (sinceMs != CURRENT) return;
         sinceMs = nowMs;
-        note();
+        note(directory, sinceMs);
     }
 
     /// Whether the stores may read on without another look at their age.
@@ -100,6 +108,10 @@ final class StoreAge {
         ends.clear();
         if (sinceMs == CURRENT) return;
         sinceMs = CURRENT;
+        deleteNotes(directory);
+    }
+
+    private static void deleteNotes(Path directory) {
         for (File each : notes(directory)) {
             if (!each.delete()) LOG.warn("{} could not be deleted, so the state will seem older than it is", each);
         }

@@ -205,9 +205,11 @@ final class Tasks {
                 application.directory().unlock(id, this);
                 return;
             }
+            boolean isCurrent = snapshot == SnapshotExchange.Outcome.INSTALLED
+                    && !StoreAge.isBehind(application.directory().of(id));
             age = new StoreAge(application.directory().of(id), application.directory().unusedMs(id),
                     application.world().clock().wallMs());
-            if (snapshot == SnapshotExchange.Outcome.INSTALLED) age.caughtUp();
+            if (isCurrent) age.caughtUp();
             task = new StreamTask(id, sub, inputs, around.withOutput(sender.of(id, changelogs)));
             task.open();
         } catch (Throwable failure) {
