@@ -32,6 +32,9 @@ import moldau.wire.mirror.TopicMirror;
 /// topic up again after an interruption.
 public final class Restore {
     static final String MARK = TopicSettings.MOLDAU_RESTORE_FROM.key();
+    /// Begins the mark of an existing topic until its leaders have said that it is empty. Any record in a topic with
+    /// such a mark is a producer's.
+    private static final String UNCHECKED = "unchecked:";
 
     private final Admin admin;
     private final BackupStore store;
@@ -125,17 +128,22 @@ public final class Restore {
         MetadataResponse.Topic existing = admin.topic(wanted.name());
         if (existing == null) return Found.NOTHING;
         String mark = StateBackup.own(admin.configs(Admin.TOPIC, wanted.name(), null), StateBackup.OF_TOPIC).get(MARK);
-        if (mark != null && !mark.equals(wanted.configs().get(MARK))) {
+        boolean isUnchecked = uncheckedMark(wanted).equals(mark);
+        if (mark != null && !isUnchecked && !mark.equals(wanted.configs().get(MARK))) {
             // Even --skip-existing must not pass over it, because it is incomplete and refuses producers.
             throw BackupFailure.refused("topic " + wanted.name() + " is partly restored from "
                     + Printable.escape(mark.replaceFirst("^\\S+ of ", ""))
                     + ". Finish that restore with the same --backup or --until, or delete the topic");
         }
         if (existing.partitions().size() != wanted.partitions()) return null;
-        if (mark != null) return Found.INTERRUPTED_RESTORE;
+        if (mark != null) return isUnchecked ? Found.EMPTY_TOPIC : Found.INTERRUPTED_RESTORE;
         boolean isEmpty = admin.offsets(admin.partitions(wanted.name()), Admin.LATEST).values().stream()
                 .allMatch(end -> end == 0);
         return isEmpty ? Found.EMPTY_TOPIC : null;
+    }
+
+    private static String uncheckedMark(Admin.NewTopic wanted) {
+        return UNCHECKED + wanted.configs().get(MARK);
     }
 
     private static List<Admin.ConfigOp> changes(Map<String, String> configs) {
@@ -185,13 +193,14 @@ public final class Restore {
     private List<Job> prepare(Target target) {
         if (target.found == Found.NOTHING) return jobs(target, admin.createTopic(target.wanted, false).topicId());
         String name = target.wanted.name();
-        admin.alterConfigs(Admin.TOPIC, name, changes(Map.of(MARK, target.wanted.configs().get(MARK))));
+        if (target.found == Found.EMPTY_TOPIC) {
+            admin.alterConfigs(Admin.TOPIC, name, changes(Map.of(MARK, uncheckedMark(target.wanted))));
+        }
         MetadataResponse.Topic existing = admin.topic(name);
         if (existing == null) throw deleted(name);
         List<Job> jobs = jobs(target, existing.topicId());
         if (target.found == Found.EMPTY_TOPIC
                 && !jobs.stream().allMatch(it -> atLeader(it, PartitionRestore::isEmpty))) {
-            // With the mark, the next restore would take those records for its own, and leave out as many.
             unmark(target);
             throw BackupFailure.refused("a producer wrote to topic " + name + " as the restore began. Stop the"
                     + " producer and delete the topic, or restore under another name with --as");

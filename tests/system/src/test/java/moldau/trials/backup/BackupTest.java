@@ -246,6 +246,40 @@ class BackupTest {
     }
 
     @Test
+    void aRestoreThatFailedBeforeItsCheckChecksAgain() {
+        site.run("topic", "create", "late", "late-back", "calm", "calm-back");
+        for (String each : List.of("late", "calm")) site.write(each, "one", "two");
+        backUp("late|calm");
+        // This user may mark a topic, but may not ask its leader whether it is empty.
+        site.admin.users().set("marker", ScramMechanism.SHA_512, 4096, new Secret("secret"));
+        site.run("acl", "grant", "marker", "describe-configs", "cluster");
+        failAfterTheMark("late", () -> site.write("late-back", "of a producer"));
+        failAfterTheMark("calm", () -> {});
+
+        Said said = restore("late");
+
+        assertEquals(List.of("0 of a producer"), site.values("late-back"));
+        assertTrue(said.exit() == 1 && said.err().contains("a producer wrote to topic late-back"), said::toString);
+        assertEquals(0, restore("calm").exit());
+        assertEquals(List.of("0 one", "1 two"), site.values("calm-back"));
+    }
+
+    private void failAfterTheMark(String topic, Runnable beforeTheMark) {
+        String target = topic + "-back";
+        site.run("acl", "grant", "marker", "all", "topic", target);
+        try (Admin marker = Admin.open(site.as("marker", "secret"))) {
+            withStore(store -> {
+                var restore = new Restore(marker, store, RestorePlan.of(store, null).only(Pattern.compile(topic)),
+                        new Restore.Options(target, -1, Map.of(), false), _ -> {});
+                beforeTheMark.run();
+                assertEquals(Errors.CLUSTER_AUTHORIZATION_FAILED,
+                        assertThrows(Refused.class, () -> restore.run(_ -> {})).code());
+            });
+        }
+        Site.await("the mark", () -> site.run("topic", "describe", target).contains("moldau.restore.from"));
+    }
+
+    @Test
     void aTopicKeepsTheRetentionThatItHadFromItsBrokers() {
         site.run("topic", "create", "lasting");
         setDefaultRetention(Admin.ConfigOp.SET, "-1");
