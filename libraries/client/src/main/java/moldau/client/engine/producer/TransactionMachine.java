@@ -65,6 +65,7 @@ final class TransactionMachine {
     private Call unheard;
     /// The same, while it has no result.
     private Call running;
+    private boolean isStopped;
 
     private long producerId = Batch.NO_PRODUCER_ID;
     private short producerEpoch = Batch.NO_PRODUCER_EPOCH;
@@ -85,6 +86,8 @@ final class TransactionMachine {
     private boolean isAnnounced;
     /// Whether it was asked to commit: no record may follow.
     private boolean isSealed;
+    /// Whether another producer began it, so that this one does not know what takes part.
+    private boolean isResumed;
 
     /// One question at a time, so that none overtakes another.
     private Question asked;
@@ -110,11 +113,16 @@ final class TransactionMachine {
         return start(Call.Kind.INIT, Stage.INITIALIZING);
     }
 
-    /// Makes this a producer that has not been initialized, under another transactional id or the same.
+    /// Makes this a producer that has not been initialized, under another transactional id or the same. A refused
+    /// commit does not prevent that, because it leaves no record on its way. Flink then goes on with its next id.
     ///
     /// @param keepsEpoch whether all transactions share the epoch that [#init] gets, as before KIP-890. Only an abort
     ///     that drops records then renews the epoch.
     void startOver(String transactionalId, boolean keepsEpoch) {
+        if (stage == Stage.FATAL && isSealed && !isStopped) {
+            failure = null;
+            ready();
+        }
         checkUsable("A change of the transactional id");
         if (stage != Stage.NEW && stage != Stage.READY) {
             throw new IllegalStateException("The transactional id cannot change while a transaction is open");
@@ -135,6 +143,7 @@ final class TransactionMachine {
         hasOwnEpoch = false;
         isEpochSpoilt = false;
         isAnnounced = true;
+        isResumed = true;
         effects.add(new Renumber(producerId, producerEpoch));
         stage = Stage.OPEN;
     }
@@ -185,6 +194,7 @@ final class TransactionMachine {
 
     /// The producer is closed, whatever is open.
     void stop(RuntimeException why) {
+        isStopped = true;
         fail(why, true);
     }
 
@@ -426,7 +436,7 @@ final class TransactionMachine {
 
     private void endRefused(boolean isCommit, short error, RuntimeException why) {
         boolean findsNone = error == Errors.INVALID_TXN_STATE;
-        if (!isCommit && findsNone && !hasOwnEpoch && partitions.isEmpty() && groups.isEmpty()) {
+        if (!isCommit && findsNone && !hasOwnEpoch && !isResumed && partitions.isEmpty() && groups.isEmpty()) {
             // What should have begun the transaction has not arrived, so far.
             stage = Stage.RENEWING;
             return;
@@ -454,6 +464,7 @@ final class TransactionMachine {
         groups.clear();
         isAnnounced = false;
         isSealed = false;
+        isResumed = false;
         finish(null);
     }
 }
