@@ -28,6 +28,7 @@ const visitor = (userAgent, country) => tab({ userAgent, extraHTTPHeaders: count
 async function reported (page, action) {
   const [response] = await Promise.all([page.waitForResponse('**/stats/event'), action()])
   assert.equal(response.status(), 202)
+  assert.equal(response.request().headers().referer, at('shop'))
 }
 
 async function eventually (read, expected) {

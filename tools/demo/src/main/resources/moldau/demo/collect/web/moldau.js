@@ -20,11 +20,13 @@
 
   function send(more) {
     const body = new URLSearchParams({ u: address(), r: referrer, ...more });
+    /* By default, a request to the page's own origin would have the whole query in its Referer. */
+    const referrerPolicy = 'strict-origin';
     if (!window.fetch) {
-      new Image().src = `${new URL('i.gif', script.src)}?${body}`;
+      Object.assign(new Image(), { referrerPolicy }).src = `${new URL('i.gif', script.src)}?${body}`;
       return;
     }
-    const request = { method: 'POST', body, keepalive: true, mode: 'no-cors', credentials: 'omit' };
+    const request = { method: 'POST', body, keepalive: true, mode: 'no-cors', credentials: 'omit', referrerPolicy };
     fetch(new URL('event', script.src), request).catch(() => {});
   }
 
