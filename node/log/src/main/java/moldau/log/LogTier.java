@@ -50,7 +50,9 @@ public final class LogTier {
 
     /// The start offset that this replica confirms to others. For a tiered log it survives a crash.
     public long confirmedStart() {
-        return log.settings().tiering().isOn() ? Math.min(flushedStart, deletedBefore) : log.startOffset();
+        if (log.settings().tiering().isOn()) return Math.min(flushedStart, deletedBefore);
+        // An undeleted or formerly tiered log has the file too, which overrules the checkpoint after a crash.
+        return storedStart != TierStartFile.NONE && flushedStart < deletedBefore ? flushedStart : log.startOffset();
     }
 
     /// All of the local log below is known to be in the tier.

@@ -50,6 +50,18 @@ final class TieredLogStartTest extends TieredLogFixture {
     }
 
     @Test
+    void aLogThatIsNoLongerTieredConfirmsAStartOnlyWhenItsFileHasIt() {
+        fill();
+        tend();
+        log.settings(TIERED.withTiering(Tiering.OFF));
+        long start = log.startOffset() + 1;
+        log.raiseStart(start);
+        assertEquals(0, log.tier().confirmedStart());
+        Written.flush(log);
+        assertEquals(start, log.tier().confirmedStart());
+    }
+
+    @Test
     void whatApacheKafkaLeavesInTheCheckpointNeitherRaisesNorLowersTheStart() {
         fill();
         log.raiseStart(2);
