@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.Network;
+import moldau.base.Task;
 import moldau.base.World;
 import moldau.base.metrics.Readings;
 import moldau.base.settings.Settings;
@@ -275,6 +276,11 @@ final class BrokerLoop {
             @Override
             public void told(Partition partition) {
                 reports.look(partition);
+            }
+
+            @Override
+            public void checkpointStarts(Task written) {
+                upkeep.checkpointStarts(written);
             }
 
             @Override

@@ -22,6 +22,9 @@ public interface FutureReplica {
     /// Something was written to the log.
     void written();
 
+    /// The log's start offset rose.
+    void startRose();
+
     /// More of the log is synced, and of a twin as well.
     void synced();
 

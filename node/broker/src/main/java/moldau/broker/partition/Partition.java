@@ -527,6 +527,7 @@ public final class Partition {
     private void startAt(long offset) {
         long before = log.earliestOffset();
         log.raiseStart(offset);
+        if (move != null) move.startRose();
         if (log.tier().isStartUnflushed()) syncing.now();
         if (log.earliestOffset() == before || log.settings().tiering().isOn()) return;
         checkpointedStart = Math.min(checkpointedStart, before);

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import moldau.log.LogName;
 import moldau.log.Logs;
 import moldau.log.TopicPartition;
 
@@ -36,6 +37,7 @@ public final class CheckpointNotes {
         inherited.put(Logs.Checkpoint.LOG_START, new HashMap<>(inventory.startOffsets()));
         inherited.put(Logs.Checkpoint.CLEANER, new HashMap<>(inventory.cleanerOffsets()));
         var found = new HashSet<>(inventory.live());
+        inventory.future().forEach(copy -> found.add(LogName.parse(copy.name()).partition()));
         for (Map<TopicPartition, Long> each : inherited.values()) each.keySet().retainAll(found);
         written.put(Logs.Checkpoint.RECOVERY_POINT, inventory.recoveryPoints());
         written.put(Logs.Checkpoint.LOG_START, inventory.startOffsets());

@@ -41,6 +41,10 @@ final class LogMove implements FutureReplica {
     /// Something of it is under way elsewhere.
     boolean busy;
     boolean ended;
+    /// How often the copy became a twin.
+    int twinnings;
+    /// A sync that ends from now on leaves the log's start offset in the new directory.
+    boolean isStartStored;
     /// How often the log made way for the copy.
     int departures;
     /// The controller is being told that the replica lies in the new directory.
@@ -82,6 +86,11 @@ final class LogMove implements FutureReplica {
     @Override
     public void written() {
         moves.written(this);
+    }
+
+    @Override
+    public void startRose() {
+        if (isTwin()) Succession.follow(copy, partition.log());
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import moldau.base.LogDir;
 import moldau.base.Path;
 import moldau.base.Random;
+import moldau.base.Task;
 import moldau.base.fault.DiskFault;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
@@ -39,6 +40,9 @@ public final class LogMoves implements Component {
     public interface Listener {
         /// Another directory is to be told to the controller: [Partition#toldDirectory].
         void told(Partition partition);
+
+        /// Writes the start offsets of all logs and twins into their directories, and then runs `written`.
+        void checkpointStarts(Task written);
 
         /// The partition's log lies elsewhere now.
         void moved(Partition partition, LogDir before);

@@ -55,7 +55,22 @@ final class MoveHandover {
             return;
         }
         move.phase = LogMove.Phase.TWIN;
+        storeStart(move);
         move.partition.sync();
+    }
+
+    /// The new directory must have the start offset before the log makes way, or a crash would bring deleted records
+    /// back (I67). It gets the offset by its checkpoint, and a tiered copy gets it by the next sync.
+    private void storeStart(LogMove move) {
+        int twinning = ++move.twinnings;
+        move.isStartStored = move.partition.log().tier().deletedBefore() == 0;
+        if (move.isStartStored) return;
+        move.startRose();
+        moves.listener().checkpointStarts(() -> {
+            if (moves.isStopped() || move.ended) return;
+            move.partition.syncing().whenIdle(() -> move.isStartStored |= move.twinnings == twinning);
+            move.partition.sync();
+        });
     }
 
     private boolean isAssigned(LogMove move) {
@@ -84,7 +99,7 @@ final class MoveHandover {
 
     /// More of both logs of a twin is on the platter.
     void synced(LogMove move) {
-        if (move.phase != LogMove.Phase.TWIN || moves.isStopped()) return;
+        if (move.phase != LogMove.Phase.TWIN || moves.isStopped() || !move.isStartStored) return;
         Log log = move.partition.log();
         boolean asSafe = move.copy.recoveryPoint() >= log.recoveryPoint() && move.copy.isSettled();
         if (asSafe) move.partition.syncing().whenIdle(() -> leave(move));

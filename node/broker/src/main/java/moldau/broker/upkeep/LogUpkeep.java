@@ -15,6 +15,7 @@ import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerLogSettings;
 import moldau.broker.config.ReplicationSettings;
 import moldau.broker.partition.Component;
+import moldau.broker.partition.FutureReplica;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.storage.AssignedPartitions;
@@ -196,11 +197,16 @@ public final class LogUpkeep implements Component {
         var starts = new LinkedHashMap<Partition, Long>();
         for (Partition each : risen) starts.put(each, each.log().tier().deletedBefore());
         risen.clear();
-        noteStartOffsets();
-        notes.whenWritten(shard.loop(), () -> {
+        checkpointStarts(() -> {
             starts.forEach(Partition::startCheckpointed);
             noteRisenStarts();
         });
+    }
+
+    /// Notes all start offsets, and runs `written` when they are on disk or have found the disk full.
+    public void checkpointStarts(Task written) {
+        noteStartOffsets();
+        notes.whenWritten(shard.loop(), written);
     }
 
     private void noteStartOffsets() {
@@ -215,6 +221,11 @@ public final class LogUpkeep implements Component {
             var of = byDirectory.computeIfAbsent(partition.directory(), _ -> new TreeMap<>());
             long value = offset.of(partition);
             if (value >= 0) of.put(partition.name(), value);
+            // After a crash, a twin can be opened in place of its log.
+            if (kind == Logs.Checkpoint.LOG_START && value > 0 && partition.move() instanceof FutureReplica move
+                    && move.isTwin() && byDirectory.containsKey(move.logDir())) {
+                byDirectory.get(move.logDir()).put(partition.name(), value);
+            }
         }
         byDirectory.forEach((directory, offsets) -> notes.note(directory, kind, shard.loop().index(), offsets));
     }

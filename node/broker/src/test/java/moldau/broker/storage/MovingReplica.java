@@ -24,6 +24,8 @@ import moldau.broker.partition.Shards;
 import moldau.broker.partition.Throttle;
 import moldau.broker.partition.Throttles;
 import moldau.broker.partition.Waiter;
+import moldau.broker.upkeep.CheckpointWriter;
+import moldau.broker.upkeep.LogUpkeep;
 import moldau.log.LogName;
 import moldau.log.LogSettings;
 import moldau.log.Logs;
@@ -57,6 +59,9 @@ abstract class MovingReplica {
     static final int RECORDS = 40;
     static final long BETWEEN_NANOS = 400_000;
     static final long PATIENCE_NANOS = 60_000_000_000L;
+    private static final long HOUR_MS = 3_600_000;
+    private static final LogUpkeep.Pace RARELY =
+            new LogUpkeep.Pace(HOUR_MS, HOUR_MS, HOUR_MS, HOUR_MS, HOUR_MS, HOUR_MS, HOUR_MS, HOUR_MS);
 
     private final ClusterFold metadata = new ClusterFold(ClusterImage.EMPTY);
     Universe universe = new Universe(11, Weather.CALM);
@@ -85,6 +90,7 @@ abstract class MovingReplica {
         final LogMoves moves;
         private final AssignedPartitions assigned;
         final DataDirectories dirs;
+        final LogUpkeep upkeep;
         int appended;
 
         Life(int epoch) {
@@ -106,6 +112,9 @@ abstract class MovingReplica {
             var shards = new Shards(new Shard[] {shard});
             assigned = new AssignedPartitions(new BrokerIncarnation(BROKER, () -> 1), shard, shards, opener, moves,
                     (_, _) -> tuning(), new Components());
+            var checkpoints = new CheckpointWriter(dirs, world.work(), shard.loop(),
+                    (directory, why) -> failed(directory.disk().dir(), why));
+            upkeep = new LogUpkeep(shard, assigned, checkpoints, RARELY, null);
             moves.removals(assigned::later);
             moves.listener(new LogMoves.Listener() {
                 @Override
@@ -114,7 +123,13 @@ abstract class MovingReplica {
                 }
 
                 @Override
+                public void checkpointStarts(Task written) {
+                    upkeep.checkpointStarts(written);
+                }
+
+                @Override
                 public void moved(Partition partition, LogDir before) {
+                    upkeep.moved();
                 }
             });
             metadata.apply(partitionRecord(epoch));

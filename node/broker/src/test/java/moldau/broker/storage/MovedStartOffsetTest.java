@@ -1,0 +1,79 @@
+package moldau.broker.storage;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import moldau.base.sim.Universe;
+import moldau.base.sim.Weather;
+import moldau.log.Tiering;
+import org.junit.jupiter.api.Test;
+
+/// Deleted records stay deleted (I67), after a power cut at any event of a move between log directories.
+class MovedStartOffsetTest extends MovingReplica {
+    private static final int SEEDS = 2;
+    private static final long SECOND_NANOS = 1_000_000_000L;
+    /// Both offsets are within the first segment, so that no file name gives them away.
+    private static final long FIRST_START = 2;
+    private static final long SECOND_START = 4;
+
+    @Test
+    void aLogKeepsItsStartOffset() {
+        everywhere(Tiering.OFF);
+    }
+
+    @Test
+    void aTieredLogKeepsItsStartOffset() {
+        everywhere(new Tiering(true, true, false, -1, 0, 0, -1));
+    }
+
+    /// Records are deleted before the move, and again after each of its events in turn.
+    private static void everywhere(Tiering tiering) {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            boolean isAfterMove = false;
+            for (int untilDeletion = 0; !isAfterMove; untilDeletion++) {
+                boolean isDone = false;
+                for (int untilCut = 0; !isDone; untilCut++) {
+                    var run = new MovedStartOffsetTest();
+                    Life life = run.moving(seed, tiering);
+                    run.step(untilDeletion);
+                    isAfterMove = life.partition().directory().equals(B);
+                    life.on(() -> life.partition().raiseStart(SECOND_START));
+                    run.step(untilCut);
+                    long confirmed = life.partition().confirmedStart();
+                    isDone = life.partition().directory().equals(B) && confirmed == SECOND_START;
+                    String where = "seed " + seed + ", " + untilDeletion + " and " + untilCut + " events";
+                    assertTrue(untilCut < 200, where + ": the move does not end");
+
+                    long start = run.startAfterPowerCut();
+                    assertTrue(start >= Math.max(FIRST_START, confirmed), where + ": the log starts at " + start);
+                }
+            }
+        }
+    }
+
+    private Life moving(int seed, Tiering ofTopic) {
+        universe = new Universe(seed, Weather.CALM);
+        host = universe.host("broker");
+        tiering = ofTopic;
+        records = 6;
+        Life life = firstLife();
+        life.on(life.upkeep::start);
+        universe.run(SECOND_NANOS);
+        life.on(() -> life.partition().raiseStart(FIRST_START));
+        universe.run(SECOND_NANOS);
+        assertEquals(FIRST_START, life.partition().confirmedStart());
+        life.on(() -> life.moves.begin(life.partition(), life.dirs.find(B)));
+        return life;
+    }
+
+    private void step(int events) {
+        for (int i = 0; i < events; i++) universe.step();
+    }
+
+    private long startAfterPowerCut() {
+        host.cutPower();
+        var again = new Life(1);
+        again.awaitOpen();
+        return again.partition().log().earliestOffset();
+    }
+}
