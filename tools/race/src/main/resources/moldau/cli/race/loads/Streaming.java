@@ -11,7 +11,7 @@ import org.apache.kafka.streams.kstream.SessionWindows;
 import org.apache.kafka.streams.kstream.TimeWindows;
 
 /// A Streams program with default settings reads page views of 100,000 users. Each round is a new application, counted
-/// from its first view to its last.
+/// from its first view until it is closed.
 final class Streaming implements Load {
     private static final int USERS = 100_000;
     private static final int PARTITIONS = 4;
@@ -71,15 +71,14 @@ final class Streaming implements Load {
         var builder = new StreamsBuilder();
         KStream<String, String> counted = builder.<String, String>stream(views).peek((_, _) -> {
             if (seen[0] == 0) marks.from();
-            if (seen[0]++ == count) {
-                marks.to(Double.NaN);
-                last.complete(null);
-            }
+            if (seen[0]++ == count) last.complete(null);
         });
         program(builder, counted).to(results);
         try (KafkaStreams streams = started(setup, builder)) {
             last.get();
+            // Results that are still in a cache are stored and sent only now, and the two sides hold different amounts.
             streams.close();
+            marks.to(Double.NaN);
             streams.cleanUp();
         }
     }
