@@ -39,6 +39,8 @@ final class Tended {
     private static final int ONE_IN_AGAIN = 3;
     private static final int ONE_IN_TOMBSTONES = 8;
     private static final int ONE_IN_REREADS = 100;
+    /// A reader that kept starting over after the faults might never reach the end of a long log.
+    private static final int QUIET_REREADS_MAX = 3;
     /// Where [Everything] is on, a turn sends less often, and a few records come from a clock that is far ahead.
     private static final int ONE_IN_SENDS = 4;
     private static final int ONE_IN_AHEAD = 150;
@@ -68,6 +70,7 @@ final class Tended {
     private int lives;
     private int unheard;
     private boolean quiet;
+    private int quietRereads;
 
     Tended(Stage stage, Cluster cluster, ReplicaLedger replicas) {
         this.stage = stage;
@@ -266,6 +269,7 @@ final class Tended {
         try {
             for (Received each : consumer.poll(Duration.ZERO)) took(each);
             if (partitions == 0 || quiet && isTiered || chance.below(ONE_IN_REREADS) > 0) return;
+            if (quiet && ++quietRereads > QUIET_REREADS_MAX) return;
             int partition = chance.below(partitions);
             consumer.seekToBeginning(List.of(new TopicPartition(NAME, partition)));
             next.remove(partition);
