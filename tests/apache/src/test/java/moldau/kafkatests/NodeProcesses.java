@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
@@ -26,6 +27,7 @@ public final class NodeProcesses implements AutoCloseable {
     private Admin admin;
     private boolean touched;
     private boolean closed;
+    private boolean isReused;
 
     public NodeProcesses(ClusterLayout layout) {
         this.layout = layout;
@@ -60,6 +62,7 @@ public final class NodeProcesses implements AutoCloseable {
         idle = null;
         if (c != null && c.layout.equals(layout)) {
             close();
+            c.isReused = true;
             return c;
         }
         if (c != null) c.close();
@@ -190,10 +193,23 @@ public final class NodeProcesses implements AutoCloseable {
             if (!(e.getCause() instanceof TopicExistsException)) {
                 throw new AssertionError("kit: topic " + topic.name() + " not created: " + e, e);
             }
+            if (isReused && deletesLeftover(topic.name(), partitions)) create(topic, partitions);
         } catch (Exception e) {
             throw new AssertionError("kit: topic " + topic.name() + " not created: " + e, e);
         }
         awaitTopic(topic.name(), partitions);
+    }
+
+    /// A client that an earlier test has left open can create that test's topic again, with the default partitions.
+    private boolean deletesLeftover(String name, int partitions) {
+        int[] found = new int[1];
+        until(60_000, () -> "kit: topic " + name + " cannot be described or deleted", () -> {
+            found[0] = topic(name).partitions().size();
+            if (found[0] != partitions) admin().deleteTopics(List.of(name)).all().get(10, TimeUnit.SECONDS);
+            return true;
+        });
+        if (found[0] != partitions) System.err.println("kit: deleted " + name + " with " + found[0] + " partitions");
+        return found[0] != partitions;
     }
 
     public TopicDescription topic(String name) throws Exception {
@@ -204,9 +220,10 @@ public final class NodeProcesses implements AutoCloseable {
     }
 
     public void awaitTopic(String name, int partitions) {
+        var seen = new AtomicReference<List<TopicPartitionInfo>>();
         until(
                 60_000,
-                () -> "kit: topic " + name + " has no leaders",
+                () -> "kit: topic " + name + " should have " + partitions + " partitions with leaders: " + seen,
                 () -> {
                     if (partitions == 0)
                         return !admin().listTopics()
@@ -214,6 +231,7 @@ public final class NodeProcesses implements AutoCloseable {
                                 .get(10, TimeUnit.SECONDS)
                                 .contains(name);
                     List<TopicPartitionInfo> p = topic(name).partitions();
+                    seen.set(p);
                     return p.size() == partitions
                             && p.stream()
                                     .allMatch(x -> x.leader() != null && !x.leader().isEmpty());
