@@ -12,10 +12,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.crypto.Cipher;
+import javax.crypto.KeyGenerator;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import moldau.base.settings.Secret;
@@ -80,11 +83,21 @@ class StalledStoreTest {
         try {
             return new S3Buckets().open(new ObjectStore.Bucket("tier", "us-east-1",
                     "https://127.0.0.1:" + server.getLocalPort(), true, "test", new Secret("test"), null, null,
-                    OBJECT_BYTES, 30_000, 700));
+                    OBJECT_BYTES, 30_000, attemptMs()));
         } finally {
             if (before == null) System.clearProperty(TRUST_STORE);
             else System.setProperty(TRUST_STORE, before);
         }
+    }
+
+    /// An attempt that timed out before the socket's buffers were full would test nothing. So it also gets the time
+    /// that this machine, however busy, takes to encrypt the object.
+    private static int attemptMs() throws GeneralSecurityException {
+        long beganNanos = System.nanoTime();
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(Cipher.ENCRYPT_MODE, KeyGenerator.getInstance("AES").generateKey());
+        cipher.doFinal(new byte[OBJECT_BYTES]);
+        return (int) Math.min(700 + (System.nanoTime() - beganNanos) / 1_000_000, 10_000);
     }
 
     /// Lets each client begin to send its body, and reads none of it.
