@@ -51,6 +51,7 @@ public class TwoLoops {
     public final Universe universe;
     public final SimHost host;
     public final SimWorld world;
+    public final DataDirectories dirs;
     public final Shard[] at = new Shard[2];
     public final Shards shards = new Shards(at);
     public final AssignedPartitions[] assigned = new AssignedPartitions[2];
@@ -68,7 +69,7 @@ public class TwoLoops {
         disk.createDirectory(Path.ROOT);
         Log.create(disk, new TopicPartition("again", 0), BEFORE, LogSettings.DEFAULT, 1_000);
         var logs = new Logs(disk);
-        var dirs = new DataDirectories(List.of("/a"), List.of(DIR),
+        dirs = new DataDirectories(List.of("/a"), List.of(DIR),
                 List.of(DataDirectory.of(DIR_ID, disk, logs, logs.takeInventory())));
         var opener = new LogOpener(dirs, 16, (_, why) -> {
             throw why;

@@ -9,11 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import java.util.List;
+import moldau.base.LogDir;
 import moldau.base.sim.Weather;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.TwoLoops;
+import moldau.state.cluster.Directories;
 import moldau.wire.Uuid;
 import moldau.wire.record.PartitionChangeRecord;
+import moldau.wire.record.PartitionRecord;
 import moldau.wire.record.RemoveTopicRecord;
 import moldau.wire.record.TopicRecord;
 import org.junit.jupiter.api.Test;
@@ -44,6 +48,26 @@ class AssignedPartitionsTest {
 
         assertNotNull(owner.partition(after, 0));
         assertNull(other.partition(after, 0));
+    }
+
+    /// The empty log would be elected, although the records may be in the directory that is offline (I14).
+    @Test
+    void theLastKnownLeaderCreatesNoLogWhileADirectoryIsOffline() {
+        var broker = new TwoLoops(1, Weather.CALM);
+        broker.dirs.failed(new LogDir("/b"));
+        Uuid topic = new Uuid(9, 4);
+        PartitionRecord leaderless = PartitionRecord.DEFAULT.withTopicId(topic).withReplicas(List.of(SELF))
+                .withIsr(List.of()).withLeader(-1).withLeaderEpoch(1).withPartitionEpoch(1)
+                .withDirectories(List.of(Directories.UNASSIGNED));
+
+        broker.metadata.apply(new TopicRecord("leaderless", topic));
+        broker.metadata.apply(leaderless.withPartitionId(0).withLastKnownElr(List.of(SELF)));
+        broker.metadata.apply(leaderless.withPartitionId(1));
+        broker.publish();
+        broker.universe.run(SECOND);
+
+        assertNull(broker.shards.of(topic, 0).held(topic, 0));
+        assertNotNull(broker.shards.of(topic, 1).held(topic, 1));
     }
 
     /// Drawn shapes, seed 0x112a8f8.
