@@ -122,6 +122,8 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     private long wallAheadMs;
     private long expiryDeadlineMs = NEVER;
     private long keptDeadlineMs = NEVER;
+    /// A tick moves kept offsets or does the other work, never both. What it leaves waits for the next millisecond.
+    private long pausedUntilMs = Long.MIN_VALUE;
 
     /// @param random member ids come from it, so it must not be guessable
     public GroupCoordinator(
@@ -375,6 +377,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     @Override
     public Decision<GroupRecord, ?> tick(long nowMs) {
+        pausedUntilMs = nowMs + 1;
         if (keptDeadlineMs <= nowMs) {
             keptDeadlineMs = nowMs + GroupLimits.RETRY_MS;
             List<GroupRecord> moves = keptOffsets.moves();
@@ -420,7 +423,8 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
 
     @Override
     public long nextDeadlineMs() {
-        return active ? Math.min(Math.min(expiryDeadlineMs, keptDeadlineMs), alarms.nextMs()) : NEVER;
+        if (!active) return NEVER;
+        return Math.max(pausedUntilMs, Math.min(Math.min(expiryDeadlineMs, keptDeadlineMs), alarms.nextMs()));
     }
 
     @Override

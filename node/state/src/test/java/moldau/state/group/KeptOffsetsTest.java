@@ -2,6 +2,7 @@ package moldau.state.group;
 
 import static moldau.state.group.Stage.committing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
@@ -63,6 +64,32 @@ class KeptOffsetsTest {
 
         undelete(Refusal.NOT_ENOUGH_REPLICAS);
 
+        assertEquals(List.of(7L), allOffsets());
+    }
+
+    @Test
+    void aMoveIsRetriedWhileTheRetentionCheckIsDueToo() {
+        giveTheNameToAnotherTopic(null);
+        undelete(Refusal.NOT_ENOUGH_REPLICAS);
+        stage.nowMs += stage.limits.retentionCheckMs();
+
+        assertMovedWithin(1);
+    }
+
+    @Test
+    void theRetentionCheckFindsOffsetsThatAreStillToMove() {
+        giveTheNameToAnotherTopic(null);
+        stage.kept.clear();
+        stage.ids.clear();
+
+        assertMovedWithin(stage.limits.retentionCheckMs() + 1);
+    }
+
+    private void assertMovedWithin(long ms) {
+        long end = stage.log.endOffset();
+        stage.pass(ms);
+
+        assertTrue(stage.log.endOffset() > end, "the move is written");
         assertEquals(List.of(7L), allOffsets());
     }
 }
