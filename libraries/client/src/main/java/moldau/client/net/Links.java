@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -63,6 +64,7 @@ public final class Links implements AutoCloseable {
     private Patience patience = Patience.STANDARD;
     /// Changed on the loop, read by any thread.
     private final ConcurrentSkipListMap<String, Link> links = new ConcurrentSkipListMap<>();
+    private final ConcurrentLinkedQueue<Runnable> unsent = new ConcurrentLinkedQueue<>();
     private final LinkTally tally = new LinkTally();
     private final SpareArrays spares = new SpareArrays();
     private final Security security = new Security();
@@ -221,7 +223,7 @@ public final class Links implements AutoCloseable {
             return answer;
         }
         long askedNanos = nowNanos();
-        loop.insist(() -> link(at, way(request)).ask(request, versionMax, timeoutMs, new Link.Reply() {
+        inOrder(() -> link(at, way(request)).ask(request, versionMax, timeoutMs, new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
                 if (response != null) tally.answered(nowNanos() - askedNanos);
@@ -234,6 +236,13 @@ public final class Links implements AutoCloseable {
             }
         }));
         return answer;
+    }
+
+    /// A task can overtake another when the loop's mailbox is full. Requests must not, or an older offset commit could
+    /// overwrite a newer one. So whichever task runs first sends the oldest request.
+    private void inOrder(Runnable send) {
+        unsent.add(send);
+        loop.insist(() -> unsent.remove().run());
     }
 
     private static RuntimeException failure(Endpoint at, Request request, Silence why) {

@@ -111,6 +111,14 @@ class SimulationTest {
         assertTrue(report.held(), report::toString);
     }
 
+    /// The mailbox of a consumer's event loop is full for the first of two commits, and has room for the second.
+    @Test
+    void anOffsetCommitDoesNotOvertakeAnEarlierOne() {
+        Report report = Simulation.run(Plan.of(0x294e7b, Profile.drawn(0x294e7b, Profile.Shape.SINGLE)));
+
+        assertTrue(report.held(), report::toString);
+    }
+
     /// Seed 0x4c4c11: a client was to be paused until long after all was healed.
     @Test
     void aPauseEndsWithAllOtherFaults() {
