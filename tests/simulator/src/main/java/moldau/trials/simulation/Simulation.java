@@ -286,7 +286,12 @@ public final class Simulation {
         }
         for (int i = 0; i < partition.isr().size(); i++) {
             Machine replica = cluster.machine(partition.isr().get(i));
-            long known = replicas.known(replica, new LogId(topic.id(), each.partition()));
+            var log = new LogId(topic.id(), each.partition());
+            // The replicas of a new topic are in sync before their brokers have heard of it.
+            if (operators.tends(topic) && replicas.held(replica.host(), log) == null) {
+                return replica + " has not opened " + each;
+            }
+            long known = replicas.known(replica, log);
             if (known < stage.ledger().acknowledgedEnd(name)) {
                 return replica + " knows of " + each + " only up to " + known + " that it is committed";
             }
