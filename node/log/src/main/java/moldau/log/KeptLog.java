@@ -22,6 +22,8 @@ import moldau.wire.Uuid;
 /// clean_end: 0
 /// ```
 ///
+/// On a full disk, the two entries that a recovery cannot find again go into the names of empty files instead.
+///
 /// All methods that take a disk block.
 ///
 /// @param partition its topic may be cut short, as in [LogName]
@@ -30,6 +32,8 @@ public record KeptLog(Uuid topicId, TopicPartition partition) {
     private static final String FORMAT =
             "version: 0\nrecovery_point: %s\nstart_offset: %s\nhigh_watermark: %s\nclean_end: %s\n";
     private static final Pattern TEXT = Pattern.compile(FORMAT.replace("%s", "(\\d{1,18})"));
+    private static final OffsetInName START_WHEN_FULL = new OffsetInName(NOTE + "-start-offset-");
+    private static final OffsetInName CLEAN_END_WHEN_FULL = new OffsetInName(NOTE + "-clean-end-");
 
     /// @return null if the directory is an ordinary one that is being deleted
     static KeptLog at(Disk disk, Path directory, TopicPartition partition) {
@@ -88,11 +92,7 @@ public record KeptLog(Uuid topicId, TopicPartition partition) {
     /// @param name with the whole name of the topic
     /// @return what to open the log with
     public OpeningHints bringBack(Disk disk, TopicPartition name, long nowMs) {
-        String text = SmallFile.text(disk, directory().child(NOTE));
-        Matcher note = TEXT.matcher(text == null ? "" : text);
-        OpeningHints hints = !note.matches() ? OpeningHints.unclean(nowMs) : new OpeningHints(false,
-                Long.parseLong(note.group(1)), Long.parseLong(note.group(2)), Long.parseLong(note.group(3)),
-                Long.parseLong(note.group(4)), nowMs);
+        OpeningHints hints = noted(disk, nowMs);
         // A crash before the next checkpoint must not bring back records that DeleteRecords removed.
         if (hints.startOffset() > Math.max(0, TierStartFile.read(disk, directory()))
                 && !TierStartFile.isIgnored(disk, directory(), hints.startOffset())) {
@@ -100,11 +100,26 @@ public record KeptLog(Uuid topicId, TopicPartition partition) {
         }
         // Closing a log does not flush this file, but whoever opens the log takes what it reads for durable.
         sync(disk, Epochs.FILE);
+        // The start offset must be durable in its new file before the note goes, which has the only other copy.
+        disk.syncDirectory(directory());
         disk.delete(directory().child(NOTE));
+        START_WHEN_FULL.delete(disk, directory());
+        CLEAN_END_WHEN_FULL.delete(disk, directory());
         disk.syncDirectory(directory());
         disk.rename(directory(), LogName.live(name));
         disk.syncDirectory(Path.ROOT);
         return hints;
+    }
+
+    private OpeningHints noted(Disk disk, long nowMs) {
+        String text = SmallFile.text(disk, directory().child(NOTE));
+        Matcher note = TEXT.matcher(text == null ? "" : text);
+        if (note.matches()) {
+            return new OpeningHints(false, Long.parseLong(note.group(1)), Long.parseLong(note.group(2)),
+                    Long.parseLong(note.group(3)), Long.parseLong(note.group(4)), nowMs);
+        }
+        return new OpeningHints(false, 0, Math.max(0, START_WHEN_FULL.read(disk, directory())), 0,
+                Math.max(0, CLEAN_END_WHEN_FULL.read(disk, directory())), nowMs);
     }
 
     private void sync(Disk disk, String name) {
@@ -124,13 +139,17 @@ public record KeptLog(Uuid topicId, TopicPartition partition) {
         return bytes;
     }
 
-    /// A full disk must not stop a deletion. Without the file, the whole log is checked when it is opened.
+    /// A full disk must not stop a deletion. Without the recovery point, the whole log is checked when it is opened.
+    /// But without the start offset it would get deleted records back, and without the clean end a recovery would take
+    /// compaction's gaps for corruption.
     private static void note(Disk disk, Path directory, OpeningHints hints) {
         try (Disk.File file = disk.open(directory.child(NOTE), Disk.Mode.CREATE)) {
             file.write(0, StandardCharsets.UTF_8.encode(FORMAT.formatted(
                     hints.recoveryPoint(), hints.startOffset(), hints.highWatermark(), hints.cleanEnd())));
         } catch (DiskFault fault) {
             if (fault.kind() != DiskFault.Kind.FULL) throw fault;
+            if (hints.startOffset() > 0) START_WHEN_FULL.write(disk, directory, hints.startOffset());
+            if (hints.cleanEnd() > 0) CLEAN_END_WHEN_FULL.write(disk, directory, hints.cleanEnd());
         }
     }
 }

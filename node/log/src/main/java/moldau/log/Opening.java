@@ -93,8 +93,7 @@ final class Opening {
         recoveryPoint = readEpochs() ? Math.max(0, hints.recoveryPoint()) : 0;
         boolean clean = hints.clean() && endsWell();
         if (!clean) recover();
-        long storedStart = names.contains(TierStartFile.NAME)
-            ? TierStartFile.read(disk, directory) : TierStartFile.NONE;
+        long storedStart = TierStartFile.read(disk, directory, names);
         long deletedBefore = TierStartFile.deletedBefore(
             disk, directory, storedStart, Math.max(0, hints.startOffset()), segments.first().baseOffset);
         log.tier().opened(deletedBefore, storedStart);

@@ -1,6 +1,7 @@
 package moldau.log;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.base.Disk;
@@ -17,10 +18,13 @@ import moldau.base.fault.DiskFault;
 /// version: 0
 /// start_offset: 400
 /// ```
+///
+/// On a full disk, the offset goes into the name of an empty file instead, which overrules the file with the text.
 final class TierStartFile {
-    static final String NAME = "moldau-tier-start";
     static final long NONE = -1;
 
+    private static final String NAME = "moldau-tier-start";
+    private static final OffsetInName WHEN_FULL = new OffsetInName(NAME + "-");
     private static final String IGNORED = "moldau-ignored-start-";
     private static final String HEAD = "version: 0\nstart_offset: ";
     private static final Pattern TEXT = Pattern.compile(HEAD + "(\\d{1,18})\n");
@@ -29,6 +33,14 @@ final class TierStartFile {
 
     /// @return [#NONE] if the file is missing or corrupt
     static long read(Disk disk, Path directory) {
+        return read(disk, directory, disk.list(directory).stream().map(Path::name).toList());
+    }
+
+    /// As above, for a caller that has the names of the directory's files.
+    static long read(Disk disk, Path directory, Collection<String> names) {
+        long named = WHEN_FULL.read(names);
+        if (named != OffsetInName.NONE) return named;
+        if (!names.contains(NAME)) return NONE;
         String text = SmallFile.text(disk, directory.child(NAME));
         Matcher matcher = TEXT.matcher(text == null ? "" : text);
         return matcher.matches() ? Long.parseLong(matcher.group(1)) : NONE;
@@ -36,7 +48,7 @@ final class TierStartFile {
 
     /// Replaces the file. The new one is durable when the caller has synced the directory. Blocks.
     ///
-    /// @return false if the disk is full
+    /// @return false if the disk has no room even for an empty file
     static boolean write(Disk disk, Path directory, long start) {
         Path temporary = directory.child(NAME + SmallFile.TEMPORARY);
         try (Disk.File file = disk.open(temporary, Disk.Mode.CREATE)) {
@@ -44,9 +56,14 @@ final class TierStartFile {
             file.sync();
         } catch (DiskFault fault) {
             if (fault.kind() != DiskFault.Kind.FULL) throw fault;
-            return false;
+            return WHEN_FULL.write(disk, directory, start);
         }
         disk.rename(temporary, directory.child(NAME));
+        if (WHEN_FULL.read(disk, directory) != OffsetInName.NONE) {
+            // A power cut must not keep the deletion and undo the rename, or an older start would be read.
+            disk.syncDirectory(directory);
+            WHEN_FULL.delete(disk, directory);
+        }
         return true;
     }
 

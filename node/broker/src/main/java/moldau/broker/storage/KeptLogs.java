@@ -22,6 +22,7 @@ import moldau.log.Flush;
 import moldau.log.KeptLog;
 import moldau.log.Log;
 import moldau.log.LogName;
+import moldau.log.Logs;
 import moldau.log.OpeningHints;
 import moldau.log.Removal;
 import moldau.log.TopicPartition;
@@ -158,7 +159,10 @@ public final class KeptLogs {
         if (id == null || !KeptTopics.has(image, id) || !isLost(id, name, false)) return false;
         if (directory.futures().remove(name) == null) return true;
         var log = new KeptLog(id, name);
-        log.takeFound(directory.disk(), copy, OpeningHints.unclean(0));
+        // The end of a move puts the copy's start offset into the checkpoint, unless a log in use has that entry.
+        Logs.Inventory found = directory.inventory();
+        long start = found.live().contains(name) ? 0 : found.startOffsets().getOrDefault(name, 0L);
+        log.takeFound(directory.disk(), copy, new OpeningHints(false, 0, start, 0, 0));
         add(new Entry(log, directory));
         return true;
     }

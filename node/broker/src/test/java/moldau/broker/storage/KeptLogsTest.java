@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.Path;
@@ -33,7 +34,7 @@ import moldau.wire.Uuid;
 import moldau.wire.record.ConfigRecord;
 import org.junit.jupiter.api.Test;
 
-/// A filling disk gives up as few deleted topics as it needs.
+/// What a broker keeps of deleted topics, and that a filling disk gives up as few of them as it needs.
 class KeptLogsTest {
     private static final LogDir A = new LogDir("/a");
     private static final LogDir B = new LogDir("/b");
@@ -46,6 +47,7 @@ class KeptLogsTest {
     private final Universe universe = new Universe(1, Weather.CALM);
     private final SimHost host = universe.host("broker");
     private final SimWorld world = host.boot(1);
+    private final List<DataDirectory> found = new ArrayList<>();
 
     private static KeptTopic topic(String name, int number) {
         return new KeptTopic(new Uuid(7, number), name, number, Long.MAX_VALUE, 2, 1, 1);
@@ -63,7 +65,6 @@ class KeptLogsTest {
     }
 
     private KeptLogs start(long diskBytes, LogDir... dirs) {
-        var found = new ArrayList<DataDirectory>();
         for (LogDir each : dirs) {
             host.disk(each).ills().sizeBytes(diskBytes);
             var logs = new Logs(world.disk(each));
@@ -78,6 +79,20 @@ class KeptLogsTest {
         fold.apply(ConfigRecord.DEFAULT.withResourceType(KeptTopics.RESOURCE.type())
                 .withResourceName(KeptTopics.RESOURCE.name()).withName("topic/" + topic.id()).withValue("kept"));
         return fold.image();
+    }
+
+    @Test
+    void aCopyThatACrashLeftAtTheEndOfItsMoveIsKeptWithItsStartOffset() {
+        Disk disk = host.disk(A);
+        disk.createDirectory(Path.ROOT);
+        var name = new TopicPartition(OLD.name(), 0);
+        Log.create(disk, name, OLD.id(), LogSettings.DEFAULT, 0);
+        disk.rename(LogName.live(name), LogName.future(name, Uuid.ONE));
+        new Logs(disk).write(Logs.Checkpoint.LOG_START, Map.of(name, 2L));
+
+        assertTrue(start(100_000, A).keepFoundCopy(found.getFirst(), name, keeping(OLD)));
+
+        assertEquals(2, new KeptLog(OLD.id(), name).bringBack(disk, name, 0).startOffset());
     }
 
     @Test

@@ -1,0 +1,63 @@
+package moldau.log;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.regex.Pattern;
+import moldau.base.Disk;
+import moldau.base.Path;
+import moldau.base.fault.DiskFault;
+
+/// An offset that is stored in the name of an empty file. Such a file needs no block, so a full disk can still take it.
+///
+/// A change is durable when the caller has synced the directory.
+final class OffsetInName {
+    static final long NONE = -1;
+
+    private final String prefix;
+    private final Pattern name;
+
+    OffsetInName(String prefix) {
+        this.prefix = prefix;
+        this.name = Pattern.compile(Pattern.quote(prefix) + "\\d{1,18}");
+    }
+
+    /// @return [#NONE] if the directory has no such file
+    long read(Disk disk, Path directory) {
+        return read(files(disk, directory).stream().map(Path::name).toList());
+    }
+
+    /// As above, for a caller that has the names of the directory's files.
+    long read(Collection<String> names) {
+        return names.stream().filter(this::matches)
+                .mapToLong(each -> Long.parseLong(each.substring(prefix.length()))).max().orElse(NONE);
+    }
+
+    /// An earlier file is renamed, so that a crash leaves one of the two offsets.
+    ///
+    /// @return false if the file system has no room even for the name
+    boolean write(Disk disk, Path directory, long offset) {
+        assert offset >= 0 : offset;
+        Path wanted = directory.child(prefix + offset);
+        List<Path> earlier = files(disk, directory);
+        try {
+            if (earlier.isEmpty()) disk.open(wanted, Disk.Mode.CREATE).close();
+            else if (!earlier.contains(wanted)) disk.rename(earlier.getFirst(), wanted);
+            return true;
+        } catch (DiskFault fault) {
+            if (fault.kind() != DiskFault.Kind.FULL) throw fault;
+            return false;
+        }
+    }
+
+    void delete(Disk disk, Path directory) {
+        files(disk, directory).forEach(disk::delete);
+    }
+
+    private List<Path> files(Disk disk, Path directory) {
+        return disk.list(directory).stream().filter(each -> matches(each.name())).toList();
+    }
+
+    private boolean matches(String file) {
+        return file.startsWith(prefix) && name.matcher(file).matches();
+    }
+}
