@@ -27,6 +27,8 @@ public final class CheckpointNotes {
     /// a minute before its own loop notes it, while the other loops already replace the file. Without its start offset,
     /// a log gets deleted records back. Without the cleaner's offset, a recovery takes compaction's gaps for corruption.
     private final Map<Logs.Checkpoint, Map<TopicPartition, Long>> inherited = new EnumMap<>(Logs.Checkpoint.class);
+    /// The start offsets in the file. An event loop reads them without the lock, which is held while a file is synced.
+    private volatile Map<TopicPartition, Long> storedStarts;
     private long moment;
 
     /// What somebody noted at a moment.
@@ -40,7 +42,7 @@ public final class CheckpointNotes {
         inventory.future().forEach(copy -> found.add(LogName.parse(copy.name()).partition()));
         for (Map<TopicPartition, Long> each : inherited.values()) each.keySet().retainAll(found);
         written.put(Logs.Checkpoint.RECOVERY_POINT, inventory.recoveryPoints());
-        written.put(Logs.Checkpoint.LOG_START, inventory.startOffsets());
+        wrote(Logs.Checkpoint.LOG_START, inventory.startOffsets());
         written.put(Logs.Checkpoint.HIGH_WATERMARK, inventory.highWatermarks());
         written.put(Logs.Checkpoint.CLEANER, inventory.cleanerOffsets());
     }
@@ -74,7 +76,17 @@ public final class CheckpointNotes {
             all.values().removeIf(offset -> offset == 0);
         }
         logs.write(kind, all);
-        written.put(kind, all);
+        wrote(kind, all);
+    }
+
+    private void wrote(Logs.Checkpoint kind, Map<TopicPartition, Long> offsets) {
+        written.put(kind, offsets);
+        if (kind == Logs.Checkpoint.LOG_START) storedStarts = offsets;
+    }
+
+    /// The start offset that a log in this directory would have after a crash, or 0. Does not block.
+    long storedStart(TopicPartition name) {
+        return storedStarts.getOrDefault(name, 0L);
     }
 
     private boolean isOf(Logs.Checkpoint kind, long moment, TopicPartition name) {
@@ -106,7 +118,7 @@ public final class CheckpointNotes {
             var rest = new TreeMap<>(written.get(each));
             rest.remove(name);
             logs.write(each, rest);
-            written.put(each, rest);
+            wrote(each, rest);
         }
     }
 }

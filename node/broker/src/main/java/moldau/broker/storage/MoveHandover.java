@@ -63,11 +63,17 @@ final class MoveHandover {
     /// back (I67). It gets the offset by its checkpoint, and a tiered copy gets it by the next sync.
     private void storeStart(LogMove move) {
         int twinning = ++move.twinnings;
-        move.isStartStored = move.partition.log().tier().deletedBefore() == 0;
+        long start = move.partition.log().tier().deletedBefore();
+        move.isStartStored = start == 0;
         if (move.isStartStored) return;
         move.startRose();
         moves.listener().checkpointStarts(() -> {
             if (moves.isStopped() || move.ended) return;
+            if (move.target.noted().storedStart(move.partition.name()) < start) {
+                // The new directory's disk is full, so the move waits for room, as it does for records.
+                if (move.twinnings == twinning) retreat(move, moves.copying()::pause);
+                return;
+            }
             move.partition.syncing().whenIdle(() -> move.isStartStored |= move.twinnings == twinning);
             move.partition.sync();
         });

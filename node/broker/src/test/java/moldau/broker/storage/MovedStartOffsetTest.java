@@ -3,6 +3,8 @@ package moldau.broker.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
+import moldau.base.sim.SimDisk;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.log.Tiering;
@@ -24,6 +26,27 @@ class MovedStartOffsetTest extends MovingReplica {
     @Test
     void aTieredLogKeepsItsStartOffset() {
         everywhere(new Tiering(true, true, false, -1, 0, 0, -1));
+    }
+
+    @Test
+    void aMoveWaitsUntilItsFullTargetHasRoomForTheStartOffset() {
+        boolean isAfterMove = false;
+        for (int untilFull = 0; !isAfterMove; untilFull++) {
+            for (boolean getsRoom : List.of(false, true)) {
+                var run = new MovedStartOffsetTest();
+                Life life = run.moving(0, Tiering.OFF);
+                run.step(untilFull);
+                isAfterMove = life.partition().directory().equals(B);
+                SimDisk target = run.host.disk(B);
+                target.ills().sizeBytes(target.totalBytes() - target.usableBytes());
+                run.universe.run(SECOND_NANOS);
+                if (getsRoom) {
+                    target.ills().emptied();
+                    assertTrue(run.universe.runUntil(() -> life.partition().directory().equals(B), PATIENCE_NANOS));
+                }
+                assertEquals(FIRST_START, run.startAfterPowerCut(), "the disk fills after " + untilFull + " events");
+            }
+        }
     }
 
     /// Records are deleted before the move, and again after each of its events in turn.
