@@ -64,7 +64,7 @@ public final class Links implements AutoCloseable {
     private Patience patience = Patience.STANDARD;
     /// Changed on the loop, read by any thread.
     private final ConcurrentSkipListMap<String, Link> links = new ConcurrentSkipListMap<>();
-    private final ConcurrentLinkedQueue<Runnable> unsent = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<Runnable> steps = new ConcurrentLinkedQueue<>();
     private final LinkTally tally = new LinkTally();
     private final SpareArrays spares = new SpareArrays();
     private final Security security = new Security();
@@ -239,10 +239,10 @@ public final class Links implements AutoCloseable {
     }
 
     /// A task can overtake another when the loop's mailbox is full. Requests must not, or an older offset commit could
-    /// overwrite a newer one. So whichever task runs first sends the oldest request.
-    private void inOrder(Runnable send) {
-        unsent.add(send);
-        loop.insist(() -> unsent.remove().run());
+    /// overwrite a newer one. So whichever task runs first does the oldest step that was given here.
+    public void inOrder(Runnable step) {
+        steps.add(step);
+        loop.insist(() -> steps.remove().run());
     }
 
     private static RuntimeException failure(Endpoint at, Request request, Silence why) {

@@ -65,7 +65,7 @@ final class ShareMember {
     }
 
     void subscribe(List<String> wanted) {
-        links.loop().insist(() -> {
+        links.inOrder(() -> {
             topics = wanted;
             hasOtherTopics = true;
             if (isActive && !isBeating) beatIn(0);
@@ -87,7 +87,7 @@ final class ShareMember {
     CompletableFuture<Void> leave() {
         var left = new CompletableFuture<Void>();
         assignment = List.of();
-        links.loop().insist(() -> {
+        links.inOrder(() -> {
             topics = List.of();
             stop().whenComplete((_, _) -> left.complete(null));
         });
