@@ -106,7 +106,10 @@ find_cache() { # [COMMAND]
   CACHE=$LIB/moldau-$role-$JDK_BUILD.aot
   if [ -e "$CACHE" ] || [ -n "${MOLDAU_LIB:-}" ]; then return; fi
   # Another JDK than the one of the build, or a distribution's first run: made beside this command.
-  if [ -w "$LIB" ] && [ ! -e "$LIB/.training" ]; then ( train & ) > /dev/null 2>&1 < /dev/null; fi
+  # A training takes seconds, so a much older marker was left by one that was killed.
+  if [ -w "$LIB" ] && [ -z "$(find "$LIB/.training" -mmin -15 2> /dev/null)" ]; then
+    ( train & ) > /dev/null 2>&1 < /dev/null
+  fi
 }
 
 # The server starts the command it is given, with its own address behind it: so both learn at once, and
