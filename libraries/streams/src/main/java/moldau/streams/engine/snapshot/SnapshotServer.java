@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -87,7 +88,7 @@ public final class SnapshotServer implements AutoCloseable {
         for (Call each : calls) if (System.nanoTime() - each.deadlineNanos > 0) each.hangUp();
         try {
             Socket socket = listener.accept();
-            if (calls.size() >= CALLS_MAX) {
+            if (calls.size() >= CALLS_MAX && !makeRoom()) {
                 socket.close();
                 return;
             }
@@ -103,12 +104,32 @@ public final class SnapshotServer implements AutoCloseable {
         }
     }
 
+    /// Ends the call that has waited longest for its caller to prove membership, so that idle connections cannot keep
+    /// members out.
+    ///
+    /// @return false if all callers are members
+    private boolean makeRoom() {
+        long nowNanos = System.nanoTime();
+        Call oldest = calls.stream().filter(each -> !each.isOfMember)
+                .min(Comparator.comparingLong(each -> each.deadlineNanos - nowNanos)).orElse(null);
+        if (oldest == null) return false;
+        oldest.hangUp();
+        try {
+            // The call counts until its thread has ended, which bounds the threads.
+            oldest.thread.join(LOOK_MS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        return calls.size() < CALLS_MAX;
+    }
+
     private final class Call {
         private final Socket socket;
         private final SnapshotSource source;
         private final SnapshotFolder folder;
         private final Thread thread;
         private volatile long deadlineNanos;
+        private volatile boolean isOfMember;
 
         Call(Socket socket, SnapshotSource source, SnapshotFolder folder) {
             this.socket = socket;
@@ -125,6 +146,7 @@ public final class SnapshotServer implements AutoCloseable {
         private void run() {
             try {
                 SnapshotConnection line = SnapshotConnection.answer(socket, own, source::isMember);
+                isOfMember = true;
                 give(line, TaskId.parse(line.receiveText()));
             } catch (EOFException | InterruptedException _) {
                 LOG.debug("{} stopped fetching a snapshot, or this instance is shutting down",

@@ -22,6 +22,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -160,6 +161,18 @@ class SnapshotLineTest {
         assertEquals(KEYS - 1, copy.changelogs().getFirst().lastOffset());
         for (int key = 0; key < KEYS; key++) assertEquals(value(key), store(copy).get(key));
         copy.close(true);
+    }
+
+    @Test
+    void idleConnectionsDoNotKeepAMemberOut() throws Exception {
+        List<Socket> idle = new ArrayList<>();
+        try {
+            for (int i = 0; i < 20; i++) idle.add(new Socket(InetAddress.getLoopbackAddress(), server.port()));
+            folder.sync(TASK, folder.install(TASK, fetch(TAKER, Long.MAX_VALUE, false)));
+        } finally {
+            for (Socket each : idle) each.close();
+        }
+        mustBeWhole();
     }
 
     @Test
