@@ -97,6 +97,24 @@ class ArchivedAgeTest {
         assertEquals(List.of((long) ROWS), starts);
     }
 
+    @Test
+    void anInstanceThatIsCutOffFromTheBrokersWritesNoSnapshots() throws Exception {
+        var archive = new SnapshotArchive(home.resolve("shared/app"), -1);
+        KafkaStreams second = instance("second");
+        try {
+            long startedMs = System.currentTimeMillis();
+            second.start();
+            until(() -> archive.of(TASK).stream().anyMatch(each -> each.wallMs() >= startedMs));
+            node.stop();
+            long cutOffMs = System.currentTimeMillis();
+            // Ten snapshots are due in this time.
+            until(() -> System.currentTimeMillis() > cutOffMs + 1_000);
+            assertTrue(archive.of(TASK).stream().allMatch(each -> each.wallMs() <= cutOffMs));
+        } finally {
+            second.close(Duration.ofSeconds(20));
+        }
+    }
+
     /// A shorter retention stands in for the time that passes during the pause.
     private void resumeWithTombstonesOf(Duration retention) throws Exception {
         String key = "delete.retention.ms";

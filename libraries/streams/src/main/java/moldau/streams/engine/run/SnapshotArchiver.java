@@ -59,6 +59,8 @@ final class SnapshotArchiver implements Runnable {
                 lastAtMs.put(task, there.isEmpty() ? 0 : Math.min(nowMs, there.getFirst().wallMs()));
             }
             if (lastAtMs.get(task) > 0 && nowMs - lastAtMs.get(task) < intervalMs) return;
+            // The state of an instance that is cut off would pass for current, and push the new owner's snapshots out.
+            if (exchange.mayHaveLost(task)) return;
             if (archive.add(task, exchange.stores(task), exchange.folder(), nowMs)) {
                 LOG.debug("Task {} wrote a snapshot to {}", task, archive);
             }

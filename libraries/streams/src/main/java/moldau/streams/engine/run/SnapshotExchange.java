@@ -162,6 +162,10 @@ final class SnapshotExchange implements SnapshotSource {
         return server == null ? List.of() : peers.holders(task);
     }
 
+    boolean mayHaveLost(TaskId task) {
+        return peers.mayHaveLost(task);
+    }
+
     /// Null if there is none.
     SnapshotArchive archive() {
         return archive;

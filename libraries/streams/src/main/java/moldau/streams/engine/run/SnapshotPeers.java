@@ -64,6 +64,21 @@ final class SnapshotPeers {
         }
     }
 
+    /// Whether another instance may be running a task that is still open here. While the group rebalances or the
+    /// brokers cannot be reached, that is possible.
+    boolean mayHaveLost(TaskId task) {
+        try {
+            return census().processes().stream().noneMatch(
+                    each -> each.id().equals(application.directory().processId()) && each.active().containsKey(task));
+        } catch (Unreachable _) {
+            return true;
+        } catch (Refused | Malformed failure) {
+            // The brokers answer, so the instance would hear of a loss by its heartbeats.
+            LOG.debug("The owner of task {} is not known: {}", task, failure.getMessage());
+            return false;
+        }
+    }
+
     /// Whether it knows the group as it was after this time, or has waited long enough for that.
     private boolean hasLookedSince(long sinceMs) {
         return isCurrent && askAtMs - ASK_MS >= sinceMs || application.world().clock().nowMs() - sinceMs > REBALANCE_MS;

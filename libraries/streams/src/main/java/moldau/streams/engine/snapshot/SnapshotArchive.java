@@ -123,17 +123,24 @@ public final class SnapshotArchive {
     public boolean add(TaskId task, List<SnapshotSource.OpenStore> stores, SnapshotFolder folder, long wallMs)
             throws IOException {
         Path made = folder.outgoing();
+        List<Path> written = new ArrayList<>();
         try {
             SnapshotOffer offer = folder.snapshot(task, stores, made);
             if (offer.stores().isEmpty()) return false;
             hideFromOthers(Files.createDirectories(path));
             Path home = hideFromOthers(Files.createDirectories(path.resolve(task.toString())));
-            byte[] list = new ArchivedSnapshot(wallMs, offer, addFiles(task, offer, made, home, stores)).write();
+            List<String> files = addFiles(task, offer, made, home, stores, written);
+            byte[] list = new ArchivedSnapshot(wallMs, offer, files).write();
             long number = lists(task).stream().mapToLong(SnapshotArchive::number).max().orElse(0) + 1;
             // A list must not outlast a power cut without the names of its files.
             Trees.forceNames(home);
             hideFromOthers(Files.write(home.resolve(number + LIST), list, StandardOpenOption.CREATE_NEW,
                     StandardOpenOption.SYNC));
+        } catch (IOException | RuntimeException failure) {
+            // Only a snapshot that succeeds deletes older files, so those of failed ones would keep a full directory
+            // full. After a shutdown they stay, because the task's next owner continues with them.
+            if (!Thread.currentThread().isInterrupted()) for (Path each : written) Files.deleteIfExists(each);
+            throw failure;
         } finally {
             Trees.delete(made);
         }
@@ -157,9 +164,10 @@ public final class SnapshotArchive {
         return file;
     }
 
+    /// @param written gets each file that the archive did not have, before the file is written
     /// @return their hashes
     private List<String> addFiles(TaskId task, SnapshotOffer offer, Path made, Path home,
-            List<SnapshotSource.OpenStore> stores) throws IOException {
+            List<SnapshotSource.OpenStore> stores, List<Path> written) throws IOException {
         Map<Version, String> before = hashes.getOrDefault(task, Map.of());
         Map<Version, String> now = new HashMap<>();
         List<String> all = new ArrayList<>();
@@ -172,7 +180,10 @@ public final class SnapshotArchive {
             String hash = isKnown ? before.get(version) : copy(file, OutputStream.nullOutputStream(), this::pace);
             // A corrupt snapshot would push the good ones out.
             if (!isKnown) SnapshotFolder.verify(file, stores);
-            if (!has(home.resolve(hash), each.bytes())) addFile(file, home.resolve(hash));
+            if (!has(home.resolve(hash), each.bytes())) {
+                written.add(home.resolve(hash));
+                addFile(file, home.resolve(hash));
+            }
             hideFromOthers(home.resolve(hash));
             now.put(version, hash);
             all.add(hash);

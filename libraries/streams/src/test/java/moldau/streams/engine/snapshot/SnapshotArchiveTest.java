@@ -106,6 +106,20 @@ class SnapshotArchiveTest {
     }
 
     @Test
+    void aSnapshotThatFailsLeavesNoFilesBehind() throws IOException {
+        ArchivedSnapshot good = addRound();
+        // The next snapshot fails at its last step, because no list can have the next number.
+        Files.move(archived("1.snapshot"), archived("999999999999999999.snapshot"));
+        Files.createDirectory(archived("1000000000000000000.snapshot"));
+        Set<String> before = Set.of(archived("").toFile().list());
+
+        assertThrows(IOException.class, this::addRound);
+
+        assertEquals(before, Set.of(archived("").toFile().list()));
+        mustComeOutWhole(good);
+    }
+
+    @Test
     void aListThatBrokeOffAnywhereIsPassedOver() throws IOException {
         addRound();
         byte[] whole = addRound().write();
