@@ -119,6 +119,16 @@ class SimulationTest {
         assertTrue(report.held(), report::toString);
     }
 
+    /// The answer to a stored batch is lost, and the topic's segments become smaller than the batch before its retry.
+    @Test
+    void aStoredBatchThatIsSplitOnItsRetryIsNotStoredAgain() {
+        for (long seed : new long[] {0x30d7ca, 0x30da81}) {
+            Report report = Simulation.run(Plan.of(seed, Profile.drawn(seed, Profile.Shape.SINGLE)));
+
+            assertTrue(report.held(), report::toString);
+        }
+    }
+
     /// Seed 0x4c4c11: a client was to be paused until long after all was healed.
     @Test
     void aPauseEndsWithAllOtherFaults() {

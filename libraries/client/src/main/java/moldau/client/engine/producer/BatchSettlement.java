@@ -31,6 +31,10 @@ final class BatchSettlement {
             return true;
         }
         if (isTooLarge(outcome.error()) && batch.count() > 1) {
+            // A broker checks the size before it looks for duplicates. So if the topic's limit was lowered between two
+            // tries, the batch may be stored already, and its halves must keep their sequences.
+            batch.triesUnwritten++;
+            batch.isUncertain &= batch.triesUnwritten < batch.tries;
             gathered.split(batch);
             observer.split();
             return false;
@@ -81,7 +85,7 @@ final class BatchSettlement {
         return error == Errors.UNKNOWN_TOPIC_ID || error == Errors.UNKNOWN_TOPIC_OR_PARTITION;
     }
 
-    /// The topic or its segments take less than `batch.size`: nothing of the batch was written.
+    /// The topic or its segments take less than `batch.size`: this try wrote nothing of the batch.
     private static boolean isTooLarge(short error) {
         return error == Errors.MESSAGE_TOO_LARGE || error == Errors.RECORD_LIST_TOO_LARGE;
     }

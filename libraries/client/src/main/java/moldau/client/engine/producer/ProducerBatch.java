@@ -96,6 +96,8 @@ final class ProducerBatch {
         assert first.count() + second.count() == count() : "records were lost in a split";
         for (ProducerBatch half : List.of(first, second)) {
             half.tries = tries;
+            half.triesUnwritten = triesUnwritten;
+            half.isUncertain = isUncertain;
             half.turn = turn;
             half.recordBytesMax = Math.min(recordBytesMax, half.plainSize());
         }
