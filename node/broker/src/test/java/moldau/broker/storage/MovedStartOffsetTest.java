@@ -44,7 +44,11 @@ class MovedStartOffsetTest extends MovingReplica {
                     target.ills().emptied();
                     assertTrue(run.universe.runUntil(() -> life.partition().directory().equals(B), PATIENCE_NANOS));
                 }
-                assertEquals(FIRST_START, run.startAfterPowerCut(), "the disk fills after " + untilFull + " events");
+                String where = "the disk fills after " + untilFull + " events";
+                if (life.partition().directory().equals(B)) {
+                    assertEquals(FIRST_START, life.dirs.find(B).noted().storedStart(NAME), where);
+                }
+                assertEquals(FIRST_START, run.startAfterPowerCut(), where);
             }
         }
     }
