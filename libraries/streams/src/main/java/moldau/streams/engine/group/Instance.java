@@ -51,6 +51,11 @@ final class Instance {
         return members.stream().anyMatch(each -> each.isReadyFor(task));
     }
 
+    /// Whether the last assignment moves the task to this instance.
+    boolean expects(AssignableTask task) {
+        return members.stream().anyMatch(each -> each.announcement().coming().contains(task.id()));
+    }
+
     boolean is(Announcement.Mood mood) {
         return members.stream().anyMatch(each -> each.announcement().mood() == mood);
     }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import moldau.streams.processor.TaskId;
 
 /// Which instance runs which task, and which keeps a copy of its state.
@@ -28,6 +29,7 @@ final class TaskPlacement {
     private final List<Instance> instances;
     private final List<Instance> leaving;
     private final Map<TaskId, List<Instance>> claimants = new TreeMap<>();
+    private final Map<TaskId, Integer> destinations = new TreeMap<>();
     private final AssignmentRules rules;
     private boolean isSettled = true;
 
@@ -106,7 +108,7 @@ final class TaskPlacement {
     }
 
     /// Where stateful tasks belong, whatever their state: first those that are claimed, then those that stay, then
-    /// the others to whoever has least to do.
+    /// those that are on their way, then the others to whoever has least to do.
     private Map<TaskId, Instance> spread() {
         int[] shares = Shares.of(stateful.size(), instances, Instance::threads, this::weight);
         Map<TaskId, Instance> wanted = new TreeMap<>();
@@ -114,12 +116,14 @@ final class TaskPlacement {
         giveBack(wanted, counts, shares);
         // Who has too many keeps some of each sub-topology, for their work differs.
         Comparator<AssignableTask> byPartition = Comparator.comparingInt(each -> each.id().partition());
-        for (AssignableTask task : stateful.stream().sorted(byPartition).toList()) {
+        Comparator<AssignableTask> movingLast = Comparator.comparing(each -> destination(each) >= 0);
+        for (AssignableTask task : stateful.stream().sorted(movingLast.thenComparing(byPartition)).toList()) {
             int holder = wanted.containsKey(task.id()) ? -1 : holder(task, counts, shares);
             if (holder < 0) continue;
             wanted.put(task.id(), instances.get(holder));
             counts[holder]++;
         }
+        keepDestinations(wanted, counts, shares);
         for (AssignableTask task : stateful) {
             if (wanted.containsKey(task.id())) continue;
             int least = -1;
@@ -135,12 +139,33 @@ final class TaskPlacement {
 
     /// Where tasks cannot be shared evenly, those get one more that have most; before all, one that had one more.
     private int weight(Instance instance) {
-        int count = (int) stateful.stream()
-                .filter(task -> instance.claims(task) || instance.runs(task) && claimants(task).isEmpty()).count();
+        int count = (int) stateful.stream().filter(task -> countsFor(instance, task)).count();
         long threads = instances.stream().mapToInt(Instance::threads).sum();
         boolean hadMore = count * threads > (long) stateful.size() * instance.threads()
                 && stateful.stream().anyMatch(instance::claims);
         return hadMore ? count + stateful.size() : count;
+    }
+
+    /// A moving task counts for its destination, so that the shares do not depend on which task arrives first.
+    private boolean countsFor(Instance instance, AssignableTask task) {
+        if (!claimants(task).isEmpty()) return instance.claims(task);
+        return instance.expects(task) || instance.runs(task) && destination(task) < 0;
+    }
+
+    /// The index of the instance to which the task is moving, or -1.
+    private int destination(AssignableTask task) {
+        return destinations.computeIfAbsent(task.id(), _ -> IntStream.range(0, instances.size())
+                .filter(index -> instances.get(index).expects(task)).findFirst().orElse(-1));
+    }
+
+    /// Another destination would have to copy the task's state from the beginning.
+    private void keepDestinations(Map<TaskId, Instance> wanted, int[] counts, int[] shares) {
+        for (AssignableTask task : stateful) {
+            int index = wanted.containsKey(task.id()) ? -1 : destination(task);
+            if (index < 0 || counts[index] >= shares[index]) continue;
+            wanted.put(task.id(), instances.get(index));
+            counts[index]++;
+        }
     }
 
     private List<Instance> claimants(AssignableTask task) {

@@ -94,7 +94,8 @@ final class TaskLoop implements Runnable {
         Announcement.Mood mood = departure != null ? Announcement.Mood.LEAVING
                 : isPaused ? Announcement.Mood.PAUSED : Announcement.Mood.WORKING;
         return new Announcement(mood, application.claims().had(), isPaused ? Set.of() : restorer.ready(),
-                application.snapshots().address(), application.snapshots().fingerprint());
+                isPaused ? Set.of() : member.assignment().directions().coming(), application.snapshots().address(),
+                application.snapshots().fingerprint());
     }
 
     String name() {

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import moldau.client.TopicPartition;
 import moldau.streams.processor.TaskId;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,11 @@ class TaskPlacementTest {
         final Map<Integer, Announcement.Mood> moods = new HashMap<>();
         final Map<Integer, Set<TaskId>> had = new HashMap<>();
         final Map<Integer, Directions.Leave> answers = new HashMap<>();
+        final Map<String, Set<TaskId>> coming = new HashMap<>();
+        /// The processes that have warmed up each task.
+        final Map<TaskId, Set<Integer>> destinations = new TreeMap<>();
+        /// Whether the state of a new standby arrives before the next round.
+        BooleanSupplier arrives = () -> true;
         boolean isSettled;
         int moved;
         /// How often a task was given to where it has to wait for its state.
@@ -61,6 +67,7 @@ class TaskPlacementTest {
             owned.keySet().retainAll(processes.keySet());
             running.keySet().retainAll(processes.keySet());
             ready.keySet().retainAll(processes.keySet());
+            coming.keySet().retainAll(processes.keySet());
         }
 
         private ThreadMember worker(String member) {
@@ -71,7 +78,8 @@ class TaskPlacementTest {
             }
             for (TaskId each : running.getOrDefault(member, Set.of())) sums.put(each, ThreadSubscription.RUNNING);
             Map<String, String> tags = new Announcement(moods.getOrDefault(process, Announcement.Mood.WORKING),
-                    had.getOrDefault(process, Set.of()), ready.getOrDefault(member, Set.of()), "", "").tags();
+                    had.getOrDefault(process, Set.of()), ready.getOrDefault(member, Set.of()),
+                    coming.getOrDefault(member, Set.of()), "", "").tags();
             tags.put("zone", "z" + process % 2);
             return new ThreadMember(member, new ThreadSubscription(new UUID(0, process), "", sums, (byte) 0, 0, tags),
                     owned.getOrDefault(member, Set.of()));
@@ -115,6 +123,12 @@ class TaskPlacementTest {
             for (Instance each : placement.instances()) {
                 answers.put((int) each.processId.getLeastSignificantBits(), each.leave);
                 for (TaskId task : each.active) if (byId(task).isStateful() && each.lag(byId(task)) > 0) cold++;
+                for (ThreadMember member : each.members) coming.put(member.memberId(), each.coming);
+                for (TaskId task : each.coming) {
+                    if (!each.standby.contains(task)) continue;
+                    destinations.computeIfAbsent(task, _ -> new TreeSet<>())
+                            .add((int) each.processId.getLeastSignificantBits());
+                }
             }
             Map<TaskId, AssignableTask> byId = new HashMap<>();
             for (AssignableTask each : jobs) byId.put(each.id(), each);
@@ -125,11 +139,12 @@ class TaskPlacementTest {
                     if (!running.getOrDefault(member, Set.of()).contains(each)) moved++;
                 }
                 owned.put(member, partitions);
-                ready.put(member, seat.standby);
                 running.put(member, new TreeSet<>(seat.active));
                 Map<TaskId, Long> its = state.computeIfAbsent(processes.get(member), _ -> new TreeMap<>());
                 for (TaskId each : seat.active) if (byId.get(each).isStateful()) its.put(each, END);
-                for (TaskId each : seat.standby) its.put(each, END);
+                ready.put(member, new TreeSet<>(seat.standby));
+                ready.get(member).removeIf(each -> !its.containsKey(each) && !arrives.getAsBoolean());
+                for (TaskId each : ready.get(member)) its.put(each, END);
             });
         }
 
@@ -244,6 +259,31 @@ class TaskPlacementTest {
                 assertTrue(group.at(process).containsAll(before), "seed " + seed);
             }
             assertEquals(0, group.cold, "seed " + seed);
+        }
+    }
+
+    @Test
+    void aMovingTaskKeepsItsDestinationWhicheverStateArrivesFirst() {
+        for (int seed = 0; seed < 400; seed++) {
+            Random random = new Random(seed);
+            Group group = new Group().with(1 + random.nextInt(2), 6 + random.nextInt(12), true);
+            int count = 3 + random.nextInt(3);
+            int threads = 1 + random.nextInt(2);
+            for (int i = 0; i < count * threads; i++) group.thread("m" + i, i % count);
+            group.settle();
+            group.arrives = () -> random.nextInt(3) == 0;
+            if (seed % 2 == 0) group.moods.put(random.nextInt(count), Announcement.Mood.LEAVING);
+            else for (int i = 0; i < 2 * threads; i++) group.thread("new" + i, count + i % 2);
+
+            group.settle();
+
+            for (Map.Entry<TaskId, Set<Integer>> each : group.destinations.entrySet()) {
+                for (int process : each.getValue()) {
+                    assertTrue(group.at(process).contains(each.getKey()),
+                            "seed " + seed + ": " + each.getKey() + " was copied to " + process + " in vain");
+                }
+            }
+            assertFalse(seed % 2 == 0 && group.destinations.isEmpty(), "seed " + seed + " moved nothing");
         }
     }
 
