@@ -40,6 +40,7 @@ class StateBenchmark {
     /// For which brokers have a new group wait unless told otherwise. It is no part of a replay.
     private static final long NEW_GROUP_MS = 3_000;
     private static final long WORK_MS = Long.getLong("work.ms", 3_000);
+    private static final long HANDOVER_MS = Long.getLong("handover.ms", 20_000);
     /// An instance that has just started compiles and compacts, which takes the cores that it shares with the new one.
     private static final long SETTLE_MS = 15_000;
     private static final long PATIENCE_MS = 600_000;
@@ -151,7 +152,7 @@ class StateBenchmark {
     private Started deployed(int number) throws IOException {
         // What an instance had for another is deleted soon, for the sake of the disk.
         return start("moldau", "" + number, 0, "num.standby.replicas=0", "state.cleanup.delay.ms=5000",
-                "moldau.snapshot.bytes.per.second=" + (256 << 20));
+                "moldau.snapshot.bytes.per.second=" + (256 << 20), "moldau.handover.timeout.ms=" + HANDOVER_MS);
     }
 
     private void untilEven() throws InterruptedException {
