@@ -19,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// patch(1), as `tests/simulator/mutants.sh` does.
 class MutantPatchesTest {
     private static final String CHANGED = "+++ b/";
+    /// These modules are not on this class path; mutants.sh compiles against them.
+    private static final String OTHER_MODULES = ".*/(node/(s3|server|plugins)|libraries/streams)/.*";
 
     private final Path home = home();
 
@@ -70,8 +72,7 @@ class MutantPatchesTest {
         var complaints = new ArrayList<String>();
         for (Path each : patches()) {
             List<String> files = applied(each);
-            // These modules are not on this class path; mutants.sh compiles against them.
-            if (files.isEmpty() || files.getFirst().matches(".*/node/(s3|server|plugins)/.*")) continue;
+            if (files.isEmpty() || files.getFirst().matches(OTHER_MODULES)) continue;
             var arguments = new ArrayList<>(List.of("-nowarn", "-proc:none", "-d", work.resolve("classes").toString(),
                     "-cp", System.getProperty("java.class.path")));
             arguments.addAll(files);
