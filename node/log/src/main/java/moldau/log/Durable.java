@@ -11,6 +11,7 @@ final class Durable {
     private final Unsynced ownDirectory = new Unsynced();
     private final Unsynced parent = new Unsynced();
     private final Unsynced metadata = new Unsynced();
+    private final RollMarkers rollMarkers = new RollMarkers();
     private int generation;
     private long flushedMs;
     /// The last flush found the disk full. It has to be tried again even if nothing more is appended, because a
@@ -76,6 +77,15 @@ final class Durable {
         doubted();
     }
 
+    /// A segment is about to be created at `base`.
+    void rolling(long base) {
+        if (base == log.endOffset() && base > recoveryPoint) rollMarkers.create(disk, log.directory(), base);
+    }
+
+    RollMarkers rollMarkers() {
+        return rollMarkers;
+    }
+
     void metadataWritten() {
         metadata.change();
         ownDirectory.change();
@@ -124,6 +134,7 @@ final class Durable {
         if (isBehind) flush.epochs = log.epochs.text();
         flush.epochsVersion = log.epochs.version();
         flush.cuts = log.tip.cuts();
+        flush.rollMarkers = rollMarkers.names();
         flush.syncsDirectory = ownDirectory.is();
         flush.syncsParent = parent.is();
         flush.directoryChanges = ownDirectory.changes();
@@ -177,6 +188,7 @@ final class Durable {
         metadata.synced(flush.metadataChanges);
         if (flush.epochs != null) log.epochs.stored(flush.epochsVersion);
         log.tip.settled(flush.cuts);
+        rollMarkers.deleted(flush.rollMarkers);
         recoveryPoint = Math.max(recoveryPoint, Math.min(flush.upTo(), log.endOffset()));
         flushedMs = nowMs;
         return recoveryPoint;

@@ -24,6 +24,8 @@ public final class Flush {
     private final long upTo;
     private final int generation;
     final List<Path> files = new ArrayList<>(2);
+    /// The names of the [RollMarkers] that are not needed once the files are synced.
+    List<String> rollMarkers = List.of();
     /// Cuts of the log before it.
     int cuts;
     /// New text of the epochs' file, or null if the one there is right.
@@ -118,6 +120,7 @@ public final class Flush {
             for (Path file : files) sync(file);
             boolean renamed = epochs != null && syncsEpochs || isTierStartStored || isOwedStored;
             if (syncsDirectory || renamed) disk.syncDirectory(directory);
+            for (String each : rollMarkers) disk.delete(directory.child(each));
         } catch (DiskFault fault) {
             ignoreIfGone(fault);
         }

@@ -142,6 +142,7 @@ final class Opening {
             if (base >= 0) found.put(base, name);
             long snapshot = SegmentFiles.offset(name, ProducerSnapshot.SUFFIX);
             if (snapshot >= 0) snapshots.found(snapshot);
+            log.durable().rollMarkers().found(name);
         }
         for (String name : List.copyOf(names)) {
             for (int i = 1; i < SegmentFiles.ALL.length; i++) {
@@ -261,7 +262,14 @@ final class Opening {
     private boolean follows(int i, boolean hasBefore) {
         if (!hasBefore) return true;
         long base = segments.get(i).baseOffset;
-        return base == endOffset || base > endOffset && (isBeforeStart(i) || mayLackBatches(base));
+        if (base <= endOffset) return base == endOffset;
+        return isBeforeStart(i) || !isKnownLoss(base) && mayLackBatches(base);
+    }
+
+    /// Whether a gap before `base` cannot be the work of compaction. A marker below the recovery point is a leftover,
+    /// and Apache Kafka may have compacted the log since.
+    private boolean isKnownLoss(long base) {
+        return base > hints.recoveryPoint() && log.durable().rollMarkers().has(base);
     }
 
     /// Whether all before segment `i` was deleted by request or by age: nobody misses it.

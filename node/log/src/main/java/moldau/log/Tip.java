@@ -294,6 +294,7 @@ final class Tip {
         try {
             active.close(bench);
             log.snapshots.write(bench.disk, baseOffset, log.producers());
+            log.durable().rolling(baseOffset);
             Segment next = new Segment(log.directory(), baseOffset, true, nowMs);
             next.create(bench);
             if (log.settings().preallocates()) preallocate(next, active);

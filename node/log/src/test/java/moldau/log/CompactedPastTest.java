@@ -6,12 +6,15 @@ import static moldau.log.Written.append;
 import static moldau.log.Written.batch;
 import static moldau.log.Written.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import moldau.base.Disk;
+import moldau.base.Path;
+import moldau.base.sim.CrashPoints;
 import moldau.base.sim.SimDisk;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
@@ -94,6 +97,39 @@ final class CompactedPastTest {
         assertEquals(Written.values(log), Written.values(again));
     }
 
+    @Test
+    void aPowerFailureAroundARollLeavesNoGapWhateverThePolicyIsThen() {
+        List<String> values = List.of("a", "b", "c", "d");
+        Log log = Written.create(disk, SMALL);
+        append(log, "a");
+        Written.flush(log);
+        CrashPoints points = CrashPoints.on(disk);
+        append(log, "b");
+        append(log, "c");
+        log.roll(NOW);
+        append(log, "d");
+        Written.flush(log);
+
+        points.forEach((image, _) -> {
+            Log again = Written.reopened(image, COMPACTED, OpeningHints.unclean(NOW));
+            assertEquals(values.subList(0, (int) again.endOffset()), Written.values(again));
+        });
+    }
+
+    @Test
+    void aRollMarkerOutlivesAKillAndGoesWithTheNextFlush() {
+        Log log = Written.create(disk, COMPACTED);
+        put(log, "a", "a");
+        log.roll(NOW);
+        Path marker = log.directory().child("00000000000000000001.rolled");
+
+        Log again = Written.reopened(disk, COMPACTED, OpeningHints.unclean(NOW));
+        assertTrue(disk.exists(marker));
+        Written.flush(again);
+
+        assertFalse(disk.exists(marker));
+    }
+
     /// Apache Kafka's cleaner removes the last batches of a segment, and notes how far it came.
     @Test
     void aGapBetweenSegmentsIsOneOfCompactionWhereItIsNotedAndElseALoss() {
@@ -102,15 +138,18 @@ final class CompactedPastTest {
         append(log, "b");
         log.roll(NOW);
         append(log, "c");
+        Written.flush(log);
         Disk.File first = disk.open(
             log.directory().child("00000000000000000000.log"), Disk.Mode.WRITE);
         first.truncate(batch("a").remaining());
         SimDisk copy = disk.copy();
+        Log withoutCheckpoints = Written.reopened(disk.copy(), COMPACTED, OpeningHints.unclean(NOW));
 
         Log compacted = Written.reopened(disk, SMALL, new OpeningHints(false, 0, 0, 0, 2, NOW));
         Log torn = Written.reopened(copy, SMALL, OpeningHints.unclean(NOW));
 
         assertEquals(List.of("a", "c"), Written.values(compacted));
+        assertEquals(List.of("a", "c"), Written.values(withoutCheckpoints));
         assertEquals(List.of("a"), Written.values(torn));
     }
 }
