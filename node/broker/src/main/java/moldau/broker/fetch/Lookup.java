@@ -98,6 +98,8 @@ final class Lookup {
         }
         int bytes = Math.min(asked.bytesMax, bytesLeft);
         if (follower && partition.isLeadingThrottled()) {
+            // A new replica can learn of its reassignment before this broker learns of the rate that was set for it.
+            if (!partition.leading().hasReplica(terms.follower())) return;
             asked.throttle = shard.throttles().leading();
             asked.isCatchingUp = !partition.leading().waitsFor(terms.follower());
             if (asked.isCatchingUp && asked.throttle.isExceeded()) return;

@@ -217,6 +217,10 @@ public final class Leading {
         return proposal;
     }
 
+    public boolean hasReplica(int id) {
+        return progressOf(id) != null;
+    }
+
     /// Whether the high watermark waits for a follower: it is in sync, or has been proposed.
     public boolean waitsFor(int id) {
         return progressOf(id) instanceof Progress it && it.counts;

@@ -129,6 +129,17 @@ class SimulationTest {
         }
     }
 
+    /// A new replica fetches before its leader has learned of the reassignment and of the throttle's rate.
+    @Test
+    void aNewReplicaDoesNotOvertakeItsThrottle() {
+        long seed = 0x340588;
+        Profile.Shape shape = Profile.Shape.focused(Focus.BACKLOGGED, seed);
+
+        Report report = Simulation.run(Plan.of(seed, Profile.drawn(seed, shape)));
+
+        assertTrue(report.held(), report::toString);
+    }
+
     /// Seed 0x4c4c11: a client was to be paused until long after all was healed.
     @Test
     void aPauseEndsWithAllOtherFaults() {
