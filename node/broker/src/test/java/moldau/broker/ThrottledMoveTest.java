@@ -47,10 +47,11 @@ class ThrottledMoveTest {
     private final World client = universe.host("client").boot(1);
     private final Link link = new Peers(new Link.Way(client.network(), client.loops().data(0), client.clock(),
             "client", 30_000)).at(new Endpoint("n1", 9092));
+    private final List<Node> nodes;
     private final Node leader;
 
     ThrottledMoveTest() {
-        List<Node> nodes = List.of(launch(1), launch(2), launch(CONTROLLER));
+        nodes = List.of(launch(1), launch(2), launch(CONTROLLER));
         assertTrue(universe.runUntil(() -> nodes.stream().allMatch(each -> each.ready().isDone()), 30 * SECOND));
         leader = nodes.getFirst();
         var onLeader = List.of(
@@ -136,7 +137,9 @@ class ThrottledMoveTest {
         write(0, 100, 20_000);
         write(1, 4, 20_000);
         startMoves(side);
-        universe.run(100 * MS);
+        // The controller must stop after the brokers know of the moves, and before a replica has caught up.
+        assertTrue(universe.runUntil(() -> nodes.stream()
+                .allMatch(each -> each.image().topic("t").partition(1).replicas().has(2)), 30 * SECOND));
 
         universe.host("n" + CONTROLLER).pause(5 * SECOND);
         long slowestNanos = 0;
