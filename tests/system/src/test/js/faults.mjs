@@ -36,6 +36,14 @@ await open(`groups?group=${group}`, 'Consumer lag in time')
 const cluster = await open('cluster', 'All replicas are in sync')
 const history = await open('history?range=15m', 'Busiest topics')
 
+// The console's producer must have its id, because the metadata log may have no room for one on the full disk.
+const sender = await open(`messages?topic=${topic}`, 'onerror')
+await sender.getByRole('button', { name: 'Send a record' }).click()
+await sender.getByLabel('Value').fill('sent in time')
+await sender.locator('dialog .main-act').click()
+await records.locator('#rows').getByText('sent in time').waitFor()
+await pages.pop().close()
+
 await happen('fill')
 await records.getByRole('button', { name: 'Send a record' }).click()
 await records.getByLabel('Value').fill('x'.repeat(20_000))
