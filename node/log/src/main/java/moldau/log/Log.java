@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Disk;
 import moldau.base.Path;
+import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.wire.Uuid;
 
@@ -30,7 +31,8 @@ import moldau.wire.Uuid;
 /// borrowed and nothing is acknowledged or readable.
 ///
 /// **Failures.** A full disk is a value. Any other `DiskFault` leaves by exception: the directory
-/// is to be taken offline and the log dropped without `close`.
+/// is to be taken offline and the log dropped without `close`. After such a fault in an append, a write
+/// or a roll, these methods, truncation and `close` throw it again.
 public final class Log {
     private final Disk disk;
     private final TopicPartition partition;
@@ -258,12 +260,15 @@ public final class Log {
     ///
     /// @param nowMs wall clock
     public Appended appendAsLeader(ByteBuffer batches, int leaderEpoch, Origin origin, long nowMs) {
+        tip.throwIfFailed();
         if (tip.isLost()) return Appended.Refused.DISK_FULL;
         try {
             Appended refused = Admission.check(bench.batches.over(batches), settings, origin,
                 nowMs);
             if (refused != null) return refused;
             return tip.lead(batches, leaderEpoch, origin, nowMs);
+        } catch (DiskFault fault) {
+            throw tip.failed(fault);
         } catch (Malformed bad) {
             return new Appended.Invalid(Appended.Invalid.Kind.CORRUPT, bad.getMessage());
         }
@@ -276,9 +281,12 @@ public final class Log {
     /// @param epochMax the leader's epoch: a batch of a later one is damaged, as no checksum covers its epoch
     /// @return [Appended.At] for what was taken, which may be no batch at all
     public Appended appendAsFollower(ByteBuffer batches, int epochMax, long nowMs) {
+        tip.throwIfFailed();
         if (tip.isLost()) return Appended.Refused.DISK_FULL;
         try {
             return tip.follow(batches, epochMax, nowMs);
+        } catch (DiskFault fault) {
+            throw tip.failed(fault);
         } catch (Malformed bad) {
             return new Appended.Invalid(Appended.Invalid.Kind.CORRUPT, bad.getMessage());
         }
@@ -289,7 +297,12 @@ public final class Log {
     /// @return false if the disk is full: then none of the [Appended.At] given since the last call
     ///         with a `lastOffset` of [#endOffset] or above has happened
     public boolean write() {
-        return tip.write();
+        tip.throwIfFailed();
+        try {
+            return tip.write();
+        } catch (DiskFault fault) {
+            throw tip.failed(fault);
+        }
     }
 
     /// Bytes of whole batches from the one holding `offset` on, the last perhaps cut off.
@@ -375,7 +388,12 @@ public final class Log {
     ///
     /// @return false if that is so or the disk is full; the active segment goes on then
     public boolean roll(long nowMs) {
-        return tip.isSettled() && tip.rollTo(tip.nextOffset(), nowMs);
+        tip.throwIfFailed();
+        try {
+            return tip.isSettled() && tip.rollTo(tip.nextOffset(), nowMs);
+        } catch (DiskFault fault) {
+            throw tip.failed(fault);
+        }
     }
 
     /// Applies retention by time, size and start offset. The active segment is closed only if all of it may go.
@@ -540,6 +558,7 @@ public final class Log {
     public Flush close() {
         assert tip.isIdle();
         closeFiles(bench);
+        tip.throwIfFailed();
         return durable.lastFlush();
     }
 

@@ -41,6 +41,8 @@ final class Tip {
     /// else be back after a power failure.
     private int cuts;
     private int cutsSettled;
+    /// The I/O error that interrupted an append, a write or a roll; null if there was none.
+    private DiskFault failure;
 
     Tip(Log log) {
         this.log = log;
@@ -63,6 +65,24 @@ final class Tip {
 
     boolean isLost() {
         return lost;
+    }
+
+    /// An I/O error leaves the active segment and its indexes ahead of the file. Requests still arrive until the
+    /// directory is offline, so the log drops what was gathered and refuses further changes.
+    ///
+    /// @return `fault`, for the caller to throw
+    DiskFault failed(DiskFault fault) {
+        if (fault.kind() == DiskFault.Kind.FULL || fault.kind() == DiskFault.Kind.ROTTEN) return fault;
+        failure = fault;
+        gather.clear();
+        nextOffset = endOffset;
+        // Otherwise a transaction marker that is sent again would be acknowledged as already written.
+        log.knownProducers().revert(endOffset);
+        return fault;
+    }
+
+    void throwIfFailed() {
+        if (failure != null) throw new DiskFault(failure.kind(), failure.getMessage(), failure);
     }
 
     boolean isIdle() {
@@ -190,10 +210,13 @@ final class Tip {
     /// Notes `batch`, offsets final, everywhere but in the file.
     private void take(Batch batch) {
         Segment active = segments.active();
+        boolean isReset = ProducerReset.is(batch);
+        // Loading the producers can find corruption, so it comes before anything counts the batch.
+        Producers producers = batch.hasProducerId() || isReset ? log.producers() : null;
         active.note(log.bench(), batch, log.settings().indexIntervalBytes());
-        followsReset = ProducerReset.is(batch);
-        if (batch.hasProducerId() || followsReset) {
-            AbortedTransaction aborted = log.producers().take(batch);
+        followsReset = isReset;
+        if (producers != null) {
+            AbortedTransaction aborted = producers.take(batch);
             if (aborted != null) active.noteAborted(log.bench(), aborted);
         }
         nextOffset = batch.nextOffset();

@@ -13,6 +13,7 @@ final class Truncation {
     private final List<Path> files = new ArrayList<>(0);
 
     Truncation(Log log) {
+        log.tip.throwIfFailed();
         assert log.tip.isIdle();
         this.log = log;
         this.bench = log.bench();

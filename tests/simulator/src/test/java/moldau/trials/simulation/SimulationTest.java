@@ -140,6 +140,17 @@ class SimulationTest {
         assertTrue(report.held(), report::toString);
     }
 
+    /// The write of a transaction index fails while an earlier batch of the same turn still waits to be written.
+    @Test
+    void anIoErrorInTheMiddleOfAnAppendDoesNotHaltTheNode() {
+        long seed = 0x358487;
+        Profile.Shape shape = Profile.Shape.transacting(seed);
+
+        Report report = Simulation.run(Plan.of(seed, Profile.drawn(seed, shape)));
+
+        assertTrue(report.held(), report::toString);
+    }
+
     /// Seed 0x4c4c11: a client was to be paused until long after all was healed.
     @Test
     void aPauseEndsWithAllOtherFaults() {
