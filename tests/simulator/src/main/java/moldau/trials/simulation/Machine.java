@@ -136,7 +136,12 @@ final class Machine implements Resident {
         // A broker that has not yet heard of an undelete still keeps the log under another name.
         var log = new moldau.log.TopicPartition(partition.topic(), partition.partition());
         Path kept = topic == null ? null : new KeptLog(topic, log).directory();
-        for (LogDir dir : dirs) if (kept != null && host.disk(dir).exists(kept)) return new Home(host.disk(dir), kept);
+        for (LogDir dir : dirs) {
+            if (kept == null || !host.disk(dir).exists(kept)) continue;
+            // If a power failure took the topic id, the broker deletes that directory and copies the replica again.
+            var home = new Home(host.disk(dir), kept);
+            if (isOf(home, topic)) return home;
+        }
         for (LogDir dir : dirs) {
             SimDisk disk = host.disk(dir);
             Home home = disk.exists(directory) ? new Home(disk, directory) : null;

@@ -1,6 +1,7 @@
 package moldau.trials.simulation;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,6 +28,7 @@ final class Undeleter {
             List.of(Stage.topic(0), Accounts.NAME, JobQueue.TOPIC, Pipeline.OUTPUT, Archive.NAME, Archive.NAME);
     /// A deleted topic of which no broker has a log takes no space, so it is purged by request after this time.
     private static final long PURGE_AFTER_NANOS = 3_000_000_000L;
+    private static final int PARTITION_METADATA_BYTES_MAX = 128;
 
     private final Stage stage;
     private final Cluster cluster;
@@ -69,9 +71,15 @@ final class Undeleter {
                 machine.look(() -> {
                     Machine.Home home = machine.home(partition, topic.id());
                     Path file = home.directory().child("partition.metadata");
-                    return mayAllLosePower
-                            ? home.disk().readPlatter(file, 0, ByteBuffer.allocate(1)) > 0 : home.disk().exists(file);
+                    return mayAllLosePower ? hasSyncedId(home.disk(), file, topic.id()) : home.disk().exists(file);
                 }));
+    }
+
+    /// A file can have its length on the disk without its contents.
+    private static boolean hasSyncedId(SimDisk disk, Path file, Uuid id) {
+        ByteBuffer bytes = ByteBuffer.allocate(PARTITION_METADATA_BYTES_MAX);
+        disk.readPlatter(file, 0, bytes);
+        return new String(bytes.array(), StandardCharsets.US_ASCII).contains(id.toString());
     }
 
     private void delete(Uuid id, boolean purge) {
