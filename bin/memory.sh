@@ -108,6 +108,9 @@ node_options() {
   # glibc keeps what the compiler has freed, some 8 MB, until it is asked for it. Elsewhere this does nothing.
   args+=(-XX:TrimNativeHeapInterval=10000 -Xlog:trimnative=off)
   ((MEMORY_MB >= 1024)) || small_node_options
+  # glibc allows eight pools per core, and trimming leaves the free end of a thread's pool. Worker threads come and go,
+  # so a node would slowly fill one pool after another.
+  export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-$CORES}
   # The serial collector is the smallest and cheapest, but its pauses grow with the heap, and it uses one core.
   if [[ $GIVEN =~ -XX:[+-]?G1 ]] || ((CORES > 2 && heap > 512)); then COLLECTOR=(-XX:+UseG1GC -XX:MaxGCPauseMillis=20); fi
 }

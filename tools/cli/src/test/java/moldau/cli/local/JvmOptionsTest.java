@@ -74,7 +74,7 @@ class JvmOptionsTest {
     }
 
     @Test
-    void onlyASmallContainerLimitsTheCompilersAndThePoolsOfMalloc() throws Exception {
+    void onlyASmallContainerGetsTwoCompilersAndTwoMallocPools() throws Exception {
         String command = PRINT + "; echo \"pools=${MALLOC_ARENA_MAX:-}\"";
         String small = run("server", Map.of("KAFKA_OPTS", "-XX:MaxRAM=256m", "MALLOC_ARENA_MAX", ""), command);
         String large = run("server", Map.of("MALLOC_ARENA_MAX", ""), command);
@@ -83,6 +83,17 @@ class JvmOptionsTest {
             assertTrue(small.contains(each), small);
             assertFalse(large.contains(each), large);
         }
+    }
+
+    @Test
+    void aNodeGetsOneMallocPoolPerCoreUnlessTheUserSetsTheNumber() throws Exception {
+        String command = PRINT + "; echo \"pools=$(printenv MALLOC_ARENA_MAX).\"";
+        String cores = "-XX:ActiveProcessorCount=6";
+        String chosen = run("server", Map.of("KAFKA_OPTS", cores, "MALLOC_ARENA_MAX", ""), command);
+        String given = run("server", Map.of("KAFKA_OPTS", cores, "MALLOC_ARENA_MAX", "48"), command);
+
+        assertTrue(chosen.contains("pools=6."), chosen);
+        assertTrue(given.contains("pools=48."), given);
     }
 
     @Test
