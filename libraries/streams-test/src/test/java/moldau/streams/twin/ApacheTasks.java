@@ -124,6 +124,7 @@ final class ApacheTasks implements AutoCloseable {
             for (TaskHistory.Taken each : history) {
                 if (each == TaskHistory.Taken.START) task.stop();
                 else if (each == TaskHistory.Taken.PUNCTUATION) task.punctuate();
+                else if (each == TaskHistory.Taken.COMMIT) task.commit();
                 else task.process(each);
             }
         } finally {
@@ -212,11 +213,16 @@ final class ApacheTasks implements AutoCloseable {
             task.maybePunctuateStreamTime();
         }
 
+        void commit() {
+            if (task == null) return;
+            committed.putAll(task.prepareCommit(true));
+            task.postCommit(true);
+        }
+
         void stop() throws IOException {
             if (task == null) return;
             try {
-                committed.putAll(task.prepareCommit(true));
-                task.postCommit(true);
+                commit();
                 for (ProducerRecord<byte[], byte[]> each : producer.history()) written.add(of(each));
             } finally {
                 task.suspend();

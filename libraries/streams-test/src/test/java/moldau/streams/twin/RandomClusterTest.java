@@ -8,7 +8,6 @@ import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,9 +33,9 @@ import moldau.broker.config.NodeSettings;
 /// Random programs on a node, with internal topics and three instances that restart, write what Apache Kafka Streams
 /// does: results, repartition topics and changelogs, with their partitions, times and headers.
 ///
-/// In which order a task takes records of different topics, and when it moves, is a matter of timing. So that is
-/// noted ([TaskHistory]), and Apache's task is taken through the same ([ApacheTasks]). Each fourth program has a join
-/// by foreign key, whose sub-topologies write to each other, and each tenth loses a source topic in the end.
+/// In which order a task takes records of different topics, and when it commits and moves, is a matter of timing. So
+/// that is noted ([TaskHistory]), and Apache's task is taken through the same ([ApacheTasks]). Each fourth program has
+/// a join by foreign key, whose sub-topologies write to each other, and each tenth loses a source topic in the end.
 ///
 /// `-Dstreams.programs=500` tries more of them, `-Dstreams.from=77` begins elsewhere.
 @Tag("long")
@@ -200,14 +199,7 @@ class RandomClusterTest {
     }
 
     private static List<String> compared(List<TopicRecord> records) {
-        List<String> all = new ArrayList<>();
-        Map<String, TopicRecord> buffered = new TreeMap<>();
-        for (TopicRecord each : records) {
-            if (each.isOfBuffer()) buffered.put(each.topic() + each.partition() + each.key(), each);
-            else all.add(each.compared());
-        }
-        for (TopicRecord each : buffered.values()) if (each.value() != null) all.add(each.compared());
-        return all;
+        return records.stream().map(TopicRecord::compared).toList();
     }
 
     private static void mustBeEqual(List<String> apaches, List<String> ours, Supplier<String> run) {

@@ -22,11 +22,14 @@ final class TaskHistory {
     private final boolean isExactlyOnce;
     private int recordsToCrash;
 
-    /// A record that was processed, or [#START], or [#PUNCTUATION].
+    /// A record that was processed, or [#START], [#PUNCTUATION] or [#COMMIT].
     record Taken(String topic, long offset) {
         static final Taken START = new Taken("start", -1);
         /// The punctuators that were due by stream time were called.
         static final Taken PUNCTUATION = new Taken("punctuation", -1);
+        /// The suppression buffers wrote their changelogs. Both libraries restore a key with its oldest time since its
+        /// last tombstone, so the commits decide when the key is emitted after a restart.
+        static final Taken COMMIT = new Taken("commit", -1);
 
         boolean isRecord() {
             return offset >= 0;
@@ -58,6 +61,40 @@ final class TaskHistory {
                     topology.addProcessor("witness-" + node.name(), Witness::new, node.name());
                 }
             }
+            sub.nodes().stream().map(TopologyDescription.Node::name).filter(each -> each.contains("SUPPRESS"))
+                    .findFirst().ifPresent(each -> watchCommits(topology, each));
+        }
+    }
+
+    private void watchCommits(Topology topology, String parent) {
+        String name = "commits-" + parent;
+        topology.addProcessor(name, () -> new CommitListener(name), parent);
+        topology.addStateStore(CommitWitness.builder(name), name);
+    }
+
+    /// Notes the commits of the active task. Standby tasks have the store too, but no processors.
+    private final class CommitListener implements Processor<Object, Object, Void, Void> {
+        private final String storeName;
+        private CommitWitness store;
+
+        CommitListener(String storeName) {
+            this.storeName = storeName;
+        }
+
+        @Override
+        public void init(ProcessorContext<Void, Void> context) {
+            store = context.getStateStore(storeName);
+            store.onCommit(() -> note(context.taskId(), Taken.COMMIT));
+        }
+
+        @Override
+        public void process(Record<Object, Object> record) {
+            // The witnesses below the sources note the records.
+        }
+
+        @Override
+        public void close() {
+            store.onCommit(() -> { });
         }
     }
 

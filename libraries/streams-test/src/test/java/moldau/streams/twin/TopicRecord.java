@@ -20,7 +20,7 @@ record TopicRecord(String topic, int partition, String key, String value, long t
         return topic.endsWith("-changelog");
     }
 
-    /// Buffers are logged when the task commits, so only what they end with can be compared.
+    /// Buffers are logged when the task commits, with any timestamp and in any order of keys.
     boolean isOfBuffer() {
         return isOfChangelog() && topic.contains("SUPPRESS");
     }
