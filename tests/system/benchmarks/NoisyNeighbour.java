@@ -63,7 +63,7 @@ void measure(Admin admin, String noisy, Process neighbour, Callable<?> probe) th
         alone.addAll(phase(probe, PHASE_SECONDS));
         // What was saved up in the rest is spent first: at its quota a client has nothing saved.
         tell(neighbour, "go");
-        phase(probe, 2);
+        phase(probe, PHASE_SECONDS);
         tell(neighbour, "go");
         held.addAll(phase(probe, PHASE_SECONDS));
         rates = tell(neighbour, "go");
