@@ -35,7 +35,7 @@ final class GroupMembership {
         routing.<SyncGroupResponse>ask(request, body.groupId(),
                 (coordinator, caller, owed) -> coordinator.syncGroup(caller, body, owed),
                 answer -> responder.send(answer::write),
-                why -> responder.send(GroupErrors.syncGroup(GroupErrors.code(why))::write));
+                why -> responder.send(GroupErrors.syncGroup(GroupErrors.syncCode(why))::write));
     }
 
     void heartbeat(Request request, Responder responder) {

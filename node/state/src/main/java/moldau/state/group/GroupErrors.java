@@ -59,6 +59,12 @@ public final class GroupErrors {
         return why == Refusal.LOADING ? Errors.NONE : code(why);
     }
 
+    /// As `code`, for SyncGroup. Apache's consumer throws if that response says that the coordinator is loading, so
+    /// the member is told to join again. It retries a JoinGroup until the coordinator has loaded.
+    public static short syncCode(Refusal why) {
+        return why == Refusal.LOADING ? Errors.REBALANCE_IN_PROGRESS : code(why);
+    }
+
     public static JoinGroupResponse joinGroup(JoinGroupRequest request, int version, short code) {
         return Answers.join(code, request.memberId(), version);
     }

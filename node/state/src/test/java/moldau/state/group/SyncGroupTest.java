@@ -37,6 +37,15 @@ final class SyncGroupTest {
     }
 
     @Test
+    void aPassingRefusalHasAnErrorAfterWhichApachesConsumerJoinsAgain() {
+        assertEquals(Errors.REBALANCE_IN_PROGRESS, GroupErrors.syncCode(Refusal.LOADING));
+        assertEquals(Errors.NOT_COORDINATOR, GroupErrors.syncCode(Refusal.NOT_LEADER));
+        assertEquals(Errors.NOT_COORDINATOR, GroupErrors.syncCode(Refusal.STORAGE));
+        assertEquals(Errors.COORDINATOR_NOT_AVAILABLE, GroupErrors.syncCode(Refusal.NOT_ENOUGH_REPLICAS));
+        assertEquals(Errors.COORDINATOR_NOT_AVAILABLE, GroupErrors.syncCode(Refusal.TIMED_OUT));
+    }
+
+    @Test
     void assignmentsAreWrittenBeforeAnyoneLearnsThem() {
         joinTwo();
         stage.commitsByItself = false;
