@@ -2,7 +2,6 @@ package moldau.log;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Disk;
 import moldau.base.Path;
@@ -48,13 +47,12 @@ public final class Log {
 
     private long startOffset;
     private long highWatermark;
-    private long cleanEnd;
-    private long syncedCleanEnd;
     final Tip tip;
     private final Reader reader;
 
     private final KnownProducers producers = new KnownProducers(this);
     private final Durable durable;
+    final LogCompaction compaction;
     private final Health health = new Health(this);
     private final LogTier tier = new LogTier(this);
 
@@ -69,6 +67,7 @@ public final class Log {
         this.tip = new Tip(this);
         this.reader = new Reader(this);
         this.durable = new Durable(this, disk);
+        this.compaction = new LogCompaction(this, durable);
     }
 
     /// Makes an empty log and its directory, starting at offset 0; if the directory is there
@@ -422,27 +421,17 @@ public final class Log {
     /// Where the last cleaning ended; 0 if there was none. Nothing below has to be looked at for keys
     /// that come again. Of this log only, not of another of its name.
     public long cleanEnd() {
-        return cleanEnd;
+        return compaction.cleanEnd();
     }
 
     /// What a checkpoint may say of [#cleanEnd]. A power cut can undo a cleaning until its renames are synced.
     public long syncedCleanEnd() {
-        return syncedCleanEnd;
+        return compaction.syncedCleanEnd();
     }
 
     /// The log's directory was synced after this cleaning had ended.
     public void cleaningSynced(Cleaning cleaning) {
-        if (health.revision() == cleaning.revision + 1) syncedCleanEnd = cleanEnd;
-    }
-
-    /// Of an empty copy: all that it gets from now on is clean up to where `original` is now.
-    void cleanAs(Log original) {
-        cleanEnd = syncedCleanEnd = original.cleanEnd;
-    }
-
-    /// From `cleaner-offset-checkpoint`, or from a log that this one is a copy of.
-    void cleanEnd(long offset) {
-        cleanEnd = syncedCleanEnd = offset > tip.endOffset() ? 0 : offset;
+        compaction.synced(cleaning);
     }
 
     /// What compaction would do now; null if it does not pay or may not be (see [Dirt]).
@@ -461,13 +450,7 @@ public final class Log {
     ///
     /// @return files to be deleted later; if the log changed meanwhile those of the cleaning itself
     public Removal cleaned(Cleaning cleaning) {
-        List<Path> retired = new ArrayList<>();
-        if (Swaps.carryOut(cleaning, bench, retired)) {
-            health.revised();
-            durable.directoryChanged();
-            cleanEnd = cleaning.cleanedUpTo();
-        }
-        return new Removal(disk, retired, settings.fileDeleteDelayMs());
+        return new Removal(disk, compaction.finish(cleaning, bench), settings.fileDeleteDelayMs());
     }
 
     /// Whether it holds what was written to it.
@@ -522,8 +505,7 @@ public final class Log {
         startOffset = start;
         tier.cutTo(start);
         highWatermark = Math.clamp(highWatermark, start, end);
-        cleanEnd = Math.min(cleanEnd, end);
-        syncedCleanEnd = Math.min(syncedCleanEnd, end);
+        compaction.truncateTo(end);
         durable.cutTo(end);
     }
 

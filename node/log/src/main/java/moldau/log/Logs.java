@@ -83,7 +83,7 @@ public final class Logs {
     /// As above, for a log about which the caller knows more than the inventory does.
     public Log open(Workbench bench, OpeningHints hints, TopicPartition partition, LogSettings settings) {
         Log log = new Opening(bench, partition, settings, hints).run();
-        log.cleanEnd(hints.cleanEnd());
+        log.compaction.resumeAt(hints.cleanEnd());
         return log;
     }
 

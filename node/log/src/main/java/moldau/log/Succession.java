@@ -23,7 +23,7 @@ public final class Succession {
     public static Log create(Disk disk, Path directory, Log original, long nowMs) {
         Log copy = Creation.make(disk, original.partition(), directory, original.topicId(),
             original.settings(), nowMs);
-        copy.cleanAs(original);
+        copy.compaction.inheritFrom(original);
         return copy;
     }
 
@@ -88,7 +88,7 @@ public final class Succession {
         copy.epochs.become(original.epochs);
         copy.knownProducers().are(original.producers());
         // What was copied before a cleaning of the original is as dirty as it was.
-        copy.cleanEnd(Math.min(copy.cleanEnd(), original.cleanEnd()));
+        copy.compaction.resumeAt(Math.min(copy.cleanEnd(), original.cleanEnd()));
         follow(copy, original);
         if (original.settings().tiering().isOn()) {
             // What is deleted in the tier is not for the copy's own retention to say.

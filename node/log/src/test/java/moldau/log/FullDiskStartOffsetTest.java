@@ -17,7 +17,7 @@ final class FullDiskStartOffsetTest extends TieredLogFixture {
     @Test
     void aLogThatIsDeletedOnAFullDiskComesBackWithItsStartOffsetAndCleanEnd() {
         fillUntiered();
-        log.cleanEnd(9);
+        log.compaction.resumeAt(9);
         fillDisk();
         kept.flush(disk, kept.takeOpen(disk, log));
         disk.cutPower(new Chance(1, "power", 0));
