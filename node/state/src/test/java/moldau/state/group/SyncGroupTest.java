@@ -37,7 +37,7 @@ final class SyncGroupTest {
     }
 
     @Test
-    void aPassingRefusalHasAnErrorAfterWhichApachesConsumerJoinsAgain() {
+    void temporaryFailuresHaveErrorsThatMakeAMemberJoinAgain() {
         assertEquals(Errors.REBALANCE_IN_PROGRESS, GroupErrors.syncCode(Refusal.LOADING));
         assertEquals(Errors.NOT_COORDINATOR, GroupErrors.syncCode(Refusal.NOT_LEADER));
         assertEquals(Errors.NOT_COORDINATOR, GroupErrors.syncCode(Refusal.STORAGE));
