@@ -97,6 +97,9 @@
     <fuzz.seconds>60</fuzz.seconds>
     <torture.rounds>1</torture.rounds>
     <bank.kills>2</bank.kills>
+    <!-- A build injects the same faults each time. If a seed is not a number, the test takes it from the clock. -->
+    <torture.seed>1</torture.seed>
+    <bank.seed>1</bank.seed>
     <failover.rounds>none</failover.rounds>
     <simulation.seeds>4</simulation.seeds>
     <simulation.from>20480</simulation.from>
@@ -536,6 +539,7 @@
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <test.minutes>600</test.minutes>
         <torture.rounds>100</torture.rounds>
+        <torture.seed>random</torture.seed>
       </properties>
     </profile>
     <profile>
@@ -547,6 +551,7 @@
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <test.minutes>600</test.minutes>
         <bank.kills>20</bank.kills>
+        <bank.seed>random</bank.seed>
       </properties>
     </profile>
     <profile>
@@ -571,6 +576,7 @@
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <test.minutes>600</test.minutes>
         <torture.rounds>100</torture.rounds>
+        <torture.seed>random</torture.seed>
         <simulation.seeds>20000</simulation.seeds>
         <simulation.from>1000000</simulation.from>
         <simulation.mutants>true</simulation.mutants>

@@ -88,6 +88,8 @@
           <systemPropertyVariables>
             <torture.rounds>${torture.rounds}</torture.rounds>
             <bank.kills>${bank.kills}</bank.kills>
+            <torture.seed>${torture.seed}</torture.seed>
+            <bank.seed>${bank.seed}</bank.seed>
             <failover.rounds>${failover.rounds}</failover.rounds>
           </systemPropertyVariables>
         </configuration>
