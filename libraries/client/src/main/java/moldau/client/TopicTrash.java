@@ -37,7 +37,7 @@ public final class TopicTrash {
                 admin.createTopic(topic, false);
                 return;
             } catch (Refused e) {
-                // A broker that has just started needs a moment to find its replicas.
+                // A broker needs a moment to confirm the deletion, or to find its replicas after a start.
                 if (e.code() != Errors.REPLICA_NOT_AVAILABLE || links.nowMs() >= deadlineMs || !links.pause()) throw e;
             }
         }

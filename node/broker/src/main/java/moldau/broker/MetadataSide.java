@@ -132,6 +132,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
         assert active == null : "already led";
         controller = new Controller(limits, rules, world.random(), feed.image());
         controller.succeeds(formerLeader);
+        controller.beginsAt(feed.imageEnd());
         controller.wallClock(world.clock()::wallMs);
         // All that earlier leaders committed is in the image, and more is not in the log.
         var runtime = new Runtime<MetadataRecord>(controller, log, Integer.MAX_VALUE);

@@ -73,8 +73,8 @@ import moldau.wire.record.RegisterBrokerRecord;
 /// **After `activate` the driver ticks once before it asks anything**: the first tick writes the
 /// bootstrap records of an empty log, or takes back an unfinished transaction.
 ///
-/// Besides the log the controller remembers only when it last heard each broker (`Leases`); a new
-/// one starts by believing that all are alive.
+/// Besides the log the controller remembers only when it last heard each broker (`Leases`) and who knows
+/// of a deletion (`DeletionProgress`); a new one starts by believing that all are alive.
 public final class Controller implements Machine<MetadataRecord> {
     /// A tick that had something to write is not repeated sooner, should the write have failed.
     private static final int TICK_PAUSE_MS = 20;
@@ -86,6 +86,7 @@ public final class Controller implements Machine<MetadataRecord> {
     private final Random random;
     private final ClusterFold fold;
     private final Leases leases;
+    private final DeletionProgress deletions;
     private final Sorted<String, BrokerImage.FeatureRange> supported;
     /// Offsets of the registrations seen in the log; for others the epoch is close enough.
     private final Map<Integer, Long> registeredAt = new HashMap<>();
@@ -111,6 +112,7 @@ public final class Controller implements Machine<MetadataRecord> {
         this.random = random;
         this.fold = new ClusterFold(from);
         this.leases = new Leases(limits.leaseMs(), limits.nodeId());
+        this.deletions = new DeletionProgress(leases);
         this.supported = Features.supported(limits.unstable());
     }
 
@@ -132,6 +134,7 @@ public final class Controller implements Machine<MetadataRecord> {
         if (record instanceof ConfigRecord it && Scene.allowsUnclean(it)) uncleanDeadlineMs = 0;
         if (record instanceof ConfigRecord it && it.resourceName().equals(KeptTopics.RESOURCE.name())) {
             keptDeadlineMs = Math.min(keptDeadlineMs, pausedUntilMs + KEPT_CHECK_MS);
+            if (it.resourceType() == ConfigResource.BROKER) deletions.apply(it, offset);
         }
         appliedEnd = offset + 1;
     }
@@ -141,6 +144,12 @@ public final class Controller implements Machine<MetadataRecord> {
     public void succeeds(int formerLeader) {
         assert !isActive;
         this.formerLeader = formerLeader;
+    }
+
+    /// Gives the controller the end of the log that its first image was made of. Before [#activate].
+    public void beginsAt(long imageEnd) {
+        assert !isActive;
+        deletions.beginAt(imageEnd);
     }
 
     /// Gives the controller the wall clock, by which deleted topics expire. Before [#activate].
@@ -279,7 +288,7 @@ public final class Controller implements Machine<MetadataRecord> {
 
     public Decision<MetadataRecord, CreateTopicsResponse> createTopics(
             CreateTopicsRequest request, Predicate<String> mayDescribeConfigs, Vetting vetting) {
-        return new TopicCreation(scene(), request, mayDescribeConfigs, vetting).decide();
+        return new TopicCreation(scene(), deletions, request, mayDescribeConfigs, vetting).decide();
     }
 
     public Decision<MetadataRecord, DeleteTopicsResponse> deleteTopics(
@@ -371,7 +380,7 @@ public final class Controller implements Machine<MetadataRecord> {
 
     public Decision<MetadataRecord, AssignReplicasToDirsResponse> assignReplicasToDirs(
             AssignReplicasToDirsRequest request) {
-        if (!request.keptReports().isEmpty()) return Batches.cut(TopicKeeping.report(scene(), request));
+        if (!request.keptReports().isEmpty()) return Batches.cut(TopicKeeping.report(scene(), deletions, request));
         return Batches.cut(new PartitionRequests(scene()).assign(request));
     }
 

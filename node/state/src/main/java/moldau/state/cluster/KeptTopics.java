@@ -199,6 +199,11 @@ public final class KeptTopics {
         return records;
     }
 
+    /// @return null unless the key is the one that holds a [KeptTopic]
+    static Uuid topicOfKey(String key) {
+        return key.startsWith(TOPIC) ? Uuid.parse(key.substring(TOPIC.length())) : null;
+    }
+
     private static Uuid idOf(String key) {
         return Uuid.parse(key.substring(0, key.indexOf('/')));
     }

@@ -73,6 +73,12 @@ final class Leases {
                 && nowMs - lease.lastMs < leaseMs;
     }
 
+    /// Whether a heartbeat has said that all event loops of the broker act on the record at `offset`.
+    boolean hasApplied(int broker, long offset) {
+        Lease lease = leases.get(broker);
+        return lease != null && lease.metadataOffset >= offset;
+    }
+
     /// The broker wants to stop; it may when all others have read up to `offset`.
     void stopping(int broker, long epoch, long offset, long nowMs) {
         lease(broker, epoch, nowMs).stopOffset = offset;

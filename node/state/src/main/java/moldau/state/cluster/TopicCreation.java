@@ -27,14 +27,16 @@ final class TopicCreation {
     static final int PARTITIONS_PER_REQUEST_MAX = 10_000;
 
     private final Scene scene;
+    private final DeletionProgress deletions;
     private final CreateTopicsRequest request;
     private final Predicate<String> mayDescribeConfigs;
     private final Vetting vetting;
     private final List<MetadataRecord> records = new ArrayList<>();
 
-    TopicCreation(
-            Scene scene, CreateTopicsRequest request, Predicate<String> mayDescribeConfigs, Vetting vetting) {
+    TopicCreation(Scene scene, DeletionProgress deletions, CreateTopicsRequest request,
+            Predicate<String> mayDescribeConfigs, Vetting vetting) {
         this.scene = scene;
+        this.deletions = deletions;
         this.request = request;
         this.mayDescribeConfigs = mayDescribeConfigs;
         this.vetting = vetting;
@@ -99,8 +101,11 @@ final class TopicCreation {
             return refused(name, Errors.UNKNOWN_TOPIC_ID, "No deleted topic '" + name + "' with this id is kept.");
         }
         Problem problem = checkName(name);
+        var undeleted = new ArrayList<MetadataRecord>();
+        if (problem.isNone()) problem = new TopicUndeletion(scene, kept).undelete(deletions, undeleted);
+        // The quota comes last, so that a client does not pay for each try while it waits for a broker.
         if (problem.isNone()) problem = vetting.vet(new Vetting.OfPartitions(kept.partitionCount()));
-        if (problem.isNone()) problem = new TopicUndeletion(scene, kept).undelete(records);
+        if (problem.isNone()) records.addAll(undeleted);
         return problem.isNone()
                 ? done.withNumPartitions(kept.partitionCount()) : refused(name, problem.code(), problem.message());
     }

@@ -1,6 +1,7 @@
 package moldau.state.cluster;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import moldau.state.Decision;
 import moldau.wire.message.AssignReplicasToDirsRequest;
@@ -44,17 +45,20 @@ final class TopicKeeping {
     }
 
     /// Takes the reports of a broker. A report about an earlier deletion of the same topic changes nothing.
+    /// The outcome of a transaction is ignored while a replica lags behind the deletion, and is then reported again.
     static Decision<MetadataRecord, AssignReplicasToDirsResponse> report(
-            Scene scene, AssignReplicasToDirsRequest request) {
+            Scene scene, DeletionProgress deletions, AssignReplicasToDirsRequest request) {
         Problem stale = scene.checkEpoch(request.brokerId(), request.brokerEpoch());
         var response = AssignReplicasToDirsResponse.DEFAULT.withErrorCode(stale.code()).withKnowsKeptTopics(true);
         if (!stale.isNone()) return Decision.answer(response);
         var records = new ArrayList<MetadataRecord>();
+        var lagging = new HashMap<KeptTopic, List<Integer>>();
         for (AssignReplicasToDirsRequest.KeptReport each : request.keptReports()) {
             KeptTopic topic = KeptTopics.get(scene.image(), each.topicId());
-            if (topic != null && topic.nextLeaderEpoch() == each.nextLeaderEpoch()) {
-                take(scene.image(), request, topic, each, records);
-            }
+            if (topic == null || topic.nextLeaderEpoch() != each.nextLeaderEpoch()) continue;
+            boolean isEarly = each.producerId() >= 0
+                    && !lagging.computeIfAbsent(topic, _ -> deletions.lagging(scene.image(), topic)).isEmpty();
+            if (!isEarly) take(scene.image(), request, topic, each, records);
         }
         return records.isEmpty() ? Decision.answer(response) : Decision.of(records, response);
     }

@@ -23,7 +23,7 @@ final class TopicUndeletion {
     }
 
     /// Adds the records of the topic, or none if there is a problem.
-    Problem undelete(List<MetadataRecord> to) {
+    Problem undelete(DeletionProgress deletions, List<MetadataRecord> to) {
         if (TopicKeeping.foreignBroker(image) instanceof BrokerImage foreign) {
             return new Problem(Errors.INVALID_REQUEST, "Broker " + foreign.id()
                     + " runs Apache Kafka or an older release of Moldau, so no topic can be undeleted.");
@@ -48,6 +48,11 @@ final class TopicUndeletion {
             }
             records.add(PartitionRecords.record(topic.id(), i, revived(was, complete, minIsr),
                     image.metadataVersion()));
+        }
+        List<Integer> lagging = deletions.lagging(image, topic);
+        if (!lagging.isEmpty()) {
+            return new Problem(Errors.REPLICA_NOT_AVAILABLE,
+                    "Broker " + lagging.getFirst() + " has not yet confirmed the deletion. Try again.");
         }
         to.addAll(records);
         return Problem.NONE;

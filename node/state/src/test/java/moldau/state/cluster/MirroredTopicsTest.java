@@ -75,6 +75,7 @@ final class MirroredTopicsTest {
     private Uuid delete() {
         Uuid id = stage.image().topic("orders").id();
         stage.ask(it -> it.deleteTopics(DeleteTopicsRequest.DEFAULT.withTopicNames(List.of("orders"))));
+        stage.heartbeat(stage.beat(1));
         return id;
     }
 

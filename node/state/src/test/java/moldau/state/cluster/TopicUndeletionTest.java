@@ -66,6 +66,15 @@ final class TopicUndeletionTest {
     }
 
     private void delete(boolean purge) {
+        deleteUnconfirmed(purge);
+        confirm(1, 2, 3);
+    }
+
+    private void confirm(int... brokers) {
+        for (int broker : brokers) stage.heartbeat(stage.beat(broker));
+    }
+
+    private void deleteUnconfirmed(boolean purge) {
         var request = DeleteTopicsRequest.DEFAULT.withPurge(purge)
                 .withTopics(List.of(new DeleteTopicsRequest.Topic(null, orders.id())));
         assertEquals(Errors.NONE, stage.ask(it -> it.deleteTopics(request)).responses().getFirst().errorCode());
@@ -135,6 +144,51 @@ final class TopicUndeletionTest {
         undelete();
 
         assertEquals(Ids.of(3), stage.partition("orders", 0).isr());
+    }
+
+    @Test
+    void anUndeleteWaitsUntilAllReplicasHaveAppliedEachDeletion() {
+        restart(4, true);
+        for (int deletion = 0; deletion < 2; deletion++) {
+            var behind = stage.beat(1);
+            deleteUnconfirmed(false);
+            stage.heartbeat(behind);
+            confirm(2, 3);
+            assertEquals(Errors.REPLICA_NOT_AVAILABLE, undelete().errorCode());
+
+            confirm(1);
+
+            assertEquals(Errors.NONE, undelete().errorCode(), "broker 4 has no replica");
+        }
+    }
+
+    @Test
+    void anOutcomeWaitsUntilAllReplicasHaveAppliedTheDeletionOrAreFenced() {
+        KeptReport outcome = KeptReport.DEFAULT.withProducerId(7).withIsCommitted(true);
+        var behind = stage.beat(1);
+        deleteUnconfirmed(false);
+        confirm(2, 3);
+        report(2, outcome);
+        assertFalse(KeptTopics.hasOutcomes(stage.image(), orders.id()));
+
+        stage.heartbeat(behind.withWantFence(true));
+        report(2, outcome);
+
+        assertTrue(KeptTopics.hasOutcomes(stage.image(), orders.id()));
+    }
+
+    @Test
+    void aNewControllerWaitsUntilTheReplicasHaveReachedItsFirstImage() {
+        delete(false);
+        var leases = new Leases(9000, 1);
+        leases.begin(stage.image(), -1, 0);
+        var deletions = new DeletionProgress(leases);
+        deletions.beginAt(100);
+
+        leases.renew(1, stage.image().broker(1).epoch(), 99, 0);
+        leases.renew(2, stage.image().broker(2).epoch(), 98, 0);
+
+        assertEquals(List.of(2, 3), deletions.lagging(stage.image(), KeptTopics.get(stage.image(), orders.id())));
     }
 
     @Test
