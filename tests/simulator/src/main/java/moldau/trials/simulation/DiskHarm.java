@@ -11,8 +11,6 @@ final class DiskHarm {
     /// A slow disk stays slow for longer than other things last.
     private static final int SLOW_DISK_TIMES = 4;
     private static final int BLOCK_BYTES = 4096;
-    /// A read waits twice, may take turns with another event loop's, and may have just missed the corruption.
-    private static final int WAITS_PER_SEGMENT = 2 * 2 * 2;
     private static final long LOOK_NANOS = 200_000_000L;
 
     private final Stage stage;
@@ -109,12 +107,6 @@ final class DiskHarm {
             stage.says("no more: " + rot);
             budget.mended(machine);
         });
-    }
-
-    /// How long the scrubber may need to reach the corruption that is left.
-    long nanosToScrub() {
-        long segments = rots.stream().filter(Rot::isThere).mapToLong(Rot::segmentsOfMachine).max().orElse(0);
-        return segments * WAITS_PER_SEGMENT * stage.profile().weather().workNanos();
     }
 
     /// What is rotten still; empty if nothing is.

@@ -153,10 +153,6 @@ final class Harm {
         return disks.whatIsRotten();
     }
 
-    long nanosToScrub() {
-        return disks.nanosToScrub();
-    }
-
     /// Nothing is broken any more, and nothing will be.
     void heal() {
         aftermath.end();

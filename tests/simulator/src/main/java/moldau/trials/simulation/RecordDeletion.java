@@ -2,9 +2,6 @@ package moldau.trials.simulation;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.IntPredicate;
-import java.util.function.Predicate;
-import moldau.base.sim.SimHost;
 import moldau.client.TopicPartition;
 import moldau.client.net.Links;
 import moldau.state.cluster.ClusterImage;
@@ -46,11 +43,7 @@ final class RecordDeletion {
         PartitionImage now = image == null ? null : image.partition(log.topic(), log.partition());
         // If the topic is gone, the answer may be about the next one of its name.
         if (now == null) return;
-        stage.starts().answered(log, start, hosts(cluster, id -> before.isr().has(id) && now.isr().has(id)),
-                hosts(cluster, id -> now.replicas().has(id) && image.broker(id) != null && image.broker(id).fenced()));
-    }
-
-    private static Predicate<SimHost> hosts(Cluster cluster, IntPredicate brokers) {
-        return host -> cluster.brokers().stream().anyMatch(each -> each.host() == host && brokers.test(each.id()));
+        stage.starts().answered(log, start, host -> cluster.brokers().stream().anyMatch(
+                each -> each.host() == host && before.isr().has(each.id()) && now.isr().has(each.id())));
     }
 }

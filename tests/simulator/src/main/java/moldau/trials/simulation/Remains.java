@@ -56,8 +56,6 @@ final class Remains {
         long compactedTo;
         /// The start that somebody was told of who deleted up to there.
         long answeredStart;
-        /// As `answeredStart`, but from the moment of the response.
-        long confirmedStart;
     }
 
     /// @param committedEnd the highest offset before which any leader took a partition for committed
@@ -110,19 +108,6 @@ final class Remains {
     /// Up to where somebody asked for that.
     long deletedTo(TopicPartition partition) {
         return book(partition).deletedTo;
-    }
-
-    /// Whether a reader may move back from `position` to `offset`. A deletion that was never confirmed can put the
-    /// position out of range, and be forgotten before the reader's reset asks where the log starts.
-    boolean mayReset(TopicPartition partition, long position, long offset) {
-        Book book = book(partition);
-        return book.confirmedStart <= offset && position < book.deletedTo;
-    }
-
-    /// DeleteRecords has just answered with this start.
-    void confirmed(TopicPartition partition, long start) {
-        Book book = book(partition);
-        book.confirmedStart = Math.max(book.confirmedStart, start);
     }
 
     /// Somebody was told that all replicas begin at `start` now, or behind it, and they have noted it.

@@ -138,13 +138,6 @@ final class Rot {
         });
     }
 
-    /// How many segments the scrubber of this machine reads in one round.
-    long segmentsOfMachine() {
-        return machine.look(() -> machine.disks().stream()
-                .flatMap(each -> each.list(Path.ROOT).stream().filter(each::isDirectory).map(each::list))
-                .flatMap(List::stream).filter(file -> file.name().endsWith(".log")).count());
-    }
-
     private boolean isOnPlatter() {
         var bytes = ByteBuffer.allocate(spoilt.length);
         return disk.readPlatter(path, position, bytes) == spoilt.length && Arrays.equals(bytes.array(), spoilt);

@@ -148,12 +148,6 @@ public final class Simulation {
         long bound = (SETTLE_SECONDS + plan.profile().load().deliveryTimeoutMs() / 1000
                 + plan.profile().tempo(plan.seed()).failoverMs() / 1000 + secondsToReadAll()) * SECOND;
         boolean settled = goesOn(this::isSettled, bound);
-        // On a slow disk with many segments, one round of the scrubber alone can take longer than the bound.
-        if (!settled && whatIsMissing().equals(harm.whatIsRotten())) {
-            long scrubNanos = harm.nanosToScrub();
-            bound += scrubNanos;
-            settled = goesOn(this::isSettled, scrubNanos);
-        }
         if (stage.verdict().isBroken() || isCutShort()) return false;
         return stage.verdict().check(settled, "I66", "not settled within " + bound / SECOND
                 + " s after healing: " + whatIsMissing());

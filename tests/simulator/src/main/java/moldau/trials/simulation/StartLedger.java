@@ -68,16 +68,13 @@ final class StartLedger {
     /// DeleteRecords has answered that the log starts at `start`.
     ///
     /// @param wasInSync whether a host was in sync all the time that the request was under way
-    /// @param isFencedReplica whether a host is fenced and still has a replica assigned
-    void answered(LogId log, long start, Predicate<SimHost> wasInSync, Predicate<SimHost> isFencedReplica) {
+    void answered(LogId log, long start, Predicate<SimHost> wasInSync) {
         History history = logs.get(log);
         if (history == null || start <= history.answered) return;
         history.answered = start;
         history.answeredEpoch = history.newestEpoch;
         history.replicas.forEach((host, replica) -> {
-            // A partition is also gone after a clean shutdown, but its log stays on the disk.
-            boolean hasLog = !replica.partition.isGone() || isFencedReplica.test(host);
-            boolean isLeftOut = hasLog && !wasInSync.test(host);
+            boolean isLeftOut = !replica.partition.isGone() && !wasInSync.test(host);
             if (isLeftOut || replica.lacks > 0) replica.lacks = Math.max(replica.lacks, start);
         });
     }

@@ -118,7 +118,6 @@ final class Steward {
         if (it.errorCode() != Errors.NONE) return;
         RecordDeletion.answered(stage, cluster, new LogId(before.id(), name.partition()),
                 before.partition(name.partition()), it.lowWatermark());
-        tended.remains().confirmed(name, it.lowWatermark());
         // Until it is noted a broker that ends may forget it, as Apache Kafka's do.
         int lives = cluster.lives();
         stage.universe().after(NOTED_NANOS, () -> {

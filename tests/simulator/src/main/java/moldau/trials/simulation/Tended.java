@@ -284,9 +284,7 @@ final class Tended {
         int partition = received.partition();
         TopicPartition name = name(partition);
         long expected = next.getOrDefault(partition, 0L);
-        boolean isReset = received.offset() < expected && remains.mayReset(name, expected, received.offset());
-        if (isReset) stage.reached().saw("a reader was reset by a deletion that was then forgotten");
-        stage.verdict().check(received.offset() >= expected || isReset, "I28", host.name() + " was to read " + name
+        stage.verdict().check(received.offset() >= expected, "I28", host.name() + " was to read " + name
                 + " offset " + expected + " next and read " + received.offset());
         if (received.offset() > expected) remains.passedOver(name, expected, received.offset(), host.name());
         long record = Tag.record(received);

@@ -66,18 +66,6 @@ class EverythingTest {
         }
     }
 
-    /// DeleteRecords does not wait for a broker that has shut down, which is later the last eligible leader (I67).
-    @Test
-    @org.junit.jupiter.api.Tag("long")
-    void aReplicaThatWasShutDownMayLeadWithItsOldStartOffset() {
-        long seed = 0x39fc2cL;
-
-        Report report = Simulation.run(Plan.of(seed, Profile.drawn(seed, Profile.Shape.undeleting(seed))));
-
-        assertTrue(report.held(), report::toString);
-        assertTrue(report.reached().containsKey("a leader had not heard of the start, or had not written it"));
-    }
-
     @Test
     @org.junit.jupiter.api.Tag("long")
     void theSamePlanIsTheSameRun() {

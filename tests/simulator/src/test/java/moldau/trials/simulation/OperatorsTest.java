@@ -28,17 +28,6 @@ class OperatorsTest {
                 new Fault(2, FaultKind.KILL, 18 * SECOND, SECOND, 0, 0));
     }
 
-    /// The power fails after a consumer was refused for the new start offset, and before DeleteRecords is answered.
-    @Test
-    void aDeletionThatIsNeverAnsweredMayResetAConsumer() {
-        long seed = 0x3a1b60L;
-
-        Report report = Simulation.run(Plan.of(seed, Profile.drawn(seed, Profile.Shape.tended(seed))));
-
-        assertTrue(report.held(), report::toString);
-        assertTrue(report.reached().containsKey("a reader was reset by a deletion that was then forgotten"));
-    }
-
     private static void holds(Profile.Shape shape, Fault... faults) {
         Profile drawn = Profile.drawn(SEED, shape);
         Plan plan = Plan.of(SEED, new Profile(shape, drawn.storage(), drawn.load(), drawn.troubles(),

@@ -56,17 +56,6 @@ class SimulationTest {
                 }));
     }
 
-    /// The corruption lies behind hundreds of small segments, so the scrubber needs minutes to reach it.
-    @Test
-    void corruptionOnASlowDiskIsRepaired() {
-        long seed = 0x3a1c43L;
-
-        Report report = Simulation.run(Plan.of(seed, Profile.drawn(seed, Profile.Shape.tended(seed))));
-
-        assertTrue(report.held(), report::toString);
-        assertTrue(report.reached().containsKey("fault F31"), report::toString);
-    }
-
     /// Transactions are open, aborted and given up while their topic is compacted, deleted from, moved and copied.
     @TestFactory
     Stream<DynamicTest> everyPromiseIsKeptToReadersOfTransactions() {
