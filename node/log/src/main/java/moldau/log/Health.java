@@ -1,6 +1,7 @@
 package moldau.log;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /// Whether a log holds what was written to it: how that is looked into, what was found, and how it is
 /// mended. On the log's loop.
@@ -34,6 +35,13 @@ public final class Health {
     /// @return null at the end of the log
     public Inspection inspection(Inspection.Place from, int bytesMax) {
         return Inspection.plan(log, from, bytesMax);
+    }
+
+    /// As [#inspection], but goes on into the following segments while `bytesMax` lasts.
+    ///
+    /// @return one for each segment, in order; none at the end of the log
+    public List<Inspection> inspections(Inspection.Place from, int bytesMax, int segmentsMax) {
+        return Inspection.plan(log, from, bytesMax, segmentsMax);
     }
 
     /// Where an inspection of the batch at `offset` begins, as the index says.

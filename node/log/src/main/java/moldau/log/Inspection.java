@@ -1,5 +1,7 @@
 package moldau.log;
 
+import java.util.ArrayList;
+import java.util.List;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
@@ -69,6 +71,19 @@ public final class Inspection {
         Place begin = holds ? from : Place.segment(segments.get(i).baseOffset, log.health().revision());
         var planned = new Inspection(log, i, begin, bytesMax);
         return planned.from < planned.limit || !planned.isLast ? planned : null;
+    }
+
+    /// Plans consecutive segments until `bytesMax` or `segmentsMax` is used up.
+    static List<Inspection> plan(Log log, Place from, int bytesMax, int segmentsMax) {
+        var planned = new ArrayList<Inspection>();
+        Inspection each = plan(log, from, bytesMax);
+        while (each != null) {
+            planned.add(each);
+            int bytesLeft = each.bytesMax - Math.max(0, each.limit - each.from);
+            if (each.isLast || bytesLeft <= 0 || planned.size() == segmentsMax) break;
+            each = plan(log, each.behind(), bytesLeft);
+        }
+        return planned;
     }
 
     /// Blocks. On any thread, once.

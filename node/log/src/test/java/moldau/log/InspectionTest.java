@@ -94,6 +94,22 @@ final class InspectionTest {
         assertEquals(List.of(), damages(1));
     }
 
+    private List<Integer> bytesReadTogether(int bytesMax, int segmentsMax) {
+        List<Inspection> planned = log.health().inspections(Inspection.Place.START, bytesMax, segmentsMax);
+        planned.forEach(Inspection::run);
+        return planned.stream().map(Inspection::bytes).toList();
+    }
+
+    @Test
+    void smallSegmentsArePlannedTogetherUpToEitherLimit() {
+        fill(12);
+        List<Integer> sizes = segments().stream().map(this::size).toList();
+
+        assertEquals(sizes, bytesReadTogether(EVERYTHING, EVERYTHING));
+        assertEquals(sizes.subList(0, 2), bytesReadTogether(EVERYTHING, 2));
+        assertEquals(sizes.subList(0, 2), bytesReadTogether(sizes.get(0) + sizes.get(1), EVERYTHING));
+    }
+
     @Test
     void everyBitThatTurnsIsFoundAndMended() {
         fill(8);

@@ -32,6 +32,8 @@ public final class Scrubber implements Component, Shard.Suspicions {
     private static final Logger LOG = LoggerFactory.getLogger(Scrubber.class);
     private static final String LANE = "scrub";
     private static final int PIECE_BYTES = 1 << 20;
+    /// Small segments share a job, because each job waits its turn behind the node's other disk work.
+    private static final int PIECE_SEGMENTS = 16;
     /// What a reader stumbled on lies within an interval of the index, and a batch.
     private static final int SUSPECT_BYTES = 64 << 10;
     private static final int SUSPECTS_MAX = 64;
@@ -169,22 +171,22 @@ public final class Scrubber implements Component, Shard.Suspicions {
             shard.broken(partition, fault);
         }
         if (inspection == null) step();
-        else run(partition, inspection, _ -> step());
+        else run(partition, List.of(inspection), _ -> step());
     }
 
     private void goRound() {
         isDue = false;
         for (; next < round.size(); next++) {
             Partition partition = round.get(next);
-            Inspection inspection = partition.isGone() ? null : piece(partition);
-            if (inspection == null) {
+            List<Inspection> piece = partition.isGone() ? List.of() : piece(partition);
+            if (piece.isEmpty()) {
                 place = Inspection.Place.START;
                 continue;
             }
-            run(partition, inspection, after -> {
+            run(partition, piece, after -> {
                 if (after == null) next++;
                 place = after == null ? Inspection.Place.START : after;
-                at(inspection.bytes() * SECOND_NANOS / pace.bytesPerSecond(), this::due);
+                at(piece.stream().mapToLong(Inspection::bytes).sum() * SECOND_NANOS / pace.bytesPerSecond(), this::due);
                 step();
             });
             return;
@@ -193,12 +195,12 @@ public final class Scrubber implements Component, Shard.Suspicions {
         at(Math.max(SECOND_NANOS, pace.roundMs() * 1_000_000 - passedNanos), this::beginRound);
     }
 
-    private Inspection piece(Partition partition) {
+    private List<Inspection> piece(Partition partition) {
         try {
-            return partition.log().health().inspection(place, PIECE_BYTES);
+            return partition.log().health().inspections(place, PIECE_BYTES, PIECE_SEGMENTS);
         } catch (DiskFault fault) {
             shard.broken(partition, fault);
-            return null;
+            return List.of();
         }
     }
 
@@ -207,10 +209,10 @@ public final class Scrubber implements Component, Shard.Suspicions {
         void goOn(Inspection.Place place);
     }
 
-    private void run(Partition partition, Inspection inspection, Then then) {
+    private void run(Partition partition, List<Inspection> piece, Then then) {
         Log log = partition.log();
         underWay = true;
-        shard.work().run(LANE, inspection::run, shard.loop(), failure -> {
+        shard.work().run(LANE, () -> piece.forEach(Inspection::run), shard.loop(), failure -> {
             underWay = false;
             if (stopped) return;
             if (partition.isGone() || partition.log() != log) {
@@ -218,10 +220,11 @@ public final class Scrubber implements Component, Shard.Suspicions {
             } else if (failure != null) {
                 shard.broken(partition, failure);
                 then.goOn(null);
-            } else if (!inspection.isOf(log)) {
-                then.goOn(inspection.segmentStart());
+            } else if (!piece.getFirst().isOf(log)) {
+                then.goOn(piece.getFirst().segmentStart());
             } else {
-                found(partition, log, inspection, then);
+                var firstCorrupt = piece.stream().filter(each -> each.damage() != null).findFirst();
+                found(partition, log, firstCorrupt.orElse(piece.getLast()), then);
             }
         });
     }
@@ -232,7 +235,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
             then.goOn(inspection.next());
         } else if (damage.offset() < 0) {
             Inspection whole = log.health().inspection(inspection.segmentStart(), Integer.MAX_VALUE);
-            run(partition, whole, then);
+            run(partition, List.of(whole), then);
         } else {
             LOG.warn("{} is corrupt: in segment {}, offsets {} to {} at byte {} failed verification",
                     partition, damage.segment(), damage.offset(), damage.endOffset() - 1, damage.position());
