@@ -77,6 +77,15 @@ public record KeptLog(Uuid topicId, TopicPartition partition) {
         flush(disk, null);
     }
 
+    /// Renames an outdated log to an ordinary deleted directory, so that its name is free before its files are gone.
+    ///
+    /// @return the directory to remove
+    public Path discard(Disk disk) {
+        Path discarded = LogName.unused(disk, partition, LogName.Kind.DELETE, topicId);
+        if (disk.exists(directory())) disk.rename(directory(), discarded);
+        return discarded;
+    }
+
     /// Flushes the log and its new name to disk.
     ///
     /// @param records from [#takeOpen]

@@ -35,6 +35,9 @@ public final class Logs {
 
     /// What a start finds. Reads the marker of a clean stop and removes it durably, so that the
     /// next life is taken for unclean until it says otherwise (KIP-966).
+    ///
+    /// A deleted log without a topic id is removed at once. It may have the name of a [KeptLog], and a delayed removal
+    /// would then hit the log that the next deletion of its topic keeps there.
     public Inventory takeInventory() {
         OptionalLong clean = CleanMarker.take(disk);
         List<TopicPartition> live = new ArrayList<>();
@@ -49,7 +52,8 @@ public final class Logs {
                 case LIVE -> live.add(name.partition());
                 case DELETE -> {
                     if (KeptLog.at(disk, path, name.partition()) instanceof KeptLog log) kept.add(log);
-                    else deleting.add(path);
+                    else if (KeptLog.topicIdAt(disk, path) != null) deleting.add(path);
+                    else Removal.deleteTree(disk, path);
                 }
                 case FUTURE -> future.add(path);
                 case STRAY -> stray.add(path);

@@ -241,14 +241,30 @@ public final class KeptLogs {
             if (shards.of(key.topicId, key.index) != shard || KeptTopics.has(image, key.topicId)) return;
             PartitionImage now = image.partition(key.topicId, key.index);
             if (now != null && now.replicas().has(nodeId) && shard.held(key.topicId, key.index) == null) return;
+            Path files = now == null ? entry.log.directory() : discard(entry);
+            if (files == null) return;
             leaving.add(entry);
             entries.remove(key);
-            var removal = new Removal(entry.directory.disk(), List.of(entry.log.directory()), 0);
+            var removal = new Removal(entry.directory.disk(), List.of(files), 0);
             shard.work().run(this, removal::run, shard.loop(), failure -> {
                 leaving.remove(entry);
-                if (failure != null) LOG.warn("Cannot remove {} from {}", entry.log.directory(), entry.directory);
+                if (failure != null) LOG.warn("Cannot remove {} from {}", files, entry.directory);
             });
         });
+    }
+
+    /// A live topic can be deleted again before the removal runs, and its log then takes the same name.
+    ///
+    /// @return the directory to remove, or null if a later sweep has to try again
+    private Path discard(Entry entry) {
+        Disk disk = entry.directory.disk();
+        if (entry.isFlushing || dirs.isOffline(disk.dir())) return null;
+        try {
+            return entry.log.discard(disk);
+        } catch (DiskFault fault) {
+            if (fault.kind() != DiskFault.Kind.FULL) failures.failed(entry.directory, fault);
+            return null;
+        }
     }
 
     /// Whether this process has flushed its replica of a partition since the deletion.

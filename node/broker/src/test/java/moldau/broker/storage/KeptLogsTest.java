@@ -32,6 +32,8 @@ import moldau.state.cluster.KeptTopic;
 import moldau.state.cluster.KeptTopics;
 import moldau.wire.Uuid;
 import moldau.wire.record.ConfigRecord;
+import moldau.wire.record.PartitionRecord;
+import moldau.wire.record.TopicRecord;
 import org.junit.jupiter.api.Test;
 
 /// What a broker keeps of deleted topics, and that a filling disk gives up as few of them as it needs.
@@ -43,6 +45,7 @@ class KeptLogsTest {
     private static final int FREE_PERCENT = 50;
     private static final KeptTopic OLD = topic("old", 1);
     private static final KeptTopic NEW = topic("new", 2);
+    private static final KeptLog OLD_LOG = new KeptLog(OLD.id(), new TopicPartition(OLD.name(), 0));
 
     private final Universe universe = new Universe(1, Weather.CALM);
     private final SimHost host = universe.host("broker");
@@ -81,6 +84,41 @@ class KeptLogsTest {
         return fold.image();
     }
 
+    private void beginToRemoveOld(KeptLogs logs, ClusterImage image) {
+        var shard = new Shard(world.loops().data(0), world.clock(), world.work(), world.witness(),
+                Throttles.of(world.clock(), 11, 1, new Throttle(world.clock(), 11, 1)), (_, why) -> fail(why));
+        shard.loop().post(() -> logs.sweep(1, shard, new Shards(new Shard[] {shard}), image));
+        assertTrue(universe.runUntil(() -> !logs.has(OLD.id(), 0), 1_000_000_000L));
+    }
+
+    @Test
+    void removingALogThatLostItsTopicIdSparesTheNextLogOfItsName() {
+        Disk disk = host.disk(A);
+        leave(A, OLD, 0);
+        disk.delete(OLD_LOG.directory().child("partition.metadata"));
+        start(100_000, A);
+
+        leave(A, OLD, 0);
+        found.getFirst().inventory().removal(disk, 0).run();
+
+        assertEquals(List.of(OLD_LOG.directory()), disk.list(Path.ROOT));
+    }
+
+    @Test
+    void removingAnOutdatedLogOfAnUndeletedTopicSparesTheNextLogOfItsName() {
+        var undeleted = new ClusterFold(ClusterImage.EMPTY);
+        undeleted.apply(new TopicRecord(OLD.name(), OLD.id()));
+        undeleted.apply(PartitionRecord.DEFAULT.withTopicId(OLD.id()).withPartitionId(0)
+                .withReplicas(List.of(2)).withIsr(List.of(2)).withDirectories(List.of(new Uuid(2, 2))));
+        leave(A, OLD, 0);
+        beginToRemoveOld(start(100_000, A), undeleted.image());
+
+        leave(A, OLD, 0);
+        universe.run(1_000_000_000L);
+
+        assertEquals(List.of(OLD_LOG.directory()), host.disk(A).list(Path.ROOT));
+    }
+
     @Test
     void aCopyThatACrashLeftAtTheEndOfItsMoveIsKeptWithItsStartOffset() {
         Disk disk = host.disk(A);
@@ -105,10 +143,7 @@ class KeptLogsTest {
         logs.saw(keeping(NEW), 1);
         assertEquals(List.of(), logs.inTheWay(List.of(NEW), FREE_PERCENT), "the removal has not begun");
 
-        var shard = new Shard(world.loops().data(0), world.clock(), world.work(), world.witness(),
-                Throttles.of(world.clock(), 11, 1, new Throttle(world.clock(), 11, 1)), (_, why) -> fail(why));
-        shard.loop().post(() -> logs.sweep(1, shard, new Shards(new Shard[] {shard}), keeping(NEW)));
-        assertTrue(universe.runUntil(() -> !logs.has(OLD.id(), 0), 1_000_000_000L));
+        beginToRemoveOld(logs, keeping(NEW));
         assertTrue(host.disk(A).usableBytes() < LOG_BYTES, "the files are still there");
         assertEquals(List.of(), logs.inTheWay(List.of(NEW), FREE_PERCENT), "the removal has not ended");
 
