@@ -78,7 +78,7 @@ public final class DeleteRecords implements Handler {
         long highWatermark = partition.log().highWatermark();
         long to = row.offset() == HIGH_WATERMARK ? highWatermark : row.offset();
         if (to < 0 || to > highWatermark) return Errors.OFFSET_OUT_OF_RANGE;
-        if (to > partition.log().earliestOffset()) partition.raiseStart(to);
+        if (to > partition.log().earliestOffset()) partition.deleteRecords(to);
         return Errors.NONE;
     }
 
@@ -115,6 +115,7 @@ public final class DeleteRecords implements Handler {
         }
 
         private void timeOut() {
+            partition.stopWaitingForStart(this);
             failed(Errors.REQUEST_TIMED_OUT);
         }
 

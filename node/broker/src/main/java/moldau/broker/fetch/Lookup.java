@@ -58,7 +58,7 @@ final class Lookup {
         Log log = partition.log();
         if (asked.lastFetchedEpoch >= 0 && diverges(partition, asked)) return;
         if (asked.fetchOffset < log.earliestOffset() || asked.fetchOffset > log.endOffset()) {
-            asked.error = Errors.OFFSET_OUT_OF_RANGE;
+            outOfRange(partition, asked, terms);
             return;
         }
         boolean isRemote = partition.isRemote(asked.fetchOffset);
@@ -111,6 +111,19 @@ final class Lookup {
         if (tellsAborted && asked.records != null) {
             asked.aborted = log.abortedTransactions(asked.fetchOffset, upTo, asked.records);
         }
+    }
+
+    /// While a deletion can still be undone, a consumer gets an empty response. The error would make it reset its
+    /// position, perhaps to the old start, and read records twice (I28).
+    private static void outOfRange(Partition partition, Asked asked, Reading.Terms terms) {
+        if (terms.follower() >= 0 || !partition.isBeingDeleted(asked.fetchOffset)) {
+            asked.error = Errors.OFFSET_OUT_OF_RANGE;
+            return;
+        }
+        asked.highWatermark = partition.log().highWatermark();
+        asked.lastStableOffset = partition.log().lastStableOffset();
+        asked.startOffset = asked.fetchOffset;
+        if (terms.committedOnly()) asked.aborted = List.of();
     }
 
     private static void readRemote(Partition partition, Asked asked, int bytes, boolean first, boolean committedOnly) {

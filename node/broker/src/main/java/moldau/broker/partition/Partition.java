@@ -17,6 +17,7 @@ import moldau.replication.isr.Leading;
 import moldau.replication.isr.Replicas;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.Ids;
+import moldau.state.cluster.PartitionImage;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batches;
@@ -59,6 +60,8 @@ public final class Partition {
     private boolean gathered;
     /// The start that a crash would bring back while a higher one is on its way into the checkpoint.
     private long checkpointedStart = Long.MAX_VALUE;
+    /// The highest start that a DeleteRecords request has set here.
+    private long requestedStart;
     /// None while it is here.
     private short goneError = Errors.NONE;
     /// To another directory; null for none.
@@ -477,28 +480,41 @@ public final class Partition {
         else waiters.add(endOffset, waiter);
     }
 
-    /// The least start among the logs of all replicas that live; -1 while that is not known.
+    /// The least start among all replicas that are alive or eligible to lead, or -1 while that is not known.
     public long lowWatermark() {
         return leastStart(confirmedStart());
     }
 
-    /// Whether this replica leads, and no follower that lives has anything before `offset`.
+    /// Whether this replica leads, and no follower that counts for [#lowWatermark] has anything before `offset`.
     public boolean followersStartAt(long offset) {
         return leading != null && leastStart(offset) >= offset;
     }
 
+    /// A fenced replica counts if it is eligible, because it can be elected before it has heard of the new start.
     private long leastStart(long ownStart) {
+        PartitionImage image = shard.image().partition(topicId(), name.partition());
         return leading.lowWatermark(ownStart, id -> {
             BrokerImage broker = shard.image().broker(id);
-            return broker != null && !broker.fenced();
+            return broker != null && (!broker.fenced() || image != null && image.elr().has(id));
         });
     }
 
-    /// Tells `waiter` when no replica that lives has anything before `offset`.
+    /// Tells `waiter` when the [#lowWatermark] has reached `offset`.
     public void whenStartsAt(long offset, Waiter waiter) {
         if (leading == null) waiter.failed(Errors.NOT_LEADER_OR_FOLLOWER);
         else if (lowWatermark() >= offset) waiter.committed();
         else startWaiters.add(offset, waiter);
+    }
+
+    /// Forgets a waiter that has timed out. A replica can be down for days while clients repeat their requests.
+    public void stopWaitingForStart(Waiter waiter) {
+        startWaiters.remove(waiter);
+    }
+
+    /// Whether DeleteRecords has deleted `offset`, but a crash or the election of an in-sync replica would undo that.
+    public boolean isBeingDeleted(long offset) {
+        return leading != null && offset >= 0 && offset < Math.min(requestedStart, log.earliestOffset())
+                && offset >= leading.lowWatermark(confirmedStart(), leading::waitsFor);
     }
 
     /// Tells `watcher` of every append, commit and change of leadership until it leaves.
@@ -519,6 +535,12 @@ public final class Partition {
     }
 
     /// Raises the log's start, as DeleteRecords asks.
+    public void deleteRecords(long before) {
+        requestedStart = before;
+        raiseStart(before);
+    }
+
+    /// Raises the log's start, and wakes the followers' fetches so that they hear of it.
     public void raiseStart(long offset) {
         startAt(offset);
         watchers.news();

@@ -28,6 +28,10 @@ final class Waiters {
         queue.addAll(later);
     }
 
+    void remove(Waiter waiter) {
+        queue.removeIf(each -> each.waiter == waiter);
+    }
+
     void reached(long highWatermark) {
         Waiting first;
         while ((first = queue.peekFirst()) != null && first.endOffset <= highWatermark) {

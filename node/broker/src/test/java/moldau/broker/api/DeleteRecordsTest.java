@@ -3,6 +3,7 @@ package moldau.broker.api;
 import static moldau.broker.partition.TwoLoops.SELF;
 import static moldau.broker.partition.TwoLoops.TOPIC;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +59,34 @@ class DeleteRecordsTest {
         broker.universe.run(60 * SECOND);
 
         assertEquals(List.of(TIMED_OUT), answers);
+    }
+
+    private void deleteBesideAFencedReplica(List<Integer> eligible) {
+        broker.metadata.apply(RegisterBrokerRecord.DEFAULT.withBrokerId(2).withBrokerEpoch(2).withFenced(true));
+        broker.metadata.apply(PartitionChangeRecord.DEFAULT.withTopicId(TOPIC).withPartitionId(0)
+                .withReplicas(List.of(SELF, 2)).withDirectories(List.of(new Uuid(1, 1), new Uuid(2, 2)))
+                .withEligibleLeaderReplicas(eligible));
+        broker.publish();
+        broker.universe.run(SECOND);
+        deleteBefore(2);
+        broker.on(shard.loop(), () -> shard.partition(TOPIC, 0).startCheckpointed(2));
+        broker.universe.run(SECOND);
+    }
+
+    @Test
+    void aFencedReplicaThatCannotLeadIsNotAwaited() {
+        deleteBesideAFencedReplica(List.of());
+
+        assertEquals(List.of(new DeleteRecordsResponse.Partition(0, 2, Errors.NONE)), answers);
+    }
+
+    @Test
+    void aFencedReplicaThatIsEligibleToLeadHoldsUpTheResponseButNoConsumer() {
+        deleteBesideAFencedReplica(List.of(2));
+
+        assertEquals(List.of(TIMED_OUT), answers);
+        assertEquals(2, shard.partition(TOPIC, 0).log().earliestOffset());
+        assertFalse(shard.partition(TOPIC, 0).isBeingDeleted(0));
     }
 
     @Test

@@ -11,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Loop;
 import moldau.base.sim.Weather;
+import moldau.broker.partition.Partition;
+import moldau.broker.partition.Shard;
 import moldau.broker.partition.TwoLoops;
 import moldau.broker.storage.AssignedPartitions;
 import moldau.wire.Errors;
@@ -49,6 +51,29 @@ class ReadingTest {
             reading.start();
             return reading;
         }
+    }
+
+    @Test
+    void aConsumerIsOutOfRangeOnlyOnceACrashCannotUndoTheDeletion() {
+        var broker = new Broker(1, Weather.CALM);
+        Shard shard = broker.shard(0);
+        Partition partition = shard.partition(TwoLoops.TOPIC, 0);
+        shard.starts(_ -> {});
+        for (int i = 0; i < 3; i++) broker.append(0);
+        broker.universe.run(SECOND);
+        broker.on(shard.loop(), () -> partition.deleteRecords(2));
+        broker.universe.run(SECOND);
+
+        broker.read();
+        assertTrue(broker.universe.runUntil(() -> broker.done == 1, 2 * PATIENCE_NANOS));
+        assertEquals(Errors.NONE, broker.asked.getFirst().error);
+        assertNull(broker.asked.getFirst().records);
+
+        broker.on(shard.loop(), () -> partition.startCheckpointed(2));
+        broker.universe.run(SECOND);
+        broker.read();
+        assertTrue(broker.universe.runUntil(() -> broker.done == 2, SECOND));
+        assertEquals(Errors.OFFSET_OUT_OF_RANGE, broker.asked.getFirst().error);
     }
 
     @Test
