@@ -21,6 +21,9 @@ import moldau.wire.Errors;
 /// [Everything] is on, each life draws one of the two.
 final class Member implements Resident {
     private static final long POLL_NANOS = 50_000_000L;
+    /// With a larger lag it polls sooner. Where fetches are small, its own pauses would otherwise limit its speed.
+    private static final long BACKLOG_RECORDS = 5_000;
+    private static final long BACKLOG_POLL_NANOS = 5_000_000L;
 
     private final Stage stage;
     private final SimHost host;
@@ -104,9 +107,12 @@ final class Member implements Resident {
             world.loops().data(0).at(world.clock().nowNanos() + idleNanos, this::turn);
             return;
         }
+        long pauseNanos = POLL_NANOS;
         try {
             for (Received each : consumer.poll(Duration.ZERO)) {
-                work(new TopicPartition(each.topic(), each.partition()), each);
+                var partition = new TopicPartition(each.topic(), each.partition());
+                work(partition, each);
+                if (consumer.lag(partition) > BACKLOG_RECORDS) pauseNanos = BACKLOG_POLL_NANOS;
             }
             if (!uncommitted.isEmpty() && chance.below(4) == 0) commit();
         } catch (Refused | Unreachable why) {
@@ -114,7 +120,7 @@ final class Member implements Resident {
             boolean isDamage = why instanceof Refused refused && refused.code() == Errors.CORRUPT_MESSAGE;
             stage.verdict().check(isDamage, "client", host.name() + " cannot go on: " + why);
         }
-        world.loops().data(0).at(world.clock().nowNanos() + POLL_NANOS, this::turn);
+        world.loops().data(0).at(world.clock().nowNanos() + pauseNanos, this::turn);
     }
 
     private void work(TopicPartition partition, Received received) {
