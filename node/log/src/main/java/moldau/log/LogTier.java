@@ -93,6 +93,13 @@ public final class LogTier {
         return new Backlog(bytes, end - firstUncopied());
     }
 
+    /// What `retention.bytes` adds to the size of the tier. Replicas roll at different offsets, so an earlier leader
+    /// may have copied part of a segment. That segment is left out, because counting records twice deletes too much.
+    public long onlyLocalBytes() {
+        Segment first = log.segments.get(firstUncopied());
+        return uncopied(true).bytes() - (first.baseOffset < copiedEnd ? first.size(log.bench()) : 0);
+    }
+
     private int firstUncopied() {
         return Math.max(0, log.segments.floor(Math.max(copiedEnd, log.startOffset())));
     }

@@ -38,6 +38,20 @@ final class TieredLogStartTest extends TieredLogFixture {
     }
 
     @Test
+    void retentionDoesNotCountAPartlyCopiedSegmentTwice() {
+        fill();
+        long all = log.tier().uncopied(true).bytes();
+        long afterFirst = all - log.segments.first().size(log.bench());
+        long second = log.segments.get(1).baseOffset;
+        assertEquals(all, log.tier().onlyLocalBytes());
+
+        for (long copiedEnd : List.of(second - 1, second)) {
+            log.tier().copiedEnd(copiedEnd);
+            assertEquals(afterFirst, log.tier().onlyLocalBytes());
+        }
+    }
+
+    @Test
     void aStartIsConfirmedOnlyWhenItSurvivesACrash() {
         fill();
         tend();

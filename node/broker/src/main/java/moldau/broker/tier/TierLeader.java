@@ -136,7 +136,7 @@ final class TierLeader {
 
     private long start(Log log, TierMap map) {
         long held = Math.min(log.startOffset(), map.firstFrom(log.earliestOffset(), log.startOffset()));
-        return TierExpiry.start(map, held, log.settings(), log.tier().uncopied(true).bytes(), all.shard.wallMs());
+        return TierExpiry.start(map, held, log.settings(), log.tier().onlyLocalBytes(), all.shard.wallMs());
     }
 
     private boolean copyOrBreak() {
