@@ -1,5 +1,7 @@
 package moldau.log;
 
+import moldau.base.fault.DiskFault;
+
 /// What a log knows of its producers: all; or that there are none; or that a snapshot tells, which
 /// nobody asked for yet, so that a start after a clean stop reads none of them.
 final class KnownProducers {
@@ -42,9 +44,19 @@ final class KnownProducers {
 
     /// Of all there are. May read the snapshot.
     Producers all() {
-        if (inSnapshot) reload();
+        if (inSnapshot) readSnapshot();
         if (producers == null) producers = new Producers();
         return producers;
+    }
+
+    /// After a failed read the producers are still unknown. Taking them for none would expose open transactions.
+    private void readSnapshot() {
+        try {
+            reload();
+        } catch (DiskFault fault) {
+            areInSnapshot();
+            throw fault;
+        }
     }
 
     /// Finds out what the log says of them as far as it goes now: it was cut.

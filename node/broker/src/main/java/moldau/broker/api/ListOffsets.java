@@ -83,6 +83,9 @@ public final class ListOffsets implements Handler {
         Partition partition = shard.partition(topic, row.partitionIndex());
         short wrong = LeaderCheck.check(shard, partition, topic, row.partitionIndex(),
                 row.currentLeaderEpoch(), asked.replica() == ANY_REPLICA);
+        if (wrong == Errors.NONE && asked.isolation() == READ_COMMITTED && !shard.loadProducers(partition)) {
+            wrong = Errors.KAFKA_STORAGE_ERROR;
+        }
         if (wrong != Errors.NONE) {
             slot.put(error(row, wrong));
             return;

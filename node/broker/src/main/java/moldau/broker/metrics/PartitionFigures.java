@@ -2,6 +2,7 @@ package moldau.broker.metrics;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.fault.DiskFault;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.broker.partition.Partition;
@@ -98,9 +99,14 @@ public record PartitionFigures(
         var all = new ArrayList<PartitionFigures>();
         for (Partition each : shard.partitions()) {
             PartitionImage image = shard.image().partition(each.topicId(), each.name().partition());
-            all.add(new PartitionFigures(each.name().topic(), each.name().partition(), each.isGone(),
-                    image != null && image.isReassigning(),
-                    each.isLeader() ? each.leading().replicas() : null, LogFigures.of(each)));
+            try {
+                all.add(new PartitionFigures(each.name().topic(), each.name().partition(), each.isGone(),
+                        image != null && image.isReassigning(),
+                        each.isLeader() ? each.leading().replicas() : null, LogFigures.of(each)));
+            } catch (DiskFault fault) {
+                // The first look after a restart reads the producers' snapshot and the sizes of the segments.
+                if (!each.isGone()) shard.broken(each, fault);
+            }
         }
         return all;
     }

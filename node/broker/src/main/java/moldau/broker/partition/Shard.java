@@ -312,7 +312,8 @@ public final class Shard {
     /// @return false if the disk failed, which has then been reported
     public boolean loadProducers(Partition partition) {
         try {
-            partition.log().producers();
+            // This reads the snapshot too, but creates no state for a log without producers.
+            partition.log().lastStableOffset();
             return true;
         } catch (DiskFault fault) {
             broken(partition, fault);

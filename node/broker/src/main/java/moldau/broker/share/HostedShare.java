@@ -205,6 +205,7 @@ final class HostedShare {
         if (machine == null || isEnded) return false;
         forgetDeleted();
         ShareGroupConfigs.Terms terms = terms();
+        if (terms.committedOnly() && !shard.loadProducers(partition)) return false;
         long next = machine.nextOffset(terms.rules());
         return next != SharePartition.NOTHING && next < partition.visibleEnd(terms.committedOnly());
     }

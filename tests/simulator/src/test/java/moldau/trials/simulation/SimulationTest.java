@@ -56,6 +56,17 @@ class SimulationTest {
                 }));
     }
 
+    /// After a clean restart, ListOffsets is the first to need the producers' snapshot, and reading it fails.
+    @Test
+    void aReadErrorInListOffsetsIsHandledAsADiskFailure() {
+        long seed = 0x3ea47aL;
+
+        Report report = Simulation.run(Plan.of(seed, Profile.drawn(seed, Profile.Shape.transacting(seed))));
+
+        assertTrue(report.held(), report::toString);
+        assertTrue(report.reached().containsKey("fault F34"), report::toString);
+    }
+
     /// Transactions are open, aborted and given up while their topic is compacted, deleted from, moved and copied.
     @TestFactory
     Stream<DynamicTest> everyPromiseIsKeptToReadersOfTransactions() {
