@@ -29,11 +29,14 @@
     <module>libraries/client</module>
     <module>libraries/streams</module>
     <module>libraries/streams-test</module>
-    <module>node/registry</module>
-    <module>node/console</module>
+    <module>services/registry</module>
+    <module>services/http</module>
+    <module>services/operations</module>
+    <module>services/console</module>
+    <module>services/proxy</module>
     <module>node/server</module>
     <module>libraries/embedded</module>
-    <module>tools/demo</module>
+    <module>tools/analytics</module>
     <module>tools/cli</module>
     <module>tests/simulator</module>
     <module>tests/system</module>
@@ -127,10 +130,13 @@
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-streams-test</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-registry</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.moldau</groupId><artifactId>moldau-http</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.moldau</groupId><artifactId>moldau-operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.moldau</groupId><artifactId>moldau-proxy</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-test</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.moldau</groupId><artifactId>moldau-demo</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.moldau</groupId><artifactId>moldau-analytics</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-cli</artifactId><version>${project.version}</version></dependency>
 
       <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>${zstd.version}</version></dependency>

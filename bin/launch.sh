@@ -49,7 +49,7 @@ find_lib() {
 }
 
 newer_source() {
-  find "$MOLDAU_HOME"/pom.xml "$MOLDAU_HOME"/{core/*,node/*,tools/*,libraries/{client,streams,kafka-jars/{renamer,kafka-clients}}}/{pom.xml,src/main} \
+  find "$MOLDAU_HOME"/pom.xml "$MOLDAU_HOME"/{core/*,node/*,services/*,tools/*,libraries/{client,streams,kafka-jars/{renamer,kafka-clients}}}/{pom.xml,src/main} \
     -newer "$LIB/.built" -type f -print -quit 2> /dev/null
 }
 

@@ -3,7 +3,7 @@
 repository() {
   local repository=$OUT/repository pom artifact folder jar file
   rm -rf "$repository"
-  for pom in pom.xml {core,node,libraries,libraries/kafka-jars}/*/pom.xml; do
+  for pom in pom.xml {core,node,services,libraries,libraries/kafka-jars}/*/pom.xml; do
     artifact=$(sed -n 's:^  <artifactId>\(.*\)</artifactId>:\1:p' "$pom")
     # Programs and their parts, and what serves our own build and tests.
     case $artifact in *-s3 | *-schema | *-renamer | *-trials) continue ;; esac

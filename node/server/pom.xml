@@ -20,7 +20,10 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-broker</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-client</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-registry</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-http</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-operations</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-proxy</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>

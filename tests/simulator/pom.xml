@@ -28,7 +28,7 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-broker</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-client</artifactId></dependency>
     <!-- Some mutants patch the planner, and a test compiles each of them. -->
-    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-operations</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
   </dependencies>
 

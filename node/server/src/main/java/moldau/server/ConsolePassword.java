@@ -5,8 +5,8 @@ import moldau.base.settings.Secret;
 import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
-import moldau.console.api.Cluster;
-import moldau.console.api.Sessions;
+import moldau.http.CallerClients;
+import moldau.http.Sessions;
 
 /// `moldau.http.password`: protects the console of a node that has no users, such as one in a container whose port is
 /// published. Whoever knows the password acts as a client without authentication.
@@ -33,6 +33,6 @@ final class ConsolePassword {
         Secret expected = node.settings().settings().get(BrokerSettings.MOLDAU_HTTP_PASSWORD);
         var clients = new NodeClients(node.settings());
         return (user, password, from) -> expected.matches(new Secret(password)) && user.equals(USER)
-                ? List.of(new Cluster(() -> clients.ofAnybody(node, from), USER)) : List.of();
+                ? List.of(new CallerClients(() -> clients.ofAnybody(node, from), USER)) : List.of();
     }
 }

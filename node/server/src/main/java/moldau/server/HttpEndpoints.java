@@ -14,17 +14,17 @@ import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SecurityProtocol;
 import moldau.console.Console;
-import moldau.console.api.AnonymousCallers;
 import moldau.console.api.Apis;
-import moldau.console.api.Callers;
-import moldau.console.api.Cluster;
 import moldau.console.api.GroupLag;
 import moldau.console.api.Pulse;
 import moldau.console.api.RecoveryApi;
 import moldau.console.api.RegistryRoutes;
-import moldau.console.api.Sessions;
-import moldau.console.http.HttpListener;
-import moldau.console.http.Routes;
+import moldau.http.AnonymousCallers;
+import moldau.http.CallerClients;
+import moldau.http.Callers;
+import moldau.http.HttpListener;
+import moldau.http.Routes;
+import moldau.http.Sessions;
 import moldau.server.watch.NodeWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -148,7 +148,7 @@ final class HttpEndpoints implements AutoCloseable {
         Settings settings = node.settings().settings();
         var clients = new NodeClients(node.settings());
         var parts = new ArrayList<AutoCloseable>();
-        var own = new Cluster(() -> clients.ofOwnWork(node), null);
+        var own = new CallerClients(() -> clients.ofOwnWork(node), null);
         parts.add(own);
         boolean isBroker = node.settings().isBroker();
         var monitoring = new MonitoringRoutes(node, watch,
@@ -194,7 +194,8 @@ final class HttpEndpoints implements AutoCloseable {
 
     private static AnonymousCallers anonymous(Node node, Callers callers) {
         var clients = new NodeClients(node.settings());
-        return new AnonymousCallers(callers, address -> new Cluster(() -> clients.ofAnybody(node, address), null));
+        return new AnonymousCallers(callers,
+                address -> new CallerClients(() -> clients.ofAnybody(node, address), null));
     }
 
     private static void listenForSchemas(Node node, URI address, Callers callers, NodeRegistry registry,
@@ -226,7 +227,7 @@ final class HttpEndpoints implements AutoCloseable {
             MonitoringRoutes monitoring, NodeWatch watch, List<AutoCloseable> parts) throws IOException {
         var clients = new NodeClients(node.settings());
         var pulse = new Pulse(node.vitals()::readings, node.settings().nodeId());
-        Function<Cluster, Routes> apis = cluster -> RecoveryApi.answerBackups(
+        Function<CallerClients, Routes> apis = cluster -> RecoveryApi.answerBackups(
                 Apis.of(registry.serve(cluster), Version.text(), List.of(), pulse, watch.memory()), cluster,
                 watch::backupStatus);
         // Whoever is on this machine and let in by a listener without a log-in needs none here.

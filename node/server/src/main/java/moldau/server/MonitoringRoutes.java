@@ -9,9 +9,9 @@ import moldau.base.metrics.Recent;
 import moldau.broker.Node;
 import moldau.broker.NodeProbes;
 import moldau.broker.Vitals;
-import moldau.console.http.Answerer;
-import moldau.console.http.Call;
-import moldau.console.http.Routes;
+import moldau.http.Answerer;
+import moldau.http.Call;
+import moldau.http.Routes;
 import moldau.server.watch.NodeWatch;
 
 /// What those ask who watch over a node:

@@ -25,8 +25,8 @@ import moldau.broker.config.SecurityProtocol;
 import moldau.broker.connection.BoundListener;
 import moldau.client.config.AdminSettings;
 import moldau.client.net.Links;
-import moldau.console.api.Callers;
-import moldau.console.api.Cluster;
+import moldau.http.CallerClients;
+import moldau.http.Callers;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.sasl.Credentials;
@@ -158,13 +158,13 @@ final class NodeClients {
     }
 
     /// As a user, by each mechanism that the password may be meant for.
-    List<Cluster> ofUser(Node node, String user, String password, String address) {
+    List<CallerClients> ofUser(Node node, String user, String password, String address) {
         Listener listener = guarded();
-        var ways = new ArrayList<Cluster>();
+        var ways = new ArrayList<CallerClients>();
         for (String mechanism : mechanisms(listener)) {
             String module = "org.apache.kafka.common.security." + (mechanism.equals("PLAIN") ? "plain." : "scram.")
                     + Credentials.module(mechanism);
-            ways.add(new Cluster(() -> {
+            ways.add(new CallerClients(() -> {
                 Map<String, String> connection = forCaller(to(listener, node), node, address);
                 if (connection == null) return null;
                 connection.put("sasl.mechanism", mechanism);

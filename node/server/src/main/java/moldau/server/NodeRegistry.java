@@ -12,7 +12,7 @@ import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.client.Admin;
 import moldau.client.Unreachable;
-import moldau.console.api.Cluster;
+import moldau.http.CallerClients;
 import moldau.registry.rest.LocalRegistry;
 import moldau.registry.rest.Registry;
 import moldau.registry.rest.RemoteRegistry;
@@ -53,13 +53,13 @@ final class NodeRegistry implements SchemaIds.Source, AutoCloseable {
     }
 
     /// As somebody may use it who comes to the cluster so.
-    synchronized Registry as(Cluster caller) {
+    synchronized Registry as(CallerClients caller) {
         if (registry == null) registry = new LocalRegistry(store());
         return registry.as(caller::admin);
     }
 
     /// Has the pages of this caller read records by the registry that the settings name, else by this one.
-    Cluster serve(Cluster caller) {
+    CallerClients serve(CallerClients caller) {
         return caller.withRegistry(() -> foreign(node.settings()).orElseGet(() -> as(caller)));
     }
 

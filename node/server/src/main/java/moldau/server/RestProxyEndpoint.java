@@ -10,13 +10,13 @@ import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
-import moldau.console.api.Callers;
-import moldau.console.api.Cluster;
-import moldau.console.api.Sessions;
-import moldau.console.http.HttpListener;
-import moldau.console.proxy.BrowserOrigins;
-import moldau.console.proxy.ProxyDialect;
-import moldau.console.proxy.RestProxy;
+import moldau.http.CallerClients;
+import moldau.http.Callers;
+import moldau.http.HttpListener;
+import moldau.http.Sessions;
+import moldau.proxy.BrowserOrigins;
+import moldau.proxy.ProxyDialect;
+import moldau.proxy.RestProxy;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,8 +83,8 @@ final class RestProxyEndpoint {
     private RestProxy listen(Node node, Callers callers, NodeRegistry registry) throws IOException {
         Sessions.Entry users = (user, password, from) -> clients.ofUser(node, user, password, from).stream()
                 .map(registry::serve).toList();
-        Function<String, Cluster> anybody = from -> registry.serve(
-                new Cluster(() -> clients.ofAnybody(node, from), null));
+        Function<String, CallerClients> anybody = from -> registry.serve(
+                new CallerClients(() -> clients.ofAnybody(node, from), null));
         Settings all = settings.settings();
         var place = new HttpListener.Place(address.getHost(), port(), false,
                 HttpEndpoints.isEncrypted(address) ? clients.certificate() : null);

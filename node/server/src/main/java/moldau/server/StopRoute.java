@@ -8,11 +8,11 @@ import java.util.concurrent.TimeUnit;
 import moldau.broker.Node;
 import moldau.broker.config.Configs;
 import moldau.broker.config.QuorumSettings;
-import moldau.console.http.Call;
-import moldau.console.operate.StopCheck;
+import moldau.http.Call;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
+import moldau.status.StopCheck;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeQuorumResponse;
 

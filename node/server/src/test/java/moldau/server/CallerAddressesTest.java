@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import moldau.console.http.Refusal;
+import moldau.http.Refusal;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterFold;
 import moldau.state.cluster.ClusterImage;

@@ -46,13 +46,17 @@ class ArchitectureTest {
             entry("client", Set.of("base", "wire")),
             entry("streams", Set.of("base", "wire", "client")),
             entry("registry", Set.of("base", "wire", "client")),
-            entry("console", Set.of("base", "wire", "client", "registry")),
+            entry("http", Set.of("base", "wire", "client", "registry")),
+            entry("balance", Set.of("base", "wire", "client")),
+            entry("status", Set.of("base", "wire", "client")),
+            entry("console", Set.of("base", "wire", "client", "registry", "http", "balance", "status")),
+            entry("proxy", Set.of("base", "wire", "client", "registry", "http")),
             entry("server", Set.of("base", "wire", "log", "replication", "state", "broker", "client", "registry",
-                    "console")),
+                    "http", "balance", "status", "console", "proxy")),
             entry("test", Set.of("base", "wire", "replication", "state", "broker")),
-            entry("demo", Set.of("base", "wire", "client", "streams", "console")),
+            entry("analytics", Set.of("base", "wire", "client", "streams", "http", "console")),
             entry("cli", Set.of("base", "wire", "log", "replication", "state", "client", "streams",
-                    "registry", "console", "server", "demo", "broker"))));
+                    "registry", "http", "balance", "status", "console", "server", "analytics", "broker"))));
 
     /// The field is not static, because it would fill the heap of all tests that run later in this process.
     private final JavaClasses classes = ArchConfiguration.withThreadLocalScope(configuration -> {
@@ -80,8 +84,8 @@ class ArchitectureTest {
 
     @TestFactory
     Stream<DynamicTest> packagesMakeNoCircles() {
-        return Stream.of("broker", "cli", "client", "console", "demo", "registry", "server", "streams").map(module ->
-                DynamicTest.dynamicTest(module, () -> slices().assignedFrom(packagesOf(module))
+        return Stream.of("analytics", "balance", "broker", "cli", "client", "console", "registry", "server", "streams")
+                .map(module -> DynamicTest.dynamicTest(module, () -> slices().assignedFrom(packagesOf(module))
                         .should().beFreeOfCycles().check(classes)));
     }
 
@@ -184,8 +188,9 @@ class ArchitectureTest {
         return resideInAPackage("moldau..")
                 .and(not(resideInAnyPackage(
                         "moldau.base.os..", "moldau.base.sim..", "moldau.s3..", "moldau.client..", "moldau.cli..",
-                                "moldau.streams..",
-                        "moldau.console..", "moldau.server..", "moldau.demo..", "moldau.trials.command..",
+                                "moldau.streams..", "moldau.http..", "moldau.balance..", "moldau.status..",
+                        "moldau.proxy..", "moldau.console..", "moldau.server..", "moldau.analytics..",
+                                "moldau.trials.command..",
                                 "moldau.registry..", "moldau.schema..", "moldau.test..", "moldau.base.backport..")));
     }
 

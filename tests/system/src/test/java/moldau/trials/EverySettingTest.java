@@ -13,6 +13,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import moldau.balance.MoveThrottles;
+import moldau.balance.plan.BalancePolicy;
 import moldau.base.settings.IgnoredSettings;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
@@ -21,8 +23,6 @@ import moldau.broker.config.GroupSettings;
 import moldau.broker.config.TopicDefaults;
 import moldau.broker.config.TopicSettings;
 import moldau.broker.config.WithoutEffect;
-import moldau.console.balance.MoveThrottles;
-import moldau.console.plan.BalancePolicy;
 import moldau.wire.mirror.TopicMirror;
 import org.junit.jupiter.api.Test;
 

@@ -16,9 +16,9 @@ import moldau.broker.config.NodeSettings;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.console.api.Cluster;
 import moldau.console.api.GroupSurvey;
 import moldau.console.api.GroupSurvey.Fares;
+import moldau.http.CallerClients;
 import moldau.server.watch.Observation.DiskRoom;
 import moldau.server.watch.Observation.MissingReplicas;
 import moldau.state.cluster.ClusterImage;
@@ -41,12 +41,12 @@ final class Lookout {
     }
 
     private final NodeSettings settings;
-    private final Cluster cluster;
+    private final CallerClients cluster;
     private final GroupSurvey survey;
     private final List<String> directories;
     private CompletableFuture<Answers> asked = CompletableFuture.completedFuture(Answers.NONE);
 
-    Lookout(NodeSettings settings, Cluster cluster) {
+    Lookout(NodeSettings settings, CallerClients cluster) {
         this.settings = settings;
         this.cluster = cluster;
         this.survey = new GroupSurvey(cluster);

@@ -9,6 +9,17 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
+import moldau.balance.BalanceClient;
+import moldau.balance.BalanceStatus;
+import moldau.balance.BalanceStatus.State;
+import moldau.balance.Balancer;
+import moldau.balance.MoveOrders;
+import moldau.balance.MoveRunner;
+import moldau.balance.MoveThrottles;
+import moldau.balance.plan.BalancePolicy;
+import moldau.balance.plan.ClusterLayout;
+import moldau.balance.plan.MoveReason;
+import moldau.balance.plan.PlannedMove;
 import moldau.base.Printable;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
@@ -16,19 +27,8 @@ import moldau.broker.Node;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
-import moldau.console.api.Cluster;
 import moldau.console.api.Warning;
-import moldau.console.balance.BalanceClient;
-import moldau.console.balance.BalanceStatus;
-import moldau.console.balance.BalanceStatus.State;
-import moldau.console.balance.Balancer;
-import moldau.console.balance.MoveOrders;
-import moldau.console.balance.MoveRunner;
-import moldau.console.balance.MoveThrottles;
-import moldau.console.plan.BalancePolicy;
-import moldau.console.plan.ClusterLayout;
-import moldau.console.plan.MoveReason;
-import moldau.console.plan.PlannedMove;
+import moldau.http.CallerClients;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
@@ -67,7 +67,7 @@ public final class NodeBalancer implements AutoCloseable {
 
     private final Node node;
     private final int id;
-    private final Cluster cluster;
+    private final CallerClients cluster;
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread = Thread.ofVirtual().name("balancer").unstarted(this::run);
     private final AtomicLongArray done = new AtomicLongArray(MoveReason.values().length);
@@ -87,7 +87,7 @@ public final class NodeBalancer implements AutoCloseable {
     NodeBalancer(Node node, Supplier<Map<String, String>> connection) {
         this.node = node;
         this.id = node.settings().nodeId();
-        this.cluster = new Cluster(connection, null);
+        this.cluster = new CallerClients(connection, null);
     }
 
     /// The broker that runs the balancer: of Moldau's active brokers, the one that registered first. It has watched the

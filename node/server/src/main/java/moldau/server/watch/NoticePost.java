@@ -13,7 +13,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Refused;
-import moldau.console.api.Cluster;
+import moldau.http.CallerClients;
 import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +51,7 @@ final class NoticePost implements AutoCloseable {
         return new NoticePost(url.getHost(), letter -> post(url, letter));
     }
 
-    static NoticePost to(Cluster cluster, String topic) {
+    static NoticePost to(CallerClients cluster, String topic) {
         return new NoticePost("topic " + topic, letter -> write(cluster, topic, letter));
     }
 
@@ -80,7 +80,7 @@ final class NoticePost implements AutoCloseable {
         }
     }
 
-    private static void write(Cluster cluster, String topic, Letter letter)
+    private static void write(CallerClients cluster, String topic, Letter letter)
             throws InterruptedException, ExecutionException {
         try {
             if (!cluster.producer().knows(topic)) {

@@ -2,8 +2,8 @@ package moldau.server.watch;
 
 import java.util.Arrays;
 import java.util.Collection;
-import moldau.console.plan.ClusterLayout.Broker;
-import moldau.console.plan.ClusterLayout.Presence;
+import moldau.balance.plan.ClusterLayout.Broker;
+import moldau.balance.plan.ClusterLayout.Presence;
 
 /// Estimates how much work the balancer's survey is for the cluster, from the durations of the latest surveys.
 ///

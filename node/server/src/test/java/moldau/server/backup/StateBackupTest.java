@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import moldau.console.plan.BalancePolicy;
+import moldau.balance.plan.BalancePolicy;
 import moldau.server.backup.ClusterState.GroupOffsets;
 import moldau.server.backup.ClusterState.Offset;
 import moldau.wire.Uuid;

@@ -3,8 +3,8 @@ package moldau.server.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
-import moldau.console.plan.ClusterLayout.Broker;
-import moldau.console.plan.ClusterLayout.Presence;
+import moldau.balance.plan.ClusterLayout.Broker;
+import moldau.balance.plan.ClusterLayout.Presence;
 import org.junit.jupiter.api.Test;
 
 class SurveyCostTest {

@@ -18,9 +18,9 @@ import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.console.Console;
 import moldau.console.api.Apis;
-import moldau.console.api.Cluster;
 import moldau.console.api.NodeMemory;
 import moldau.console.api.Pulse;
+import moldau.http.CallerClients;
 import moldau.trials.nodes.FreePort;
 import moldau.trials.nodes.Member;
 import moldau.trials.nodes.RunningNode;
@@ -35,13 +35,13 @@ class ConsoleApiTest {
     @TempDir
     static Path home;
     private static LoneNode node;
-    private static Cluster cluster;
+    private static CallerClients cluster;
     private static Console console;
 
     @BeforeAll
     static void start() throws IOException {
         node = new LoneNode(home, Map.of("broker.session.timeout.ms", "20000"));
-        cluster = new Cluster(node.address());
+        cluster = new CallerClients(node.address());
         console = Console.start("127.0.0.1", FreePort.next(), false,
                 Apis.of(cluster, "test", List.of(), new Pulse(null, 1), NodeMemory.NONE));
     }

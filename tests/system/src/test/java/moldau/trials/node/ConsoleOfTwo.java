@@ -1,7 +1,5 @@
 package moldau.trials.node;
 
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,14 +18,16 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import moldau.console.Console;
 import moldau.console.api.Apis;
-import moldau.console.api.Cluster;
 import moldau.console.api.NodeMemory;
 import moldau.console.api.Pulse;
+import moldau.http.CallerClients;
 import moldau.trials.nodes.FreePort;
 import moldau.trials.nodes.Member;
 import moldau.trials.nodes.RunningNode;
 import moldau.trials.tools.LoneNode;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -49,7 +49,7 @@ final class ConsoleOfTwo implements AutoCloseable {
     final Admin apache;
     private final LoneNode first;
     private final RunningNode second;
-    private final Cluster cluster;
+    private final CallerClients cluster;
     private final Console console;
     private final HttpClient http = HttpClient.newHttpClient();
     private int marks = 1_000;
@@ -64,7 +64,7 @@ final class ConsoleOfTwo implements AutoCloseable {
                 "controller.quorum.bootstrap.servers", first.controller()));
         second = RunningNode.of(settings, apache.describeCluster().clusterId().get());
         await(2, () -> apache.describeCluster().nodes().get().size());
-        cluster = new Cluster(first.address());
+        cluster = new CallerClients(first.address());
         console = Console.start("127.0.0.1", FreePort.next(), false,
                 Apis.of(cluster, "test", List.of(), new Pulse(null, 1), NodeMemory.NONE));
     }

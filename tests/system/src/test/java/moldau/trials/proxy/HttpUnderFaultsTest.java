@@ -14,15 +14,15 @@ import moldau.client.Producer;
 import moldau.client.TopicPartition;
 import moldau.console.Console;
 import moldau.console.api.Apis;
-import moldau.console.api.Callers;
-import moldau.console.api.Cluster;
 import moldau.console.api.NodeMemory;
 import moldau.console.api.Pulse;
-import moldau.console.http.Call;
-import moldau.console.http.HttpListener;
-import moldau.console.proxy.BrowserOrigins;
-import moldau.console.proxy.ProxyDialect;
-import moldau.console.proxy.RestProxy;
+import moldau.http.Call;
+import moldau.http.CallerClients;
+import moldau.http.Callers;
+import moldau.http.HttpListener;
+import moldau.proxy.BrowserOrigins;
+import moldau.proxy.ProxyDialect;
+import moldau.proxy.RestProxy;
 import moldau.registry.rest.RestResponse;
 import moldau.registry.rule.RegistryError;
 import moldau.test.Moldau;
@@ -44,7 +44,7 @@ class HttpUnderFaultsTest {
     private static final byte[] WITH_SCHEMA = {0, 0, 0, 0, 1, 2};
 
     private static Moldau broker;
-    private static Cluster cluster;
+    private static CallerClients cluster;
     private static Console console;
     private static RestProxy proxy;
     private static ProxyUser reader;
@@ -78,8 +78,8 @@ class HttpUnderFaultsTest {
                 new RestProxy.Setup(new BrowserOrigins(List.of(), false), ProxyDialect.CONFLUENT, () -> "c", false));
     }
 
-    private static Cluster cluster(String setting, String value) {
-        return new Cluster(() -> Map.of("bootstrap.servers", broker.bootstrapServers(), setting, value), null)
+    private static CallerClients cluster(String setting, String value) {
+        return new CallerClients(() -> Map.of("bootstrap.servers", broker.bootstrapServers(), setting, value), null)
                 .withRegistry(() -> _ -> RestResponse.of(new RegistryError(RegistryError.TIMED_OUT, DOWN)));
     }
 

@@ -9,6 +9,10 @@ import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.analytics.logs.ImportSummary;
+import moldau.analytics.logs.LogImport;
+import moldau.analytics.service.AnalyticsService;
+import moldau.analytics.service.AnalyticsSettings;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.cli.local.LocalCluster;
@@ -19,10 +23,6 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
-import moldau.demo.logs.ImportSummary;
-import moldau.demo.logs.LogImport;
-import moldau.demo.service.AnalyticsService;
-import moldau.demo.service.AnalyticsSettings;
 
 /// `moldau analytics --site example.com` runs the service. With `--import`, it reads access logs and exits.
 public final class AnalyticsCommand {

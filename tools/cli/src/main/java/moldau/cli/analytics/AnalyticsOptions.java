@@ -12,21 +12,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import moldau.analytics.collect.CountryFile;
+import moldau.analytics.collect.SecretFile;
+import moldau.analytics.collect.TrackedSites;
+import moldau.analytics.collect.TrustedProxies;
+import moldau.analytics.logs.LogImport;
+import moldau.analytics.report.Funnel;
+import moldau.analytics.service.AnalyticsService;
+import moldau.analytics.service.AnalyticsSettings;
+import moldau.analytics.service.AnalyticsTopics;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Terminal;
-import moldau.console.http.HttpListener;
-import moldau.demo.collect.CountryFile;
-import moldau.demo.collect.SecretFile;
-import moldau.demo.collect.TrackedSites;
-import moldau.demo.collect.TrustedProxies;
-import moldau.demo.logs.LogImport;
-import moldau.demo.report.Funnel;
-import moldau.demo.service.AnalyticsService;
-import moldau.demo.service.AnalyticsSettings;
-import moldau.demo.service.AnalyticsTopics;
+import moldau.http.HttpListener;
 
 /// The options of `moldau analytics`. A method throws [IllegalArgumentException] for a value that makes no sense.
 final class AnalyticsOptions {

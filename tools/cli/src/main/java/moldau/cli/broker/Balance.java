@@ -1,6 +1,7 @@
 package moldau.cli.broker;
 
 import java.util.List;
+import moldau.balance.plan.BalancePlan;
 import moldau.cli.local.NewNode;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
@@ -9,7 +10,6 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.net.Links;
-import moldau.console.plan.BalancePlan;
 
 /// `moldau balance --plan|--apply`: pursues all goals of the planner once. With `--replicas`, partitions that have
 /// fewer replicas get more first, as after a cluster has grown.

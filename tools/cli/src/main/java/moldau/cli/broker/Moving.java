@@ -3,6 +3,12 @@ package moldau.cli.broker;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.stream.Collectors;
+import moldau.balance.BalanceStatus;
+import moldau.balance.CommandedMoves;
+import moldau.balance.MoveRunner.End;
+import moldau.balance.MoveRunner.Ended;
+import moldau.balance.plan.BalancePlan;
+import moldau.balance.plan.PlannedMove;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
@@ -11,12 +17,6 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.console.balance.BalanceStatus;
-import moldau.console.balance.CommandedMoves;
-import moldau.console.balance.MoveRunner.End;
-import moldau.console.balance.MoveRunner.Ended;
-import moldau.console.plan.BalancePlan;
-import moldau.console.plan.PlannedMove;
 
 /// Shows a plan on the terminal, and then its progress.
 final class Moving {

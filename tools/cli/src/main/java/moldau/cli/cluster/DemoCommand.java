@@ -6,6 +6,8 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import moldau.analytics.demo.AnalyticsDemo;
+import moldau.analytics.demo.Nodes;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.cli.local.LocalCluster;
@@ -17,8 +19,6 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Terminal;
-import moldau.demo.AnalyticsDemo;
-import moldau.demo.Nodes;
 import moldau.server.Version;
 
 /// `moldau demo analytics [--rate 200]`: a web shop, its visitors and the page that counts them, on the

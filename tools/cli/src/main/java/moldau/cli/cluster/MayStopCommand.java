@@ -14,7 +14,7 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.console.operate.StopCheck;
+import moldau.status.StopCheck;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.DescribeQuorumResponse;

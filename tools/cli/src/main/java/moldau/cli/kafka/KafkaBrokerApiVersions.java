@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.TreeMap;
 import moldau.base.Endpoint;
+import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Exit;

@@ -3,6 +3,7 @@ package moldau.cli.kafka;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClientSettings;

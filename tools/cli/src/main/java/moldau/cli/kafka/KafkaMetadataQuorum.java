@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import moldau.base.Endpoint;
+import moldau.cli.kafka.tool.Argparse;
+import moldau.cli.kafka.tool.Tool;
 import moldau.cli.local.NewVoter;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;

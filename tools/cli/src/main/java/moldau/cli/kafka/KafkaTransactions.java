@@ -2,6 +2,9 @@ package moldau.cli.kafka;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.cli.kafka.tool.Argparse;
+import moldau.cli.kafka.tool.TabbedTable;
+import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;

@@ -1,6 +1,20 @@
 package moldau.cli.kafka;
 
 import java.util.List;
+import moldau.cli.kafka.dump.KafkaDumpLog;
+import moldau.cli.kafka.groups.KafkaConsumerGroups;
+import moldau.cli.kafka.groups.KafkaGroups;
+import moldau.cli.kafka.groups.KafkaShareGroups;
+import moldau.cli.kafka.groups.KafkaStreamsGroups;
+import moldau.cli.kafka.groups.KafkaStreamsReset;
+import moldau.cli.kafka.perf.KafkaConsumerPerf;
+import moldau.cli.kafka.perf.KafkaProducerPerf;
+import moldau.cli.kafka.reassign.KafkaLeaderElection;
+import moldau.cli.kafka.reassign.KafkaLogDirs;
+import moldau.cli.kafka.reassign.KafkaReassignPartitions;
+import moldau.cli.kafka.storage.KafkaFeatures;
+import moldau.cli.kafka.storage.KafkaStorage;
+import moldau.cli.kafka.tool.Tool;
 import moldau.cli.server.ServerStart;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;

@@ -12,7 +12,7 @@ import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.TopicPartition;
-import moldau.console.operate.MirrorStatus;
+import moldau.status.MirrorStatus;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorProgress;
 import moldau.wire.mirror.MirrorReport;

@@ -18,7 +18,7 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
-import moldau.console.operate.MirrorStatus;
+import moldau.status.MirrorStatus;
 import moldau.wire.batch.Batch;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;

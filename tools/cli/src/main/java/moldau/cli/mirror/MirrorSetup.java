@@ -13,9 +13,9 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
-import moldau.console.operate.MirrorStatus;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
+import moldau.status.MirrorStatus;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
 

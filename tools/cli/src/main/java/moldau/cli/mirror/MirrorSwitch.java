@@ -15,7 +15,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.TransactionStates;
 import moldau.client.Unreachable;
-import moldau.console.operate.MirrorStatus;
+import moldau.status.MirrorStatus;
 import moldau.wire.Errors;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;

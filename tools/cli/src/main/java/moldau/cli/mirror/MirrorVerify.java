@@ -15,7 +15,7 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.console.operate.MirrorStatus;
+import moldau.status.MirrorStatus;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.OffsetForLeaderEpochRequest;

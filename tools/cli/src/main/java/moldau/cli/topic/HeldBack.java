@@ -7,7 +7,7 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.TransactionStates;
-import moldau.console.operate.Holdup;
+import moldau.status.Holdup;
 
 /// What `moldau topic describe` says of transactions that stay open: who reads committed records gets
 /// nothing that comes after them.

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import moldau.base.sim.Decoder;
 import moldau.cli.Fuzzing;
+import moldau.cli.kafka.dump.KafkaDumpLog;
 import moldau.wire.WireWriter;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;

@@ -1,2 +1,0 @@
-/// What operators find out, the same for the console's pages and for the commands.
-package moldau.console.operate;

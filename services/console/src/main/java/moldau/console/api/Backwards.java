@@ -1,0 +1,136 @@
+package moldau.console.api;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.client.Admin;
+import moldau.client.Consumer;
+import moldau.client.Received;
+import moldau.client.TopicPartition;
+import moldau.http.CallerClients;
+import moldau.http.Refusal;
+
+/// One search: reads a topic from its newest records backwards, a stretch of each partition at a time, until a page
+/// is full or it has taken long enough. Every record is either looked at or left for the search that goes on.
+final class Backwards {
+    /// What was found, and from where a later search goes on.
+    ///
+    /// @param records as JSON, the newest first
+    /// @param next first offset that was read, of each partition; at the start there is nothing more
+    record Found(List<String> records, List<RecordOutcomes.Position> transactional, long read,
+            Map<TopicPartition, Long> next, boolean isAll) {}
+
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    /// A search that has read nothing yet waits longer: going on from where it began would lead nowhere.
+    private static final Duration FIRST_PATIENCE = Duration.ofSeconds(15);
+    /// Nothing is known of the size of records before the first stretch.
+    private static final int STRETCH_FIRST = 4;
+    private static final int STRETCH_MAX = 20_000;
+    /// Of all partitions together, so that a round is over well within the patience.
+    private static final long ROUND_BYTES = 32 << 20;
+
+    /// What has come of one partition in one round.
+    private static final class Stretch {
+        private final long from;
+        private long records;
+        private RecordPage.Rank first;
+
+        Stretch(long from) {
+            this.from = from;
+        }
+    }
+
+    private final CallerClients cluster;
+    private final RecordSearch search;
+    private final RecordPage page;
+    private final Map<TopicPartition, Long> reached;
+    private final Map<TopicPartition, RecordPage.Rank> oldest = new HashMap<>();
+    private long read;
+    private long recordBytes = 1;
+
+    /// @param before offsets behind the newest records that are wanted
+    Backwards(CallerClients cluster, Map<TopicPartition, Long> before, int count, RecordSearch search) {
+        this.cluster = cluster;
+        this.search = search;
+        this.page = new RecordPage(count);
+        this.reached = new TreeMap<>(before);
+    }
+
+    Found read() {
+        Map<TopicPartition, Long> starts = cluster.admin().offsets(reached.keySet(), Admin.EARLIEST);
+        try (Consumer consumer = cluster.consumer(Map.of(), RecordOutcomes.Written.SHAPE)) {
+            long deadline = System.nanoTime() + PATIENCE.toNanos();
+            Map<TopicPartition, Stretch> round = nextRound(starts, STRETCH_FIRST);
+            if (!round.isEmpty() && read(consumer, round, System.nanoTime() + FIRST_PATIENCE.toNanos()) == 0) {
+                throw new Refusal(503, "no broker returned records within " + FIRST_PATIENCE.toSeconds() + " seconds");
+            }
+            for (long length = STRETCH_FIRST; !round.isEmpty() && System.nanoTime() < deadline;) {
+                length = Math.clamp(ROUND_BYTES / recordBytes / round.size(), 1, Math.min(STRETCH_MAX, length * 8));
+                round = nextRound(starts, length);
+                read(consumer, round, deadline);
+            }
+        }
+        var next = new TreeMap<>(reached);
+        page.leftOver().forEach((partition, end) -> next.merge(partition, end, Math::max));
+        boolean isAll = next.entrySet().stream()
+                .allMatch(each -> each.getValue() <= starts.getOrDefault(each.getKey(), 0L));
+        return new Found(page.records(), page.transactional(), read, next, isAll);
+    }
+
+    /// Of the partitions that may still have records for the page.
+    private Map<TopicPartition, Stretch> nextRound(Map<TopicPartition, Long> starts, long length) {
+        var round = new HashMap<TopicPartition, Stretch>();
+        reached.forEach((partition, end) -> {
+            long start = starts.getOrDefault(partition, 0L);
+            boolean isPast = oldest.containsKey(partition) && !page.hasRoomFor(oldest.get(partition));
+            if (end > start && !isPast) round.put(partition, new Stretch(Math.max(start, end - length)));
+        });
+        return round;
+    }
+
+    /// A stretch counts only if it was read to its end: what is behind a gap could not be told to the next search.
+    ///
+    /// @return how many were
+    private int read(Consumer consumer, Map<TopicPartition, Stretch> round, long deadline) {
+        if (round.isEmpty()) return 0;
+        var open = new HashMap<>(round);
+        consumer.assign(round.keySet());
+        consumer.resume(round.keySet());
+        round.forEach((partition, stretch) -> consumer.seek(partition, stretch.from));
+        while (!open.isEmpty() && System.nanoTime() < deadline) {
+            var partitions = new HashSet<TopicPartition>();
+            consumer.poll(Duration.ofMillis(100), (partition, each) -> {
+                partitions.add(partition);
+                take(partition, (RecordOutcomes.Written) each, open);
+            });
+            // Markers and compaction leave offsets without records, so that only the position tells the end.
+            List<TopicPartition> moved = List.copyOf(partitions.isEmpty() ? open.keySet() : partitions);
+            for (TopicPartition each : moved) {
+                if (!open.containsKey(each) || consumer.position(each) < reached.get(each)) continue;
+                complete(each, open.remove(each));
+                ReadBudget.letGo(consumer, each);
+            }
+        }
+        open.keySet().forEach(partition -> page.dropBefore(partition, reached.get(partition)));
+        return round.size() - open.size();
+    }
+
+    private void take(TopicPartition partition, RecordOutcomes.Written written, Map<TopicPartition, Stretch> open) {
+        Received record = written.record();
+        Stretch stretch = open.get(partition);
+        if (stretch == null || record.offset() >= reached.get(partition)) return;
+        var rank = new RecordPage.Rank(record.timestampMs(), record.offset(), partition, written.isTransactional());
+        if (stretch.records++ == 0) stretch.first = rank;
+        recordBytes = Math.max(1, (7 * recordBytes + Shown.size(record)) / 8);
+        if (search.wants(record)) page.offer(rank, () -> search.shown(written));
+    }
+
+    private void complete(TopicPartition partition, Stretch stretch) {
+        reached.put(partition, stretch.from);
+        read += stretch.records;
+        if (stretch.first != null) oldest.put(partition, stretch.first);
+    }
+}

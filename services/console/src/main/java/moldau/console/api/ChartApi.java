@@ -1,0 +1,169 @@
+package moldau.console.api;
+
+import static moldau.http.CallerClients.explained;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import moldau.client.Consumer;
+import moldau.client.Received;
+import moldau.client.TopicPartition;
+import moldau.http.Call;
+import moldau.http.CallerClients;
+import moldau.http.Events;
+import moldau.http.Refusal;
+import moldau.http.Routes;
+import moldau.registry.json.PlainJson;
+import moldau.registry.record.FieldPath;
+import moldau.registry.record.RecordFields;
+
+/// A live chart of a topic's committed records, as server-sent events: the whole chart once a second.
+final class ChartApi {
+    /// A chart is never further behind the end of its topic than this; older records are skipped, and it says so.
+    private static final long BACKLOG_RECORDS_MAX = 1_000_000;
+    private static final long BACKLOG_BYTES_MAX = 512L << 20;
+    /// Of each second, so that a chart takes at most half a core from the broker.
+    private static final Duration WORK = Duration.ofMillis(500);
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final int NAMES_MAX = 100;
+
+    private final CallerClients cluster;
+
+    ChartApi(CallerClients cluster) {
+        this.cluster = cluster;
+    }
+
+    void answerOn(Routes routes) {
+        routes.get("/api/topics/{topic}/chart", explained(this::follow));
+    }
+
+    private void follow(Call call) throws IOException {
+        ChartTally tally = tally(call);
+        var search = new RecordSearch(cluster, call.query("where", ""));
+        List<TopicPartition> partitions = cluster.admin().partitions(call.part("topic"));
+        try (var _ = ReadBudget.FOLLOWERS.enter();
+                Consumer consumer = cluster.consumer(
+                        Map.of("isolation.level", "read_committed", "metadata.max.age.ms", "30000"))) {
+            var reading = new Reading(consumer, partitions, search, tally);
+            reading.begin();
+            // One poll shows whether this user may read the topic, while a refusal can still be the answer.
+            reading.read(Duration.ofMillis(100));
+            Events events = call.events();
+            while (true) {
+                events.send("chart", PlainJson.write(reading.shown()));
+                Thread.sleep(TICK.minus(WORK));
+                reading.read(WORK);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static ChartTally tally(Call call) {
+        ChartTally.Measure measure = switch (call.query("measure", "count")) {
+            case "count" -> ChartTally.Measure.COUNT;
+            case "sum" -> ChartTally.Measure.SUM;
+            case "average" -> ChartTally.Measure.AVERAGE;
+            default -> throw new Refusal(400, "measure must be count, sum or average");
+        };
+        FieldPath field = path(call, "field");
+        if (field == null && measure != ChartTally.Measure.COUNT) {
+            throw new Refusal(400, "Name the field that holds the numbers.");
+        }
+        long minutes = call.number("minutes", 60, 1, Duration.ofDays(720).toMinutes());
+        return new ChartTally(measure, field, path(call, "by"), Duration.ofMinutes(minutes).toMillis(),
+                System.currentTimeMillis());
+    }
+
+    private static FieldPath path(Call call, String parameter) {
+        String name = call.query(parameter, "").strip();
+        return name.isEmpty() ? null : FieldPath.of(name);
+    }
+
+    /// What one page has read.
+    private final class Reading {
+        private final Consumer consumer;
+        private final List<TopicPartition> partitions;
+        private final RecordSearch search;
+        private final ChartTally tally;
+        /// Partitions whose oldest records were skipped. The first record of each tells from when on all is read.
+        private final Set<Integer> shortened = new HashSet<>();
+        private final Set<String> names = new HashSet<>();
+        private long records;
+        private long backlog;
+        private long backlogBytes;
+
+        Reading(Consumer consumer, List<TopicPartition> partitions, RecordSearch search, ChartTally tally) {
+            this.consumer = consumer;
+            this.partitions = partitions;
+            this.search = search;
+            this.tally = tally;
+        }
+
+        void begin() {
+            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
+            var counts = new TreeMap<TopicPartition, Long>();
+            cluster.admin().offsets(partitions, Math.max(0, tally.fromMs())).forEach((each, first) ->
+                    counts.put(each, first < 0 ? 0 : Math.max(0, ends.get(each) - first)));
+            long all = counts.values().stream().mapToLong(Long::longValue).sum();
+            double share = Math.min(1, (double) BACKLOG_RECORDS_MAX / Math.max(1, all));
+            consumer.assign(partitions);
+            consumer.assignAdded(partitions.getFirst().topic(), partitions.size());
+            counts.forEach((each, count) -> {
+                long taken = (long) Math.ceil(count * share);
+                if (taken < count) shortened.add(each.partition());
+                consumer.seek(each, ends.get(each) - taken);
+                backlog += taken;
+            });
+        }
+
+        void read(Duration time) {
+            long endNanos = System.nanoTime() + time.toNanos();
+            for (long left = time.toNanos(); left > 0; left = endNanos - System.nanoTime()) {
+                List<Received> polled = consumer.poll(Duration.ofNanos(left));
+                tally.advance(System.currentTimeMillis());
+                polled.forEach(this::take);
+            }
+            // Until every partition has answered, the last figure stands.
+            Set<TopicPartition> assigned = consumer.assignment();
+            if (assigned.stream().allMatch(each -> consumer.lag(each) >= 0)) {
+                backlog = assigned.stream().mapToLong(consumer::lag).sum();
+            }
+            if (backlog == 0) backlogBytes = 0;
+            if (backlog > 2 * BACKLOG_RECORDS_MAX || backlogBytes > BACKLOG_BYTES_MAX && backlog > records / 10) skip();
+        }
+
+        private void skip() {
+            consumer.seekToEnd(consumer.assignment());
+            tally.skipTo(System.currentTimeMillis());
+            backlog = 0;
+            backlogBytes = 0;
+        }
+
+        private void take(Received record) {
+            records++;
+            backlogBytes += Shown.size(record);
+            if (shortened.remove(record.partition())) {
+                tally.skipTo(Math.min(record.timestampMs() + 1, System.currentTimeMillis()));
+            }
+            RecordFields found = search.wantsAll() && !tally.needsFields() ? search.fields(record)
+                    : search.found(record);
+            if (found == null) return;
+            tally.add(found);
+            if (names.size() < NAMES_MAX && records <= NAMES_MAX) {
+                found.names().stream().filter(each -> each.length() <= NAMES_MAX).limit(NAMES_MAX).forEach(names::add);
+            }
+        }
+
+        Map<String, Object> shown() {
+            Map<String, Object> chart = tally.shown();
+            chart.putAll(PlainJson.object("read", records, "backlog", backlog, "remarks", search.remarks(),
+                    "fields", names.stream().sorted().toList()));
+            return chart;
+        }
+    }
+}

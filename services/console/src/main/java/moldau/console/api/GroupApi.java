@@ -1,0 +1,223 @@
+package moldau.console.api;
+
+import static moldau.http.CallerClients.explained;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import moldau.client.Admin;
+import moldau.client.GroupDescription;
+import moldau.client.Groups;
+import moldau.client.Refused;
+import moldau.client.ShareGroups;
+import moldau.client.TopicPartition;
+import moldau.http.Call;
+import moldau.http.CallerClients;
+import moldau.http.Given;
+import moldau.http.Refusal;
+import moldau.http.Routes;
+import moldau.wire.message.ShareGroupDescribeResponse;
+import tools.jackson.core.JsonGenerator;
+
+/// Groups: how far behind each is, who reads what in one, and moving it elsewhere.
+final class GroupApi {
+    private final CallerClients cluster;
+    private final Views views;
+    private final WrittenAt writtenAt;
+
+    GroupApi(CallerClients cluster, Views views) {
+        this.cluster = cluster;
+        this.views = views;
+        this.writtenAt = new WrittenAt(cluster::consumer);
+    }
+
+    void answerOn(Routes routes) {
+        routes.get("/api/groups", explained(this::list))
+                .get("/api/groups/{group}", explained(this::describe))
+                .post("/api/groups/{group}/reset", explained(this::reset))
+                .post("/api/groups/{group}/delete", explained(this::delete));
+    }
+
+    private void list(Call call) throws IOException {
+        GroupView view = views.groups();
+        boolean isRestricted = view.groups().isEmpty() && cluster.isRestricted();
+        call.json(json -> {
+            json.writeStartObject();
+            json.writeNumberProperty("at", view.atMs());
+            json.writeBooleanProperty("partial", view.isPartial());
+            json.writeBooleanProperty("restricted", isRestricted);
+            json.writeArrayPropertyStart("groups");
+            for (GroupView.Row each : view.groups()) row(json, each);
+            json.writeEndArray();
+            json.writeEndObject();
+        });
+    }
+
+    private static void row(JsonGenerator json, GroupView.Row row) {
+        json.writeStartObject();
+        json.writeStringProperty("name", row.name());
+        json.writeStringProperty("kind", row.kind());
+        json.writeStringProperty("state", row.state());
+        json.writeNumberProperty("records", row.records());
+        json.writeNumberProperty("behindMs", row.behindMs());
+        json.writeNumberProperty("leftMs", row.leftMs());
+        json.writeBooleanProperty("rising", row.isLagRising());
+        json.writeArrayPropertyStart("topics");
+        for (String each : row.topics()) json.writeString(each);
+        json.writeEndArray();
+        json.writeArrayPropertyStart("trend");
+        for (long each : row.trend()) json.writeNumber(each);
+        json.writeEndArray();
+        json.writeEndObject();
+    }
+
+    /// What a group's coordinator says.
+    ///
+    /// @param queue null unless it is a share group
+    private record Described(
+            GroupDescription group, Map<TopicPartition, Groups.Committed> committed, QueueFacts queue) {}
+
+    private Described described(String name) {
+        Admin admin = cluster.admin();
+        var share = admin.groups().shares().find(name);
+        if (share == null) return new Described(admin.groups().describe(name), admin.groups().committed(name), null);
+        return new Described(asConsumers(share), admin.groups().shares().starts(name), QueueFacts.of(admin, name));
+    }
+
+    private void describe(Call call) throws IOException {
+        String name = call.part("group");
+        TopicView topics = views.wholeTopics();
+        Described described = views.unlessOutage(topics, () -> described(name));
+        if (described == null) throw new Refusal(503, "the group's coordinator, or a leader, does not respond");
+        GroupDescription group = described.group;
+        Map<TopicPartition, Groups.Committed> committed = described.committed;
+        var owners = new HashMap<TopicPartition, String>();
+        var all = new TreeSet<>(committed.keySet());
+        for (GroupDescription.Member member : group.members()) {
+            for (TopicPartition each : member.assigned()) owners.put(each, member.id());
+            all.addAll(member.assigned());
+        }
+        Map<TopicPartition, Long> ends = topics.ends();
+        var places = new HashMap<TopicPartition, TreeSet<Long>>();
+        committed.forEach((each, at) -> {
+            if (at.offset() < ends.getOrDefault(each, -1L)) {
+                places.put(each, new TreeSet<>(List.of(at.offset())));
+            }
+        });
+        Map<TopicPartition, Long> times = Objects.requireNonNullElse(views.unlessOutage(() -> {
+            writtenAt.learn(places);
+            var found = new HashMap<TopicPartition, Long>();
+            places.forEach((each, offsets) -> found.put(each, writtenAt.of(each, offsets.first())));
+            return found;
+        }), Map.of());
+        long now = System.currentTimeMillis();
+        call.json(json -> {
+            json.writeStartObject();
+            json.writeStringProperty("name", name);
+            json.writeStringProperty("state", group.state());
+            if (described.queue != null) described.queue.write(json);
+            json.writeArrayPropertyStart("members");
+            for (GroupDescription.Member each : group.members()) {
+                json.writeStartObject();
+                json.writeStringProperty("id", each.id());
+                json.writeStringProperty("client", each.clientId());
+                json.writeStringProperty("host", each.host());
+                json.writeNumberProperty("partitions", each.assigned().size());
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+            json.writeArrayPropertyStart("partitions");
+            for (TopicPartition each : all) {
+                Groups.Committed at = committed.get(each);
+                long end = ends.getOrDefault(each, -1L);
+                long written = times.getOrDefault(each, -1L);
+                json.writeStartObject();
+                json.writeStringProperty("topic", each.topic());
+                json.writeNumberProperty("partition", each.partition());
+                if (at != null) json.writeStringProperty("at", Long.toString(at.offset()));
+                json.writeStringProperty("end", Long.toString(end));
+                json.writeNumberProperty("records", at == null || end < 0 ? -1 : Math.max(0, end - at.offset()));
+                json.writeNumberProperty("behindMs", at == null || end < 0 ? -1
+                        : end <= at.offset() ? 0 : written < 0 ? -1 : Math.max(0, now - written));
+                json.writeStringProperty("member", owners.get(each));
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+            json.writeEndObject();
+        });
+    }
+
+    /// The page is the same for a share group, though a partition shows only one of its members.
+    private static GroupDescription asConsumers(ShareGroupDescribeResponse.Group group) {
+        List<GroupDescription.Member> members = group.members().stream()
+                .map(each -> new GroupDescription.Member(each.memberId(), "", "", each.clientId(), each.clientHost(),
+                        GroupDescription.Speaks.UNTOLD, each.memberEpoch(), each.subscribedTopicNames(), "",
+                        List.copyOf(ShareGroups.assigned(each)), List.of()))
+                .toList();
+        return new GroupDescription(group.groupId(), GroupDescription.Type.CONSUMER, "share", group.groupState(),
+                group.assignorName(), group.groupEpoch(), group.assignmentEpoch(), members);
+    }
+
+    /// `{"to": "start" | "end" | "time" | "by", "at": ms, "by": -100, "dry": true}`: where every
+    /// partition would go, and unless it is a dry run, there it goes.
+    private void reset(Call call) throws IOException {
+        String name = call.part("group");
+        Given given = Given.of(call.body());
+        Groups groups = cluster.admin().groups();
+        boolean isShared = groups.shares().find(name) != null;
+        Map<TopicPartition, Groups.Committed> now = isShared ? groups.shares().starts(name) : groups.committed(name);
+        if (now.isEmpty()) throw new Refusal(409, "group " + name + " has no committed offsets");
+        Map<TopicPartition, Long> then = places(now, given);
+        if (!given.flag("dry")) {
+            if (!isShared) groups.commit(name, then);
+            else for (Refused each : groups.shares().alterOffsets(name, then).values()) throw each;
+            views.forget();
+        }
+        call.json(json -> {
+            json.writeStartObject();
+            json.writeArrayPropertyStart("partitions");
+            for (var each : then.entrySet()) {
+                json.writeStartObject();
+                json.writeStringProperty("topic", each.getKey().topic());
+                json.writeNumberProperty("partition", each.getKey().partition());
+                json.writeStringProperty("now", Long.toString(now.get(each.getKey()).offset()));
+                json.writeStringProperty("then", Long.toString(each.getValue()));
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+            json.writeEndObject();
+        });
+    }
+
+    private Map<TopicPartition, Long> places(Map<TopicPartition, Groups.Committed> now, Given given) {
+        Admin admin = cluster.admin();
+        var partitions = new ArrayList<>(now.keySet());
+        Map<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
+        Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
+        var then = new TreeMap<TopicPartition, Long>();
+        switch (given.text("to")) {
+            case "start" -> then.putAll(starts);
+            case "end" -> then.putAll(ends);
+            case "time" -> admin.offsets(partitions, given.number("at", -1)).forEach((each, offset) ->
+                    then.put(each, offset < 0 ? ends.get(each) : offset));
+            case "by" -> now.forEach((each, at) -> then.put(each,
+                    Math.clamp(at.offset() + given.number("by", 0), starts.get(each), ends.get(each))));
+            default -> throw new Refusal(400, "'to' must be start, end, time or by");
+        }
+        return then;
+    }
+
+    private void delete(Call call) throws IOException {
+        cluster.admin().groups().delete(call.part("group"));
+        views.forget();
+        call.json(json -> {
+            json.writeStartObject();
+            json.writeEndObject();
+        });
+    }
+}

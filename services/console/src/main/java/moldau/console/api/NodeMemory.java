@@ -1,0 +1,25 @@
+package moldau.console.api;
+
+import java.util.List;
+import java.util.function.Supplier;
+import moldau.balance.BalanceStatus;
+import moldau.console.history.NodeHistory;
+
+/// What the node that has a console knows from watching all the time.
+///
+/// @param history null where the console is not part of a node
+/// @param warnings those that held when it last looked, the gravest first
+/// @param quorum asks no other node; returns null if the quorum is not known
+/// @param balancer what the balancer does; returns null until the node has surveyed the cluster
+public record NodeMemory(
+        int node, NodeHistory history, Supplier<List<Warning>> warnings, Supplier<QuorumState> quorum,
+        Supplier<BalanceStatus> balancer) {
+    public static final NodeMemory NONE = new NodeMemory(-1, null, List::of);
+
+    /// @param leader the active controller; -1 if the node knows of none
+    public record QuorumState(int leader, int epoch, List<Integer> voters) {}
+
+    public NodeMemory(int node, NodeHistory history, Supplier<List<Warning>> warnings) {
+        this(node, history, warnings, () -> null, () -> null);
+    }
+}

@@ -1,0 +1,97 @@
+package moldau.console.api;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import moldau.client.Consumer;
+import moldau.client.Received;
+import moldau.client.Shape;
+import moldau.client.TopicPartition;
+import moldau.http.CallerClients;
+
+/// Finds out what became of records that were written in transactions, by reading their offsets once more as a consumer
+/// of committed records does.
+final class RecordOutcomes {
+    /// A record as it is in the log, whatever became of its transaction.
+    record Written(Received record, boolean isTransactional) {
+        static final Shape<Written> SHAPE = (partition, batch, at) ->
+                new Written(Shape.RECEIVED.of(partition, batch, at), batch.isTransactional());
+    }
+
+    record Position(TopicPartition partition, long offset) {
+        @Override
+        public String toString() {
+            return partition.partition() + ":" + offset;
+        }
+    }
+
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration POLL = Duration.ofMillis(50);
+    /// Reading this many offsets costs less than a new fetch behind them.
+    private static final int GAP_MAX = 1_000;
+
+    private final Map<String, String> outcomes = new TreeMap<>();
+    private final Map<TopicPartition, TreeSet<Long>> undecided = new HashMap<>();
+
+    private RecordOutcomes() {}
+
+    /// By `partition:offset`, one of `committed`, `aborted`, `open` and `unknown`. A record is open while its own
+    /// transaction or an earlier one in its partition is, because consumers of committed records wait for both.
+    static Map<String, String> of(CallerClients cluster, Collection<Position> records) {
+        if (records.isEmpty()) return Map.of();
+        try (Consumer consumer = cluster.consumer(Map.of("isolation.level", "read_committed",
+                "max.poll.records", "1000"), (_, _, at) -> at.offset())) {
+            return new RecordOutcomes().find(consumer, records);
+        }
+    }
+
+    private Map<String, String> find(Consumer consumer, Collection<Position> records) {
+        Map<TopicPartition, Long> stable =
+                consumer.endOffsets(records.stream().map(Position::partition).distinct().toList());
+        for (Position each : records) {
+            boolean isOpen = each.offset >= stable.get(each.partition);
+            outcomes.put(each.toString(), isOpen ? "open" : "unknown");
+            if (!isOpen) undecided.computeIfAbsent(each.partition, _ -> new TreeSet<>()).add(each.offset);
+        }
+        consumer.assign(undecided.keySet());
+        undecided.forEach((partition, offsets) -> consumer.seek(partition, offsets.first()));
+        for (long end = System.nanoTime() + PATIENCE.toNanos(); !undecided.isEmpty() && System.nanoTime() < end; ) {
+            consumer.poll(POLL, (partition, offset) -> {
+                if (undecided.get(partition).remove(offset)) decide(partition, (Long) offset, "committed");
+            });
+            for (TopicPartition each : List.copyOf(undecided.keySet())) moveOn(consumer, each);
+        }
+        forgetDeleted(consumer, stable.keySet(), records);
+        return outcomes;
+    }
+
+    /// The consumer also passes over records that retention has deleted, whatever became of their transactions.
+    private void forgetDeleted(Consumer consumer, Set<TopicPartition> partitions, Collection<Position> records) {
+        if (!outcomes.containsValue("aborted")) return;
+        Map<TopicPartition, Long> starts = consumer.beginningOffsets(partitions);
+        for (Position each : records) {
+            if (each.offset < starts.get(each.partition)) outcomes.replace(each.toString(), "aborted", "unknown");
+        }
+    }
+
+    private void moveOn(Consumer consumer, TopicPartition partition) {
+        TreeSet<Long> offsets = undecided.get(partition);
+        long position = consumer.position(partition);
+        while (!offsets.isEmpty() && offsets.first() < position) decide(partition, offsets.pollFirst(), "aborted");
+        if (offsets.isEmpty()) {
+            undecided.remove(partition);
+            ReadBudget.letGo(consumer, partition);
+        } else if (offsets.first() - position > GAP_MAX) {
+            consumer.seek(partition, offsets.first());
+        }
+    }
+
+    private void decide(TopicPartition partition, long offset, String outcome) {
+        outcomes.put(new Position(partition, offset).toString(), outcome);
+    }
+}

@@ -1,0 +1,62 @@
+package moldau.console.api;
+
+import static moldau.http.CallerClients.explained;
+import static moldau.http.CallerClients.ifAllowed;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import moldau.client.TopicTrash;
+import moldau.http.Call;
+import moldau.http.CallerClients;
+import moldau.http.Given;
+import moldau.http.Refusal;
+import moldau.http.Routes;
+import moldau.wire.message.DescribeClusterResponse.DeletedTopic;
+
+/// The deleted topics that can be undeleted, and the scheduled backups.
+public final class RecoveryApi {
+    private final CallerClients cluster;
+    private final Runnable topicsChanged;
+
+    RecoveryApi(CallerClients cluster, Runnable topicsChanged) {
+        this.cluster = cluster;
+        this.topicsChanged = topicsChanged;
+    }
+
+    void answerOn(Routes routes) {
+        routes.get("/api/deleted-topics", explained(this::list))
+                .post("/api/deleted-topics/undelete", explained(call -> change(call, true)))
+                .post("/api/deleted-topics/purge", explained(call -> change(call, false)));
+    }
+
+    /// Adds the state of a node's scheduled backups, for callers who may describe the cluster.
+    public static Routes answerBackups(Routes routes, CallerClients cluster, Supplier<Map<String, Object>> backups) {
+        return routes.get("/api/backups", explained(call -> SmallAnswer.send(call, ifAllowed(() -> {
+            // Brokers refuse this request without the Describe permission on the cluster.
+            cluster.admin().users().describe(List.of());
+            return backups.get();
+        }))));
+    }
+
+    private void list(Call call) throws IOException {
+        SmallAnswer.send(call, Map.of("topics", new TopicTrash(cluster.admin()).list().reversed().stream()
+                .map(each -> Map.of("name", each.name(), "id", each.topicId().toString(),
+                        "partitions", each.partitionCount(), "deletedMs", each.deletedMs(),
+                        "keptUntilMs", each.keptUntilMs()))
+                .toList()));
+    }
+
+    /// Only a deleted topic is named, so that a page that is out of date cannot purge one that is in use again.
+    private void change(Call call, boolean isUndelete) throws IOException {
+        String id = Given.of(call.body()).text("id");
+        var trash = new TopicTrash(cluster.admin());
+        DeletedTopic topic = trash.list().stream().filter(each -> each.topicId().toString().equals(id)).findFirst()
+                .orElseThrow(() -> new Refusal(404, "this deleted topic is no longer kept"));
+        if (isUndelete) trash.undelete(topic.name(), topic.topicId());
+        else trash.purge(topic.name(), topic.topicId());
+        topicsChanged.run();
+        SmallAnswer.send(call, Map.of());
+    }
+}

@@ -1,0 +1,125 @@
+package moldau.console.api;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import moldau.http.Call;
+import moldau.http.Refusal;
+import moldau.http.Routes;
+import moldau.registry.json.PlainJson;
+import moldau.registry.rest.Registry;
+import moldau.registry.rest.RestRequest;
+import moldau.registry.rest.RestResponse;
+import moldau.registry.rule.RegistryError;
+
+/// Hands the paths of the schema registry's API on to it.
+public final class RegistryRoutes {
+    /// These include the parts of Confluent's API that the registry lacks. Serializers go on after the registry's 404,
+    /// but fail on the console's redirect to its login page.
+    private static final List<String> ROOTS = List.of("/subjects", "/schemas", "/config", "/mode", "/compatibility",
+            "/contexts", "/apis", "/v1", "/associations", "/dek-registry", "/exporters", "/catalog");
+    /// These limits bound the heap that requests take together. Reads have their own, so that they go on while
+    /// changes wait for the leader of the topic.
+    private static final int READS_AT_ONCE = 32;
+    private static final int BODY_BYTES_AT_ONCE = 4 * Call.BODY_BYTES_MAX;
+    private static final int BODY_BYTES_LEAST = 32 << 10;
+    private static final int WAIT_SECONDS = 20;
+
+    /// The registry as whoever asks may use it.
+    @FunctionalInterface
+    public interface Door {
+        /// @throws Refusal if he is not let in
+        Registry enter(Call call) throws InterruptedException;
+    }
+
+    private final Door door;
+    private final Semaphore reads = new Semaphore(READS_AT_ONCE, true);
+    private final Semaphore bodyBytes = new Semaphore(BODY_BYTES_AT_ONCE, true);
+
+    public RegistryRoutes(Door door) {
+        this.door = door;
+    }
+
+    /// Beside the pages of a console.
+    public Routes answerOn(Routes routes) {
+        each((method, path) -> routes.forPrograms(method, path, this::answer));
+        return routes;
+    }
+
+    /// For a listener of its own, which is asked under names that it cannot know. A page of any site could bring
+    /// such a name, so none may write.
+    public Routes answerAlone() {
+        var routes = new Routes();
+        each((method, path) -> routes.open(method, path, call -> {
+            if (call.header("Origin") != null) throw new Refusal(403,
+                    "this address does not accept requests from web pages");
+            answer(call);
+        }));
+        // What scripts ask while they wait for a registry to start.
+        return routes.open("GET", "/", call -> call.json(json -> json.writeStartObject().writeEndObject()));
+    }
+
+    private static void each(BiConsumer<String, String> route) {
+        for (String method : List.of("GET", "POST", "PUT", "DELETE")) {
+            for (String root : ROOTS) {
+                route.accept(method, root);
+                route.accept(method, root + "/*");
+            }
+        }
+    }
+
+    private void answer(Call call) throws IOException, InterruptedException {
+        try {
+            // Only a caller who is let in can hold memory, however slowly the request is sent.
+            Registry registry = door.enter(call);
+            boolean hasBody = call.method().equals("POST") || call.method().equals("PUT");
+            Semaphore room = hasBody ? bodyBytes : reads;
+            int share = !hasBody ? 1 : call.length() < 0 ? Call.BODY_BYTES_MAX
+                    : Math.clamp(call.length(), BODY_BYTES_LEAST, Call.BODY_BYTES_MAX);
+            if (!room.tryAcquire(share, WAIT_SECONDS, TimeUnit.SECONDS)) {
+                throw new Refusal(503, "the registry is handling too many requests; try again");
+            }
+            try {
+                if (!hasBody) call.drain();
+                String body = hasBody ? text(call.body()) : "";
+                send(call, registry.ask(new RestRequest(call.method(), call.target(), call::header, body)));
+            } finally {
+                room.release(share);
+            }
+        } catch (Refusal e) {
+            if (e.status() == 413) call.with("Connection", "close");
+            else call.drain();
+            int code = switch (e.status()) {
+                case 401 -> RegistryError.NOT_LOGGED_IN;
+                case 413 -> RegistryError.TOO_LARGE;
+                default -> e.status();
+            };
+            send(call, RestResponse.of(new RegistryError(code, e.getMessage())));
+        }
+    }
+
+    private static void send(Call call, RestResponse response) throws IOException {
+        if (response.status() == 401) call.with("WWW-Authenticate", "Basic realm=\"Moldau\", charset=\"UTF-8\"");
+        response.headers().forEach(call::with);
+        if (response.items() != null) {
+            call.json(response.type(), json -> PlainJson.write(json, response.items()));
+        } else {
+            call.with("Cache-Control", "no-store")
+                    .send(response.status(), response.type(), response.body().getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private static String text(byte[] body) {
+        try {
+            String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(body)).toString();
+            return text.startsWith("\uFEFF") ? text.substring(1) : text;
+        } catch (CharacterCodingException e) {
+            throw new Refusal(400, "the body is not UTF-8");
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package moldau.console.api;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import moldau.client.Admin;
+import moldau.client.Groups;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.status.ReplicaCensus;
+import moldau.wire.Errors;
+import moldau.wire.message.DescribeConfigsResponse.Config;
+
+/// What a change of settings lets retention delete at once. Logs lose whole segments, so it is the most that goes;
+/// bytes, and records that go by size, are reckoned as if all records of a partition were equally large.
+final class RetentionCut {
+    private static final long UNKNOWN = -1;
+    private static final String TIERED = "remote.storage.enable";
+    private static final int READERS_MAX = 100;
+
+    private final Admin admin;
+    private final Map<String, Retention.Rule> rules = new HashMap<>();
+    /// Brokers tell the size of what is on their disks only.
+    private final Map<String, Boolean> isTiered = new HashMap<>();
+    /// The first offset that stays, where something goes.
+    private final Map<TopicPartition, Long> stays = new HashMap<>();
+    private final Map<TopicPartition, Long> starts = new HashMap<>();
+    private long records;
+    private long recordsInAll;
+    private long bytes;
+    private int unknown;
+
+    RetentionCut(Admin admin) {
+        this.admin = admin;
+    }
+
+    /// Counts the topic in if the change lets it keep less.
+    ///
+    /// @param changes values by the topic's keys; null where it is not known what comes instead
+    void consider(String topic, List<Config> configs, Map<String, String> changes) {
+        var values = new HashMap<String, String>();
+        for (Config each : configs) values.put(each.name(), each.value());
+        Retention.Rule before = Retention.Rule.of(values);
+        values.putAll(changes);
+        if (Retention.KEYS.stream().anyMatch(key -> values.get(key) == null)) {
+            unknown += admin.partitions(topic).size();
+            return;
+        }
+        Retention.Rule after = Retention.Rule.of(values);
+        if (isLess(after.ms(), before.ms()) || isLess(after.bytes(), before.bytes())) rules.put(topic, after);
+        isTiered.put(topic, Boolean.parseBoolean(values.get(TIERED)));
+    }
+
+    private static boolean isLess(long limit, long than) {
+        return limit >= 0 && (than < 0 || limit < than);
+    }
+
+    /// For the page; empty if all topics keep what they kept. Blocks.
+    Map<String, Object> reckon(Views views) {
+        if (rules.isEmpty() && unknown == 0) return Map.of();
+        ReplicaCensus census = ReplicaCensus.of(admin);
+        List<TopicPartition> all =
+                census.replicas().keySet().stream().filter(each -> rules.containsKey(each.topic())).toList();
+        List<TopicPartition> led = all.stream().filter(census::isLed).toList();
+        unknown += all.size() - led.size();
+        starts.putAll(admin.offsets(led, Admin.EARLIEST));
+        Map<TopicPartition, Long> ends = admin.offsets(led, Admin.LATEST);
+        var times = new HashMap<TopicPartition, Long>();
+        for (TopicPartition each : led) {
+            long ms = rules.get(each.topic()).ms();
+            if (ms >= 0) times.put(each, Math.max(0, System.currentTimeMillis() - ms));
+        }
+        Map<TopicPartition, Admin.Position> young = admin.offsets(times);
+        Map<TopicPartition, Map<Integer, Long>> sizes = sizes(Set.copyOf(led));
+        for (TopicPartition each : led) {
+            boolean isSized = sizes.containsKey(each) && !isTiered.get(each.topic());
+            count(each, ends.get(each), young.get(each), isSized ? Collections.max(sizes.get(each).values()) : UNKNOWN);
+        }
+        List<String> topics = stays.keySet().stream().map(TopicPartition::topic).distinct().sorted().toList();
+        return Map.of("cut", Map.of("records", records, "of", recordsInAll, "bytes", bytes, "unknown", unknown,
+                "topics", topics, "unread", unread(views, topics)));
+    }
+
+    /// @param young the first record that is not too old; null if age does not count
+    private void count(TopicPartition partition, long end, Admin.Position young, long size) {
+        long start = starts.get(partition);
+        long stay = young == null ? start : young.offset() < 0 ? end : Math.clamp(young.offset(), start, end);
+        long most = rules.get(partition.topic()).bytes();
+        if (most >= 0 && size == UNKNOWN && stay < end) unknown++;
+        if (most >= 0 && size > most) stay = Math.max(stay, end - (long) ((end - start) * (double) most / size));
+        recordsInAll += end - start;
+        if (stay == start) return;
+        stays.put(partition, stay);
+        records += stay - start;
+        bytes = bytes == UNKNOWN || size == UNKNOWN
+                ? UNKNOWN : bytes + (long) (size * (double) (stay - start) / (end - start));
+    }
+
+    private Map<TopicPartition, Map<Integer, Long>> sizes(Set<TopicPartition> partitions) {
+        try {
+            return ReplicaCensus.sizes(admin, partitions);
+        } catch (Refused e) {
+            if (e.code() == Errors.CLUSTER_AUTHORIZATION_FAILED) return Map.of();
+            throw e;
+        }
+    }
+
+    /// How many of the records that go each group has still to read.
+    private Map<String, Long> unread(Views views, List<String> topics) {
+        var unread = new TreeMap<String, Long>();
+        if (topics.isEmpty()) return unread;
+        Groups groups = admin.groups();
+        views.groups().groups().stream().filter(each -> !Collections.disjoint(each.topics(), topics))
+                .limit(READERS_MAX).map(GroupView.Row::name).forEach(name -> {
+                    var places = groups.shares().find(name) == null
+                            ? groups.committed(name) : groups.shares().starts(name);
+                    places.forEach((each, at) -> {
+                        long lost = stays.containsKey(each)
+                                ? stays.get(each) - Math.max(at.offset(), starts.get(each)) : 0;
+                        if (lost > 0) unread.merge(name, lost, Long::sum);
+                    });
+                });
+        return unread;
+    }
+}

@@ -1,0 +1,86 @@
+package moldau.console.api;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import moldau.client.Admin;
+import moldau.http.Given;
+import moldau.wire.message.DescribeConfigsResponse;
+import tools.jackson.core.JsonGenerator;
+
+/// Settings of a topic, a group or brokers, with where each value comes from.
+final class Settings {
+    /// Where a value comes from, as DescribeConfigs numbers it.
+    static final byte TOPIC = 1;
+    static final byte BROKER = 2;
+    static final byte BROKERS = 3;
+
+    private Settings() {}
+
+    static void write(JsonGenerator json, String name, List<DescribeConfigsResponse.Config> configs) {
+        json.writeArrayPropertyStart(name);
+        for (DescribeConfigsResponse.Config each : configs) {
+            json.writeStartObject();
+            json.writeStringProperty("name", each.name());
+            // A secret has no value here: it never leaves the broker.
+            json.writeStringProperty("value", each.isSensitive() ? null : each.value());
+            json.writeStringProperty("from", source(each.configSource()));
+            json.writeBooleanProperty("fixed", each.readOnly());
+            json.writeStringProperty("what", each.documentation());
+            json.writeStringProperty("kind", each.isSensitive() ? "secret" : kind(each.configType()));
+            json.writeArrayPropertyStart("layers");
+            for (DescribeConfigsResponse.Synonym layer : each.synonyms()) {
+                json.writeStartObject();
+                json.writeStringProperty("from", source(layer.source()));
+                json.writeStringProperty("value",
+                        each.isSensitive() ? null : inUnitOf(each.name(), layer.name(), layer.value()));
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+
+    private static String kind(byte type) {
+        return switch (type) {
+            case 1 -> "flag";
+            case 3, 4, 5 -> "whole";
+            default -> "text";
+        };
+    }
+
+    /// What counts when a source takes its value back; null if the sources after it do not say.
+    static String below(DescribeConfigsResponse.Config config, byte source) {
+        return config.synonyms().stream().filter(each -> each.source() > source && each.value() != null).findFirst()
+                .map(each -> inUnitOf(config.name(), each.name(), each.value())).orElse(null);
+    }
+
+    /// Milliseconds may fall back on a setting that counts hours or minutes.
+    static String inUnitOf(String key, String otherKey, String value) {
+        long unit = otherKey.endsWith(".hours") ? 3_600_000 : otherKey.endsWith(".minutes") ? 60_000 : 1;
+        if (unit == 1 || !key.endsWith(".ms") || value == null) return value;
+        return Long.toString(Math.max(-1, Long.parseLong(value.strip()) * unit));
+    }
+
+    private static String source(byte source) {
+        return switch (source) {
+            case TOPIC -> "topic";
+            case BROKER -> "broker";
+            case BROKERS -> "brokers";
+            case 4 -> "file";
+            case 8 -> "group";
+            default -> "default";
+        };
+    }
+
+    /// `{"set": {"retention.ms": "1000"}}`; null gives the value back to whoever it came from before.
+    static void change(Admin admin, byte type, String name, Given given) {
+        var ops = new ArrayList<Admin.ConfigOp>();
+        for (Map.Entry<String, String> each : given.texts("set").entrySet()) {
+            byte op = each.getValue() == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET;
+            ops.add(new Admin.ConfigOp(each.getKey(), op, each.getValue()));
+        }
+        admin.alterConfigs(type, name, ops, given.flag("dry"));
+    }
+}

@@ -1,0 +1,225 @@
+package moldau.console.api;
+
+import static moldau.http.CallerClients.explained;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.http.Call;
+import moldau.http.CallerClients;
+import moldau.http.Given;
+import moldau.http.Refusal;
+import moldau.http.Routes;
+import moldau.wire.Errors;
+import moldau.wire.message.DescribeConfigsResponse;
+import moldau.wire.message.MetadataResponse;
+import tools.jackson.core.JsonGenerator;
+
+/// Topics: the list of all, one with its partitions and settings, and what is done to them.
+final class TopicApi {
+    private static final List<String> KEEPING = List.of("cleanup.policy", "retention.ms");
+    /// For figures that are not known.
+    private static final long UNKNOWN = -1;
+    private static final long SETTINGS_EVERY_MS = 20_000;
+
+    private final CallerClients cluster;
+    private final Views views;
+    private final Kept<Map<String, Map<String, String>>> keeping;
+
+    TopicApi(CallerClients cluster, Views views) {
+        this.cluster = cluster;
+        this.views = views;
+        this.keeping = new Kept<>(SETTINGS_EVERY_MS, _ -> keeping());
+    }
+
+    void answerOn(Routes routes) {
+        routes.get("/api/topics", explained(this::list))
+                .post("/api/topics", explained(this::create))
+                .get("/api/topics/{topic}", explained(this::describe))
+                .post("/api/topics/{topic}/delete", explained(this::delete))
+                .post("/api/topics/{topic}/partitions", explained(this::grow));
+    }
+
+    private void list(Call call) throws IOException {
+        TopicView view = views.topics();
+        Map<String, Map<String, String>> known = keeping.soon();
+        Map<String, Map<String, String>> kept = known == null ? Map.of() : known;
+        Map<String, Reader> readers = readers();
+        boolean isRestricted = view.topics().isEmpty() && cluster.isRestricted();
+        call.json(json -> {
+            json.writeStartObject();
+            json.writeNumberProperty("at", view.atMs());
+            json.writeBooleanProperty("restricted", isRestricted);
+            json.writeArrayPropertyStart("quiet");
+            // The trend of each topic that has none of its own.
+            for (float each : view.traffic().trend(List.of())) json.writeNumber(each);
+            json.writeEndArray();
+            json.writeArrayPropertyStart("topics");
+            for (MetadataResponse.Topic each : view.topics()) {
+                row(json, view, each, kept.getOrDefault(each.name(), Map.of()),
+                        readers.getOrDefault(each.name(), Reader.NOBODY));
+            }
+            json.writeEndArray();
+            json.writeEndObject();
+        });
+    }
+
+    /// Who reads a topic, and how far the slowest of them is behind.
+    private record Reader(Set<String> groups, long behindMs) {
+        static final Reader NOBODY = new Reader(Set.of(), -1);
+    }
+
+    private Map<String, Reader> readers() {
+        var readers = new HashMap<String, Reader>();
+        GroupView groups = views.groupsSoon();
+        if (groups == null) return readers;
+        for (GroupView.Row group : groups.groups()) {
+            for (String topic : group.topics()) {
+                Reader before = readers.get(topic);
+                Set<String> names = before == null ? new LinkedHashSet<>() : before.groups;
+                names.add(group.name());
+                long most = Math.max(group.behindMs(), before == null ? UNKNOWN : before.behindMs);
+                readers.put(topic, new Reader(names, most));
+            }
+        }
+        return readers;
+    }
+
+    private static void row(
+            JsonGenerator json, TopicView view, MetadataResponse.Topic topic,
+            Map<String, String> kept, Reader reader) {
+        json.writeStartObject();
+        json.writeStringProperty("name", topic.name());
+        json.writeBooleanProperty("internal", topic.isInternal());
+        json.writeNumberProperty("rate", view.rate(topic));
+        json.writeNumberProperty("bytes", view.size(topic.name()).bytes());
+        json.writeNumberProperty("parts", topic.partitions().size());
+        json.writeNumberProperty("copies", topic.partitions().isEmpty()
+                ? 0 : topic.partitions().getFirst().replicaNodes().size());
+        json.writeStringProperty("policy", kept.getOrDefault("cleanup.policy", ""));
+        json.writeStringProperty("keepMs", kept.getOrDefault("retention.ms", ""));
+        json.writeNumberProperty("behindMs", reader.behindMs);
+        json.writeArrayPropertyStart("readers");
+        for (String each : reader.groups) json.writeString(each);
+        json.writeEndArray();
+        if (view.traffic().rates().containsKey(topic.name())) {
+            json.writeArrayPropertyStart("trend");
+            for (float each : view.traffic().trend(List.of(topic.name()))) {
+                json.writeNumber(Math.round(each * 10) / 10f);
+            }
+            json.writeEndArray();
+        }
+        json.writeEndObject();
+    }
+
+    /// How long each topic keeps its records.
+    private Map<String, Map<String, String>> keeping() {
+        var names = new ArrayList<String>();
+        for (MetadataResponse.Topic each : views.topics().topics()) names.add(each.name());
+        var found = new HashMap<String, Map<String, String>>();
+        cluster.quickAdmin().configs(Admin.TOPIC, names, KEEPING).forEach((topic, configs) -> {
+            var texts = new HashMap<String, String>();
+            for (DescribeConfigsResponse.Config each : configs) {
+                if (KEEPING.contains(each.name())) texts.put(each.name(), each.value());
+            }
+            found.put(topic, texts);
+        });
+        return found;
+    }
+
+    private record Bounds(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {}
+
+    private void describe(Call call) throws IOException {
+        String name = call.part("topic");
+        TopicView view = views.topics();
+        MetadataResponse.Topic topic = cluster.quickAdmin().topic(name);
+        if (topic == null) throw new Refusal(404, "topic " + name + " does not exist");
+        List<TopicPartition> reachable = views.reachable(topic);
+        Bounds bounds = Objects.requireNonNullElse(views.unlessOutage(() -> new Bounds(
+                LeaderOffsets.of(cluster.admin(), reachable, Admin.EARLIEST),
+                LeaderOffsets.of(cluster.admin(), reachable, Admin.LATEST))), new Bounds(Map.of(), Map.of()));
+        List<DescribeConfigsResponse.Config> configs = settings(name);
+        Reader reader = readers().getOrDefault(name, Reader.NOBODY);
+        call.json(json -> {
+            json.writeStartObject();
+            json.writeStringProperty("name", name);
+            json.writeNumberProperty("rate", view.rate(topic));
+            json.writeNumberProperty("bytes", view.size(name).bytes());
+            json.writeNumberProperty("remoteBytes", view.size(name).remoteBytes());
+            json.writeArrayPropertyStart("readers");
+            for (String each : reader.groups) json.writeString(each);
+            json.writeEndArray();
+            json.writeArrayPropertyStart("partitions");
+            for (MetadataResponse.Partition each : topic.partitions()) {
+                var at = new TopicPartition(name, each.partitionIndex());
+                json.writeStartObject();
+                json.writeNumberProperty("id", each.partitionIndex());
+                json.writeNumberProperty("leader", each.leaderId());
+                json.writeStringProperty("start", Long.toString(bounds.starts.getOrDefault(at, UNKNOWN)));
+                json.writeStringProperty("end", Long.toString(bounds.ends.getOrDefault(at, UNKNOWN)));
+                numbers(json, "replicas", each.replicaNodes());
+                numbers(json, "synced", each.isrNodes());
+                json.writeEndObject();
+            }
+            json.writeEndArray();
+            Settings.write(json, "settings", configs);
+            json.writeEndObject();
+        });
+    }
+
+    /// None for who may read the topic and not its settings.
+    private List<DescribeConfigsResponse.Config> settings(String topic) {
+        try {
+            return cluster.quickAdmin().configs(Admin.TOPIC, topic, null);
+        } catch (Refused e) {
+            if (e.code() == Errors.TOPIC_AUTHORIZATION_FAILED) return List.of();
+            throw e;
+        }
+    }
+
+    private static void numbers(JsonGenerator json, String name, List<Integer> numbers) {
+        json.writeArrayPropertyStart(name);
+        for (int each : numbers) json.writeNumber(each);
+        json.writeEndArray();
+    }
+
+    private void create(Call call) throws IOException {
+        Given given = Given.of(call.body());
+        var topic = new Admin.NewTopic(given.text("name"), (int) given.number("partitions", -1),
+                (short) given.number("copies", -1), given.texts("settings"));
+        cluster.admin().createTopic(topic, false);
+        done(call);
+    }
+
+    private void delete(Call call) throws IOException {
+        cluster.admin().deleteTopic(call.part("topic"));
+        done(call);
+    }
+
+    /// `count` is how many it has afterwards; with `"dry": true` the cluster only judges that.
+    private void grow(Call call) throws IOException {
+        Given given = Given.of(call.body());
+        cluster.admin().createPartitions(call.part("topic"), given.count("count"), null, given.flag("dry"));
+        if (!given.flag("dry")) forget();
+        SmallAnswer.send(call, Map.of());
+    }
+
+    private void done(Call call) throws IOException {
+        forget();
+        SmallAnswer.send(call, Map.of());
+    }
+
+    /// Whoever changed something sees it next.
+    void forget() {
+        views.forget();
+        keeping.forget();
+    }
+}

@@ -1,0 +1,98 @@
+package moldau.console.api;
+
+import static moldau.http.CallerClients.explained;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.client.Admin;
+import moldau.client.TopicPartition;
+import moldau.http.Call;
+import moldau.http.CallerClients;
+import moldau.http.Given;
+import moldau.http.Refusal;
+import moldau.http.Routes;
+import moldau.status.Holdup;
+import moldau.status.ReplicaCensus;
+import moldau.wire.message.DescribeProducersResponse.Producer;
+
+/// Transactions that hold readers back, and their end.
+final class TransactionApi {
+    /// Each costs a question to its leader. Those where most records wait come first.
+    private static final int PARTITIONS_MAX = 100;
+    /// No transaction lives longer unless brokers are told otherwise. A younger one whose coordinator is only hidden
+    /// from who asks may still commit, and would then lack the records of one partition.
+    private static final long HANGING_MS = 15 * 60_000;
+
+    private final CallerClients cluster;
+    private final Views views;
+
+    TransactionApi(CallerClients cluster, Views views) {
+        this.cluster = cluster;
+        this.views = views;
+    }
+
+    void answerOn(Routes routes) {
+        routes.get("/api/transactions", explained(call -> {
+            long olderMs = call.number("olderMs", Holdup.LONG_MS, 0, Long.MAX_VALUE);
+            SmallAnswer.send(call, views.part(() -> holdups(olderMs)));
+        })).post("/api/transactions/abort", explained(this::abort));
+    }
+
+    private Map<String, Object> holdups(long olderMs) {
+        Admin admin = cluster.admin();
+        var ends = new HashMap<>(views.wholeTopics().ends());
+        // What was deleted or lost its leader since would be asked again and again.
+        ReplicaCensus census = ReplicaCensus.of(admin);
+        ends.keySet().removeIf(each -> !census.isLed(each));
+        Map<TopicPartition, Long> waiting = Holdup.waiting(admin, ends);
+        List<TopicPartition> asked = waiting.keySet().stream()
+                .sorted(Comparator.comparing(waiting::get).reversed()).limit(PARTITIONS_MAX).toList();
+        long nowMs = System.currentTimeMillis();
+        var rows = new ArrayList<Map<String, Object>>();
+        for (Holdup each : Holdup.in(admin, asked)) {
+            var known = each.coordinated() == null ? null : each.coordinated().transaction();
+            long openMs = Math.max(0, known == null ? each.silentMs(nowMs) : nowMs - known.transactionStartTimeMs());
+            if (openMs < olderMs) continue;
+            long offset = each.producer().currentTxnStartOffset();
+            var row = new HashMap<String, Object>(Map.of("topic", each.partition().topic(),
+                    "partition", each.partition().partition(), "offset", Long.toString(offset),
+                    "waiting", Math.max(0, ends.get(each.partition()) - offset), "openMs", openMs,
+                    "producer", Long.toString(each.producer().producerId())));
+            if (known != null) row.putAll(Map.of("id", known.transactionalId(), "endsMs",
+                    known.transactionTimeoutMs() - openMs));
+            rows.add(row);
+        }
+        return Map.of("transactions", rows, "unasked", waiting.size() - asked.size(),
+                "leaderless", census.leaderless().size());
+    }
+
+    /// It is named by where it began, so that a later transaction of the same producer is not taken for it.
+    private void abort(Call call) throws IOException {
+        Given given = Given.of(call.body());
+        var partition = new TopicPartition(given.text("topic"), given.count("partition"));
+        long offset = given.number("offset", -1);
+        Admin admin = cluster.admin();
+        if (!admin.partitions(partition.topic()).contains(partition)) {
+            throw new Refusal(404, "partition " + partition + " does not exist");
+        }
+        Holdup open = Holdup.in(admin, List.of(partition)).stream()
+                .filter(each -> each.producer().currentTxnStartOffset() == offset).findFirst()
+                .orElseThrow(() -> new Refusal(409, "no transaction is open at offset " + offset + " of " + partition
+                        + "; it may have ended already"));
+        Producer its = open.producer();
+        if (open.coordinated() != null) {
+            admin.transactions().terminate(open.coordinated().transaction().transactionalId());
+        } else if (open.silentMs(System.currentTimeMillis()) < HANGING_MS) {
+            throw new Refusal(409, "the transaction's producer wrote in the last 15 minutes and may still commit; wait,"
+                    + " or ask a user who has the Describe permission on all transactional ids");
+        } else {
+            admin.transactions().abort(
+                    partition, its.producerId(), (short) its.producerEpoch(), Math.max(0, its.coordinatorEpoch()));
+        }
+        SmallAnswer.send(call, Map.of());
+    }
+}

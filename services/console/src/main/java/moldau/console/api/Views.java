@@ -1,0 +1,143 @@
+package moldau.console.api;
+
+import static moldau.http.CallerClients.ifAllowed;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.http.CallerClients;
+import moldau.http.Refusal;
+import moldau.wire.Errors;
+import moldau.wire.message.MetadataResponse;
+
+/// What the lists show, worked out once for all pages that look. During an [Outage] no page waits for a view: it gets
+/// what the console's own broker knows, and the rest is marked as unknown.
+final class Views {
+    /// Longer than any chart reaches back.
+    private static final long LINGER_MS = 5 * 60_000;
+    /// A page may wait this long twice after the roll call, and still respond within a second.
+    private static final long PATIENCE_MS = 200;
+
+    private final CallerClients cluster;
+    private final RollCall rollCall;
+    private final Kept<TopicView> topics;
+    private final Kept<GroupView> groups;
+
+    Views(CallerClients cluster, NodeMemory memory) {
+        this.cluster = cluster;
+        this.rollCall = new RollCall(cluster, memory);
+        var writtenAt = new WrittenAt(cluster::consumer);
+        topics = new Kept<>(TopicView.AXIS.stepMs(), before ->
+                TopicView.next(cluster.admin(), cluster.quickAdmin(), outage(), before),
+                TopicView::isWhole).lingers(LINGER_MS);
+        var retention = new Retention();
+        groups = new Kept<>(GroupView.AXIS.stepMs(), before ->
+                GroupView.next(cluster.admin(), writtenAt, retention, topics.get(), outage(), before),
+                GroupView::isWhole).lingers(LINGER_MS);
+    }
+
+    Outage outage() {
+        return rollCall.outage();
+    }
+
+    /// Returns the answer to a question that other nodes take part in, or null if an outage holds the answer up.
+    <T> T unlessOutage(Supplier<T> question) {
+        return unless(() -> outage().isAny(), question);
+    }
+
+    /// As [#unlessOutage], for a question that also waits while a partition has no leader, as a coordinator's does.
+    <T> T unlessOutage(TopicView known, Supplier<T> question) {
+        return unless(() -> outage().isAny() || known.hasLeaderless(), question);
+    }
+
+    private static <T> T unless(BooleanSupplier isHeldUp, Supplier<T> question) {
+        var answer = new FutureTask<>(question::get);
+        Thread.ofVirtual().start(answer);
+        try {
+            while (true) {
+                try {
+                    return answer.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+                } catch (TimeoutException _) {
+                    if (isHeldUp.getAsBoolean()) return null;
+                }
+            }
+        } catch (InterruptedException _) {
+            throw Unreachable.interrupted();
+        } catch (ExecutionException e) {
+            boolean mayPass = e.getCause() instanceof Unreachable
+                    || e.getCause() instanceof Refused refused && Errors.retriable(refused.code());
+            if (mayPass && isHeldUp.getAsBoolean()) return null;
+            if (e.getCause() instanceof Error error) throw error;
+            throw (RuntimeException) e.getCause();
+        } finally {
+            answer.cancel(true);
+        }
+    }
+
+    TopicView topics() {
+        return orOutline(unlessOutage(topics::get));
+    }
+
+    /// With sizes and ends, as far as leaders respond.
+    TopicView wholeTopics() {
+        return orOutline(unlessOutage(topics::whole));
+    }
+
+    private TopicView orOutline(TopicView view) {
+        if (view != null) return view;
+        topics.refreshSoon();
+        return TopicView.outline(cluster.quickAdmin());
+    }
+
+    GroupView groups() {
+        return groups(topics());
+    }
+
+    GroupView groups(TopicView known) {
+        GroupView view = unlessOutage(known, groups::get);
+        return view != null ? view : GroupView.unknown(groups.soon());
+    }
+
+    /// Returns the id of a broker that is expected to respond.
+    String anyBroker() {
+        List<Integer> brokers = outage().responding(topics().brokers());
+        if (brokers.isEmpty()) throw new Refusal(503, "no broker responds at its advertised address");
+        return Integer.toString(brokers.getFirst());
+    }
+
+    /// For a part of a page that shows the reason in its place if it cannot be had.
+    Map<String, Object> part(Supplier<Map<String, Object>> part) {
+        return Objects.requireNonNullElse(unlessOutage(() -> ifAllowed(part)),
+                Map.of("unavailable", Outage.NO_RESPONSE));
+    }
+
+    /// As [#part], for a part that only the active controller knows.
+    Map<String, Object> partOfController(Supplier<Map<String, Object>> part) {
+        return outage().hasNoController() ? Map.of("unavailable", Outage.NO_CONTROLLER) : part(part);
+    }
+
+    /// Returns the partitions of a topic whose leaders are expected to respond.
+    List<TopicPartition> reachable(MetadataResponse.Topic topic) {
+        return TopicView.led(List.of(topic), outage());
+    }
+
+    /// Null if it takes longer to find out than who asks would wait.
+    GroupView groupsSoon() {
+        return groups.soon();
+    }
+
+    /// Something was changed through this console: whoever did it sees it next.
+    void forget() {
+        topics.forget();
+        groups.forget();
+    }
+}

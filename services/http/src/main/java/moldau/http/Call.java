@@ -1,0 +1,280 @@
+package moldau.http;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URLDecoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import org.eclipse.jetty.http.HttpCookie;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.Fields;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+
+/// One request and its answer, which is given once.
+public final class Call {
+    /// Writes an object or a list.
+    @FunctionalInterface
+    public interface Body {
+        void write(JsonGenerator json) throws IOException;
+    }
+
+    /// Larger requests are refused.
+    public static final int BODY_BYTES_MAX = 1 << 20;
+    private static final JsonFactory JSON = new JsonFactory();
+
+    private final Request request;
+    private final Response response;
+    private final Map<String, String> parts;
+    private Fields query;
+
+    Call(Request request, Response response, Map<String, String> parts) {
+        this.request = request;
+        this.response = response;
+        this.parts = parts;
+    }
+
+    /// What stands in the path where the route has this name in braces.
+    public String part(String name) {
+        return parts.get(name);
+    }
+
+    /// The same request, with what its route has in braces.
+    Call with(Map<String, String> parts) {
+        return new Call(request, response, parts);
+    }
+
+    public String method() {
+        return request.getMethod();
+    }
+
+    /// Everything behind the path's own beginning, as it was sent.
+    public String path() {
+        return Request.getPathInContext(request);
+    }
+
+    /// Path and query, encoded as they were sent.
+    public String target() {
+        return request.getHttpURI().getPathQuery();
+    }
+
+    /// What stands behind the path, with its question mark; empty if nothing does.
+    public String search() {
+        String query = request.getHttpURI().getQuery();
+        return query == null || query.isEmpty() ? "" : "?" + query;
+    }
+
+    /// The path part by part, decoded: a slash in a name is no slash of the path.
+    String[] parts() {
+        String[] parts = path().split("/", -1);
+        for (int i = 0; i < parts.length; i++) {
+            // A plus is a plus in a path.
+            parts[i] = URLDecoder.decode(parts[i].replace("+", "%2B"), StandardCharsets.UTF_8);
+        }
+        return parts;
+    }
+
+    /// @param otherwise if the address does not say
+    public String query(String name, String otherwise) {
+        if (query == null) query = Request.extractQueryParameters(request);
+        String value = query.getValue(name);
+        return value == null ? otherwise : value;
+    }
+
+    /// A whole number from the address, within bounds.
+    public long number(String name, long otherwise, long least, long most) {
+        String text = query(name, null);
+        if (text == null || text.isEmpty()) return otherwise;
+        try {
+            long number = Long.parseLong(text.strip());
+            if (number >= least && number <= most) return number;
+        } catch (NumberFormatException e) {
+            throw new Refusal(400, name + " must be an integer, not " + text);
+        }
+        throw new Refusal(400, name + " must be from " + least + " to " + most + ", not " + text);
+    }
+
+    public String header(String name) {
+        return request.getHeaders().get(name);
+    }
+
+    /// The values of a header that holds a list, from all lines with that name and in their order.
+    public List<String> headerValues(String name) {
+        return request.getHeaders().getCSV(name, false);
+    }
+
+    /// What this node had the browser keep; null if nothing.
+    public String cookie(String name) {
+        for (HttpCookie each : Request.getCookies(request)) if (each.getName().equals(name)) return each.getValue();
+        return null;
+    }
+
+    /// Has the browser keep something, which no script reads and no other site's page sends.
+    ///
+    /// @param value empty to forget it
+    public Call keep(String name, String value) {
+        String more = request.isSecure() ? "; Secure" : "";
+        response.getHeaders().add(HttpHeader.SET_COOKIE, name + "=" + value + "; Path=/; HttpOnly; SameSite=Strict"
+                + (value.isEmpty() ? "; Max-Age=0" : "") + more);
+        return this;
+    }
+
+    /// Sends the browser to another page of this console.
+    public void lead(String to) throws IOException {
+        response.getHeaders().put(HttpHeader.LOCATION, to).put(HttpHeader.CACHE_CONTROL, "no-store");
+        response.setStatus(303);
+        Content.Sink.write(response, true, ByteBuffer.allocate(0));
+    }
+
+    /// Of this console, where several share a host: browsers keep things by host alone.
+    public int port() {
+        return Request.getLocalPort(request);
+    }
+
+    /// The address of who asks.
+    public String client() {
+        return Request.getRemoteAddr(request);
+    }
+
+    /// The length of the body in bytes; -1 if the request does not say.
+    public long length() {
+        return request.getLength();
+    }
+
+    /// `http` or `https`.
+    public String scheme() {
+        return request.isSecure() ? "https" : "http";
+    }
+
+    /// The body as it arrives. The caller must limit what it keeps.
+    public InputStream input() {
+        return Content.Source.asInputStream(request);
+    }
+
+    /// All that was sent, up to a limit.
+    public byte[] body() throws IOException {
+        if (request.getLength() > BODY_BYTES_MAX) throw tooLarge();
+        try (var in = Content.Source.asInputStream(request)) {
+            byte[] read = in.readNBytes(BODY_BYTES_MAX + 1);
+            if (read.length > BODY_BYTES_MAX) throw tooLarge();
+            return read;
+        }
+    }
+
+    /// Reads what nobody wanted, up to the same limit: with some of it left the connection would end, and with it
+    /// what the page asks next.
+    public void drain() throws IOException {
+        try (var in = Content.Source.asInputStream(request)) {
+            in.skip(BODY_BYTES_MAX);
+        }
+    }
+
+    private static Refusal tooLarge() {
+        return new Refusal(413, "the request body is larger than " + BODY_BYTES_MAX + " bytes");
+    }
+
+    public void json(Body body) throws IOException {
+        json("application/json", body);
+    }
+
+    /// Sends the body while it is written.
+    public void json(String type, Body body) throws IOException {
+        json(200, type, body);
+    }
+
+    public void json(int status, String type, Body body) throws IOException {
+        head(status, type).put(HttpHeader.CACHE_CONTROL, "no-store");
+        try (OutputStream out = Response.asBufferedOutputStream(request, response);
+                JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
+            body.write(json);
+        }
+    }
+
+    /// Writes the bytes of a file.
+    @FunctionalInterface
+    public interface Download {
+        void write(OutputStream out) throws IOException;
+    }
+
+    /// Sends a file while it is written. If writing fails, the connection is broken, so that the browser does not take
+    /// what it has for the whole file.
+    public void download(String type, String name, Download content) throws IOException {
+        head(200, type).put(HttpHeader.CACHE_CONTROL, "no-store")
+                .put("Content-Disposition", "attachment; filename=\"" + name.replaceAll("[^\\w.-]", "_") + "\"");
+        OutputStream out = Response.asBufferedOutputStream(request, response);
+        try {
+            content.write(out);
+        } catch (RuntimeException e) {
+            abort(e);
+            throw e;
+        }
+        out.close();
+    }
+
+    /// Begins a response without a length. Each write is sent at once, and blocks while the client does not read.
+    public OutputStream stream(String type) {
+        head(200, type).put(HttpHeader.CACHE_CONTROL, "no-store");
+        return Content.Sink.asOutputStream(response);
+    }
+
+    public void noContent() throws IOException {
+        response.setStatus(204);
+        Content.Sink.write(response, true, ByteBuffer.allocate(0));
+    }
+
+    /// Whether the status has been sent.
+    public boolean isAnswered() {
+        return response.isCommitted();
+    }
+
+    /// Breaks the connection, so that the client does not take what it has received for a whole response.
+    public void abort(Throwable why) {
+        request.getConnectionMetaData().getConnection().getEndPoint().close(why);
+    }
+
+    /// @param type with its character set
+    public void send(int status, String type, byte[] bytes) throws IOException {
+        head(status, type).put(HttpHeader.CONTENT_LENGTH, bytes.length);
+        Content.Sink.write(response, true, ByteBuffer.wrap(bytes));
+    }
+
+    public void text(int status, String text) throws IOException {
+        send(status, "text/plain; charset=utf-8", text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /// Says no in words, as an object with `error`.
+    void refuse(int status, String message) throws IOException {
+        if (response.isCommitted()) return;
+        head(status, "application/json").put(HttpHeader.CACHE_CONTROL, "no-store");
+        try (OutputStream out = Response.asBufferedOutputStream(request, response);
+                JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
+            json.writeStartObject();
+            json.writeStringProperty("error", message);
+            json.writeEndObject();
+        }
+    }
+
+    /// Sets a header of the answer, before it is given.
+    public Call with(String header, String value) {
+        response.getHeaders().put(header, value);
+        return this;
+    }
+
+    /// Begins a stream of news; the page asks again by itself if it breaks.
+    public Events events() {
+        head(200, "text/event-stream").put(HttpHeader.CACHE_CONTROL, "no-store");
+        return new Events(response);
+    }
+
+    private org.eclipse.jetty.http.HttpFields.Mutable head(int status, String type) {
+        response.setStatus(status);
+        return response.getHeaders().put(HttpHeader.CONTENT_TYPE, type);
+    }
+}

@@ -1,0 +1,23 @@
+package moldau.http;
+
+/// Tells HTTP callers apart by their addresses, so that ACLs for a host apply to the caller and not to the node.
+public interface Callers {
+    /// Stands for a caller whom brokers may see at the address of the node's own connection.
+    String THIS_MACHINE = "";
+
+    /// Returns the caller's IP address, or [#THIS_MACHINE].
+    String address(Call call);
+
+    /// Whether a caller's permissions can depend on the caller's address at present.
+    boolean addressesMatter();
+
+    /// Called before the console sends requests to any broker for a caller.
+    ///
+    /// @throws moldau.http.Refusal if a broker would apply ACLs for a host to the node and not to the caller
+    void checkBrokers(Call call);
+
+    /// As [#address], but callers share one address, and so one set of connections, while addresses do not matter.
+    default String sharedAddress(Call call) {
+        return addressesMatter() ? address(call) : THIS_MACHINE;
+    }
+}

@@ -1,0 +1,82 @@
+package moldau.http;
+
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.registry.json.JsonFields;
+
+/// Fields of what a page sent. What is missing or of another kind is named.
+public record Given(Map<String, Object> fields) {
+    public static Given of(byte[] sent) {
+        return new Given(JsonFields.read(new String(sent, StandardCharsets.UTF_8)).all());
+    }
+
+    public String text(String name, String otherwise) {
+        Object value = fields.get(name);
+        if (value == null) return otherwise;
+        if (value instanceof String text) return text;
+        throw new Refusal(400, name + " must be a string");
+    }
+
+    public String text(String name) {
+        String text = text(name, null);
+        if (text == null || text.isEmpty()) throw new Refusal(400, name + " is missing");
+        return text;
+    }
+
+    public long number(String name, long otherwise) {
+        Object value = fields.get(name);
+        if (value == null) return otherwise;
+        try {
+            if (value instanceof BigDecimal number) return number.longValueExact();
+            if (value instanceof String text) return Long.parseLong(text.strip());
+        } catch (ArithmeticException | NumberFormatException e) {
+            throw new Refusal(400, name + " must be an integer, not " + value);
+        }
+        throw new Refusal(400, name + " must be a number");
+    }
+
+    /// A number from 0 that has to be there, such as that of a partition.
+    public int count(String name) {
+        long number = number(name, -1);
+        if (number < 0 || number > Integer.MAX_VALUE) {
+            throw new Refusal(400, name + " must be a number from 0 to " + Integer.MAX_VALUE);
+        }
+        return (int) number;
+    }
+
+    public List<Integer> counts(String name) {
+        return list(name).stream().map(each -> new Given(Collections.singletonMap(name, each)).count(name)).toList();
+    }
+
+    public List<Given> objects(String name) {
+        return list(name).stream().map(each -> {
+            if (!(each instanceof Map<?, ?> map)) throw new Refusal(400, name + " must be a list of objects");
+            var object = new HashMap<String, Object>();
+            map.forEach((key, value) -> object.put((String) key, value));
+            return new Given(object);
+        }).toList();
+    }
+
+    private List<Object> list(String name) {
+        if (fields.get(name) instanceof List<?> list) return Collections.unmodifiableList(list);
+        throw new Refusal(400, name + " must be a list");
+    }
+
+    public boolean flag(String name) {
+        return Boolean.TRUE.equals(fields.get(name));
+    }
+
+    /// Texts by name; empty if there are none.
+    public Map<String, String> texts(String name) {
+        Object value = fields.get(name);
+        if (value == null) return Map.of();
+        if (!(value instanceof Map<?, ?> map)) throw new Refusal(400, name + " must be an object");
+        var texts = new java.util.LinkedHashMap<String, String>();
+        map.forEach((key, each) -> texts.put((String) key, each == null ? null : each.toString()));
+        return texts;
+    }
+}

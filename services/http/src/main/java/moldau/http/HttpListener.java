@@ -1,0 +1,236 @@
+package moldau.http;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.server.Handler;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.SecureRequestCustomizer;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.SslConnectionFactory;
+import org.eclipse.jetty.util.Callback;
+import org.eclipse.jetty.util.ssl.SslContextFactory;
+import org.eclipse.jetty.util.thread.VirtualThreadPool;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Listens for HTTP on a port of its own, with threads of its own: its faults stay with it.
+public final class HttpListener implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
+    /// How many ports behind a taken one are tried.
+    private static final int PORTS_TRIED = 20;
+    private static final int HEADER_BYTES_MAX = 8 << 10;
+    private static final int CALLS_AT_ONCE = 1_000;
+    /// Nothing from elsewhere, nothing inline, and no frame of another site around it.
+    private static final String CONTENT_POLICY = "default-src 'none'; script-src 'self'; "
+            + "style-src 'self'; img-src 'self' data:; connect-src 'self'; font-src 'self'; "
+            + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+    private final Server server;
+    private final Place place;
+    private final int port;
+
+    private HttpListener(Server server, Place place, int port) {
+        this.server = server;
+        this.place = place;
+        this.port = port;
+    }
+
+    /// Where to listen.
+    ///
+    /// @param port 0 for any
+    /// @param mayMove whether one of the next ports will do if that one is taken
+    /// @param tls gives the accepting end of each connection; null for plain text
+    public record Place(String host, int port, boolean mayMove, Supplier<SSLEngine> tls) {}
+
+    /// @param port where to listen; if it is taken, and it is `mayMove`, one of the next; 0 for any
+    /// @throws IOException if none is free
+    public static HttpListener start(String host, int port, boolean mayMove, Routes routes)
+            throws IOException {
+        return start(new Place(host, port, mayMove, null), routes);
+    }
+
+    /// @throws IOException if it cannot listen there
+    public static HttpListener start(Place place, Routes routes) throws IOException {
+        return start(place, routes, 0);
+    }
+
+    /// @param connectionsMax beyond which new connections wait to be accepted; 0 for no limit
+    public static HttpListener start(Place place, Routes routes, int connectionsMax) throws IOException {
+        String token = random();
+        routes.get("/api/token", call -> call.text(200, token));
+        // A name that leads here by TLS has a certificate that says so.
+        Gate gate = new Gate(place.tls == null ? names(place.host) : null, token);
+        for (int tried = 0; ; tried++) {
+            Server server = server(place, place.port + tried, new Dispatcher(routes, gate));
+            if (connectionsMax > 0) server.addBean(new NetworkConnectionLimit(connectionsMax, server));
+            try {
+                server.start();
+                int bound = ((ServerConnector) server.getConnectors()[0]).getLocalPort();
+                return new HttpListener(server, place, bound);
+            } catch (Exception e) {
+                stop(server);
+                boolean isTaken = e instanceof BindException || e.getCause() instanceof BindException;
+                if (!isTaken || !place.mayMove || tried == PORTS_TRIED) {
+                    throw new IOException("cannot listen for HTTP on " + place.host + ":" + place.port + ": "
+                            + e.getMessage(), e);
+                }
+            }
+        }
+    }
+
+    /// 128 bits that nobody can guess, as text.
+    public static String random() {
+        byte[] bytes = new byte[16];
+        new SecureRandom().nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    private static Server server(Place place, int port, Handler handler) {
+        var pool = new VirtualThreadPool(CALLS_AT_ONCE);
+        pool.setName("http");
+        var server = new Server(pool);
+        var configuration = new HttpConfiguration();
+        configuration.setSendServerVersion(false);
+        configuration.setRequestHeaderSize(HEADER_BYTES_MAX);
+        // Names of topics may hold what is ambiguous in a path, encoded; each part is decoded once.
+        configuration.setUriCompliance(UriCompliance.from(
+                Set.of(UriCompliance.Violation.AMBIGUOUS_PATH_SEPARATOR,
+                        UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING)));
+        var http = new HttpConnectionFactory(configuration);
+        if (place.tls != null) {
+            // Which name was asked for is no matter: there is one certificate.
+            configuration.addCustomizer(new SecureRequestCustomizer(false));
+        }
+        var connector = place.tls == null ? new ServerConnector(server, 0, 1, http) : new ServerConnector(
+                server, 0, 1, new SslConnectionFactory(new Engines(place.tls), http.getProtocol()), http);
+        connector.setHost(place.host);
+        connector.setPort(port);
+        connector.setIdleTimeout(60_000);
+        server.addConnector(connector);
+        server.setHandler(handler);
+        return server;
+    }
+
+    /// Leaves keys and versions of TLS to who makes the engines.
+    private static final class Engines extends SslContextFactory.Server {
+        private final Supplier<SSLEngine> tls;
+
+        Engines(Supplier<SSLEngine> tls) {
+            this.tls = tls;
+            try {
+                setSslContext(SSLContext.getDefault());
+            } catch (NoSuchAlgorithmException e) {
+                throw new IllegalStateException("every JDK has a context of its own", e);
+            }
+        }
+
+        @Override
+        public SSLEngine newSSLEngine(InetSocketAddress from) {
+            return tls.get();
+        }
+    }
+
+    private static Set<String> names(String host) throws IOException {
+        var names = new LinkedHashSet<String>(List.of("localhost", "127.0.0.1", "[::1]"));
+        InetAddress address = InetAddress.getByName(host);
+        names.add(host);
+        names.add(address.getHostAddress());
+        if (!address.isLoopbackAddress()) names.add(InetAddress.getLocalHost().getHostName());
+        return names;
+    }
+
+    public int port() {
+        return port;
+    }
+
+    /// As people type it.
+    public String address() {
+        String host = place.host;
+        return (place.tls == null ? "http://" : "https://") + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    @Override
+    public void close() {
+        stop(server);
+    }
+
+    private static void stop(Server server) {
+        try {
+            server.stop();
+        } catch (Exception e) {
+            LOG.warn("The console did not shut down cleanly: {}", e.getMessage());
+        }
+    }
+
+    private static final class Dispatcher extends Handler.Abstract {
+        private final Routes routes;
+        private final Gate gate;
+
+        Dispatcher(Routes routes, Gate gate) {
+            this.routes = routes;
+            this.gate = gate;
+        }
+
+        @Override
+        public boolean handle(Request request, Response response, Callback callback) {
+            response.getHeaders()
+                    .put("Content-Security-Policy", CONTENT_POLICY)
+                    .put("X-Content-Type-Options", "nosniff")
+                    .put("Referrer-Policy", "no-referrer");
+            Call call = new Call(request, response, Map.of());
+            try {
+                answer(request, call);
+                callback.succeeded();
+            } catch (Throwable e) {
+                refuse(call, e, callback);
+            }
+            return true;
+        }
+
+        private void answer(Request request, Call call) throws Exception {
+            Routes.Found found = routes.find(call);
+            HttpFields headers = request.getHeaders();
+            gate.admit(found.route().callers(), call.method(), headers.get("Host"), headers.get("Origin"),
+                    headers.get(Gate.TOKEN_HEADER), headers.get("Content-Type"));
+            found.route().answerer().answer(call.with(found.parts()));
+        }
+
+        private static void refuse(Call call, Throwable why, Callback callback) {
+            try {
+                if (why instanceof Refusal) call.drain();
+                switch (why) {
+                    case Refusal refusal -> call.refuse(refusal.status(), refusal.getMessage());
+                    // The page was closed, or its computer is gone.
+                    case IOException _ -> { }
+                    case IllegalArgumentException e -> call.refuse(400, e.getMessage());
+                    default -> {
+                        LOG.warn("The console failed to handle {}", call.path(), why);
+                        call.refuse(500, "the console failed to handle the request: " + why.getMessage());
+                    }
+                }
+                callback.succeeded();
+            } catch (IOException e) {
+                callback.failed(e);
+            }
+        }
+    }
+}

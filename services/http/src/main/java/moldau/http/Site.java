@@ -1,0 +1,72 @@
+package moldau.http;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+import java.util.zip.GZIPOutputStream;
+
+/// The files of the pages, packed once and kept: together they are smaller than one photograph.
+public final class Site implements Answerer {
+    private record Kept(byte[] plain, byte[] packed, String tag) {}
+
+    private static final Pattern NAME = Pattern.compile("[a-z0-9-]+(\\.[a-z0-9-]+)*\\.[a-z0-9]+");
+    private static final Map<String, String> TYPES = Map.of(
+            "html", "text/html; charset=utf-8",
+            "js", "text/javascript; charset=utf-8",
+            "css", "text/css; charset=utf-8",
+            "svg", "image/svg+xml",
+            "png", "image/png");
+
+    private final Class<?> beside;
+    private final String folder;
+    private final Map<String, Kept> kept = new ConcurrentHashMap<>();
+
+    /// @param folder of resources beside that class
+    public Site(Class<?> beside, String folder) {
+        this.beside = beside;
+        this.folder = folder;
+    }
+
+    @Override
+    public void answer(Call call) throws IOException {
+        String name = call.path().substring(1);
+        if (name.isEmpty()) name = "home.html";
+        if (name.indexOf('.') < 0) name += ".html";
+        String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
+        Kept file = type == null || !NAME.matcher(name).matches() ? null : file(name);
+        if (file == null) throw new Refusal(404, "the page " + call.path() + " was not found");
+        // Checked each time, since a newer release has other files under the same names.
+        call.with("ETag", file.tag).with("Cache-Control", "no-cache").with("Vary", "Accept-Encoding");
+        if (file.tag.equals(call.header("If-None-Match"))) {
+            call.send(304, type, new byte[0]);
+            return;
+        }
+        String accepted = call.header("Accept-Encoding");
+        boolean isPacked = accepted != null && accepted.contains("gzip");
+        if (isPacked) call.with("Content-Encoding", "gzip");
+        call.send(200, type, isPacked ? file.packed : file.plain);
+    }
+
+    /// @return null if there is none
+    private Kept file(String name) throws IOException {
+        Kept known = kept.get(name);
+        if (known != null) return known;
+        try (InputStream in = beside.getResourceAsStream(folder + "/" + name)) {
+            if (in == null) return null;
+            byte[] plain = in.readAllBytes();
+            var packed = new ByteArrayOutputStream();
+            try (var gzip = new GZIPOutputStream(packed)) {
+                gzip.write(plain);
+            }
+            var checksum = new CRC32C();
+            checksum.update(plain);
+            Kept file = new Kept(plain, packed.toByteArray(), "\"" + checksum.getValue() + "\"");
+            kept.put(name, file);
+            return file;
+        }
+    }
+}

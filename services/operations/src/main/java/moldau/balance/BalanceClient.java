@@ -1,0 +1,263 @@
+package moldau.balance;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import moldau.balance.MoveOrders.Place;
+import moldau.balance.plan.ClusterLayout;
+import moldau.balance.plan.PlannedMove;
+import moldau.base.Endpoint;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+import moldau.wire.message.AlterPartitionReassignmentsRequest;
+import moldau.wire.message.AlterPartitionReassignmentsResponse;
+import moldau.wire.message.AlterReplicaLogDirsRequest;
+import moldau.wire.message.AlterReplicaLogDirsResponse;
+import moldau.wire.message.ElectLeadersRequest;
+import moldau.wire.message.IncrementalAlterConfigsRequest;
+import moldau.wire.message.IncrementalAlterConfigsResponse;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+import moldau.wire.message.UnregisterBrokerRequest;
+import moldau.wire.message.UnregisterBrokerResponse;
+
+/// Surveys a cluster and delivers orders to it, without blocking. One call must end before the next begins.
+public final class BalanceClient {
+    private static final int TIMEOUT_MS = 10_000;
+    private static final byte PREFERRED = 0;
+
+    /// What the cluster has refused.
+    ///
+    /// @param moves the moves that did not start
+    /// @param others the settings that were not changed
+    public record Refusals(Map<TopicPartition, Refused> moves, List<Refused> others) {}
+
+    private final Links links;
+    private final boolean needsThrottle;
+    private volatile SortedMap<Integer, Endpoint> addresses = new TreeMap<>();
+
+    /// @param needsThrottle false if moves should also start for a user who may not change settings
+    public BalanceClient(Links links, boolean needsThrottle) {
+        this.links = links;
+        this.needsThrottle = needsThrottle;
+    }
+
+    public CompletableFuture<ClusterLayout> survey() {
+        var survey = new LayoutSurvey(links, this::ask);
+        return survey.take().thenApply(layout -> {
+            addresses = survey.addresses();
+            return layout;
+        });
+    }
+
+    private CompletableFuture<Response> ask(Request request) {
+        var entrances = new LinkedHashSet<>(links.bootstrap());
+        entrances.addAll(addresses.values());
+        return links.askSomebody(request, List.copyOf(entrances));
+    }
+
+    /// Fails if the cluster cannot be reached, or refuses to unregister a broker. The orders may then have been
+    /// carried out in part.
+    public CompletableFuture<Refusals> deliver(MoveOrders orders) {
+        var refusals = new Refusals(new TreeMap<>(), new ArrayList<>());
+        CompletableFuture<?> done = alter(orders.tidy())
+                .thenCompose(refused -> {
+                    refusals.others.addAll(refused.values());
+                    return reassign(orders.cancel(), _ -> null, true);
+                })
+                .thenCompose(_ -> alter(orders.throttle()))
+                .thenCompose(refused -> place(throttled(orders.start(), refused, refusals), orders.places(), refusals))
+                .thenCompose(placed -> start(placed, refusals))
+                .thenCompose(_ -> reorder(orders.reorder()))
+                .thenCompose(_ -> elect(orders.elect()));
+        for (int broker : orders.unregister()) done = done.thenCompose(_ -> unregister(broker));
+        return done.thenApply(_ -> refusals);
+    }
+
+    /// Returns the refusals by the name of the topic or the broker. The name of all brokers is empty.
+    private CompletableFuture<Map<String, Refused>> alter(List<IncrementalAlterConfigsRequest.Resource> resources) {
+        if (resources.isEmpty()) return CompletableFuture.completedFuture(Map.of());
+        return ask(IncrementalAlterConfigsRequest.DEFAULT.withResources(resources)).thenApply(answer -> {
+            var refused = new TreeMap<String, Refused>();
+            for (var each : ((IncrementalAlterConfigsResponse) answer).responses()) {
+                if (each.errorCode() == Errors.NONE) continue;
+                String subject = each.resourceType() == Admin.TOPIC ? "topic " + each.resourceName() : "the brokers";
+                refused.put(each.resourceName(), new Refused(each.errorCode(), "the settings of " + subject,
+                        each.errorMessage()));
+            }
+            return refused;
+        });
+    }
+
+    /// The moves that may start, now that the cluster has answered the request for their throttles.
+    private List<PlannedMove> throttled(List<PlannedMove> moves, Map<String, Refused> refused, Refusals refusals) {
+        refusals.others.addAll(refused.values());
+        var allowed = new ArrayList<PlannedMove>();
+        for (PlannedMove each : moves) {
+            Refused why = each.copies() == 0 ? null : refused.getOrDefault(each.partition().topic(), refused.get(""));
+            if (why == null || !needsThrottle && !Errors.retriable(why.code())) allowed.add(each);
+            else refusals.moves.put(each.partition(), why);
+        }
+        return allowed;
+    }
+
+    /// Names the log directories of new replicas before their brokers create them, and returns the moves that may
+    /// start. A broker that does not respond holds up only its own moves.
+    private CompletableFuture<List<PlannedMove>> place(List<PlannedMove> moves, List<Place> places, Refusals refusals) {
+        CompletableFuture<?> done = CompletableFuture.completedFuture(null);
+        for (var ofBroker : grouped(places, Place::broker).values()) {
+            done = done.thenCompose(_ -> alterDirectories(ofBroker)).handle((errors, failure) -> {
+                for (Place each : ofBroker) {
+                    short code = failure != null ? Errors.BROKER_NOT_AVAILABLE
+                            : errors.getOrDefault(each.partition(), Errors.NONE);
+                    // With this error, a broker says that it will use the directory once it gets the replica.
+                    if (code == Errors.NONE || code == Errors.REPLICA_NOT_AVAILABLE) continue;
+                    refusals.moves.put(each.partition(), new Refused(code,
+                            "log directory " + each.directory() + " of broker " + each.broker(), null));
+                }
+                return null;
+            });
+        }
+        return done.thenApply(_ ->
+                moves.stream().filter(each -> !refusals.moves.containsKey(each.partition())).toList());
+    }
+
+    /// Returns the error code of each partition.
+    ///
+    /// @param places all on one broker
+    private CompletableFuture<Map<TopicPartition, Short>> alterDirectories(List<Place> places) {
+        var directories = new ArrayList<AlterReplicaLogDirsRequest.Dir>();
+        grouped(places, Place::directory).forEach((directory, its) -> {
+            var topics = new ArrayList<AlterReplicaLogDirsRequest.Topic>();
+            byTopic(its.stream().map(Place::partition).toList()).forEach((topic, indexes) ->
+                    topics.add(new AlterReplicaLogDirsRequest.Topic(topic, indexes)));
+            directories.add(new AlterReplicaLogDirsRequest.Dir(directory, topics));
+        });
+        return links.ask(addresses.get(places.getFirst().broker()),
+                AlterReplicaLogDirsRequest.DEFAULT.withDirs(directories), Short.MAX_VALUE, TIMEOUT_MS)
+                .thenApply(answer -> {
+                    var errors = new TreeMap<TopicPartition, Short>();
+                    for (var topic : ((AlterReplicaLogDirsResponse) answer).results()) {
+                        for (var each : topic.partitions()) {
+                            errors.put(new TopicPartition(topic.topicName(), each.partitionIndex()), each.errorCode());
+                        }
+                    }
+                    return errors;
+                });
+    }
+
+    private static <K> Map<K, List<Place>> grouped(List<Place> places, Function<Place, K> key) {
+        return places.stream().collect(Collectors.groupingBy(key, TreeMap::new, Collectors.toList()));
+    }
+
+    private CompletableFuture<Void> start(List<PlannedMove> moves, Refusals refusals) {
+        var sameSize = new TreeMap<TopicPartition, List<Integer>>();
+        var resized = new TreeMap<TopicPartition, List<Integer>>();
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        for (PlannedMove each : moves) {
+            if (each.inside() != null) done = done.thenCompose(_ -> moveInside(each, refusals));
+            else if (each.to().size() != each.from().size()) resized.put(each.partition(), each.to());
+            else if (!each.to().equals(each.from())) sameSize.put(each.partition(), each.to());
+        }
+        // A plan from stale metadata must not change the replication factor, so the controller checks it.
+        return done.thenCompose(_ -> reassign(sameSize.keySet(), sameSize::get, false)
+                        .exceptionallyCompose(failure -> isUnsupported(failure)
+                                ? reassign(sameSize.keySet(), sameSize::get, true)
+                                : CompletableFuture.failedFuture(failure)))
+                .thenAccept(refusals.moves::putAll)
+                .thenCompose(_ -> reassign(resized.keySet(), resized::get, true))
+                .thenAccept(refusals.moves::putAll);
+    }
+
+    /// A refusal does not stop the move, and the next survey shows the order of its replicas.
+    private CompletableFuture<?> reorder(List<PlannedMove> moves) {
+        var targets = new TreeMap<TopicPartition, List<Integer>>();
+        for (PlannedMove each : moves) targets.put(each.partition(), each.to());
+        return reassign(targets.keySet(), targets::get, true);
+    }
+
+    /// @param target returns null to cancel a reassignment
+    private CompletableFuture<Map<TopicPartition, Refused>> reassign(
+            Collection<TopicPartition> partitions, Function<TopicPartition, List<Integer>> target, boolean mayResize) {
+        if (partitions.isEmpty()) return CompletableFuture.completedFuture(Map.of());
+        var topics = new ArrayList<AlterPartitionReassignmentsRequest.Topic>();
+        byTopic(partitions).forEach((topic, indexes) -> topics.add(new AlterPartitionReassignmentsRequest.Topic(topic,
+                indexes.stream().map(each -> new AlterPartitionReassignmentsRequest.Partition(each,
+                        target.apply(new TopicPartition(topic, each)))).toList())));
+        return ask(AlterPartitionReassignmentsRequest.DEFAULT.withTimeoutMs(TIMEOUT_MS).withTopics(topics)
+                .withAllowReplicationFactorChange(mayResize)).thenApply(response -> {
+                    var answer = (AlterPartitionReassignmentsResponse) response;
+                    var refused = new TreeMap<TopicPartition, Refused>();
+                    // After a timeout, only the next survey can tell whether the moves have started.
+                    if (answer.errorCode() != Errors.NONE && !Errors.retriable(answer.errorCode())) {
+                        var why = new Refused(answer.errorCode(), "reassignment", answer.errorMessage());
+                        if (why.code() == Errors.UNSUPPORTED_VERSION && !mayResize) throw why;
+                        partitions.forEach(each -> refused.put(each, why));
+                    }
+                    for (var topic : answer.responses()) {
+                        for (var each : topic.partitions()) {
+                            if (each.errorCode() == Errors.NONE || Errors.retriable(each.errorCode())) continue;
+                            var name = new TopicPartition(topic.name(), each.partitionIndex());
+                            refused.put(name, new Refused(each.errorCode(), name.toString(), each.errorMessage()));
+                        }
+                    }
+                    return refused;
+                });
+    }
+
+    private CompletableFuture<Void> moveInside(PlannedMove move, Refusals refusals) {
+        TopicPartition name = move.partition();
+        var place = new Place(name, move.inside().broker(), move.inside().directory());
+        return alterDirectories(List.of(place)).thenAccept(errors -> {
+            short code = errors.getOrDefault(name, Errors.NONE);
+            if (code != Errors.NONE) refusals.moves.put(name, new Refused(code, name.toString(), null));
+        });
+    }
+
+    /// The next survey shows who leads, so the answer does not matter.
+    private CompletableFuture<Response> elect(List<TopicPartition> partitions) {
+        if (partitions.isEmpty()) return CompletableFuture.completedFuture(null);
+        var topics = new ArrayList<ElectLeadersRequest.TopicPartitions>();
+        byTopic(partitions).forEach((topic, indexes) ->
+                topics.add(new ElectLeadersRequest.TopicPartitions(topic, indexes)));
+        return ask(new ElectLeadersRequest(PREFERRED, topics, TIMEOUT_MS));
+    }
+
+    private CompletableFuture<Void> unregister(int broker) {
+        return ask(new UnregisterBrokerRequest(broker)).thenAccept(response -> {
+            var answer = (UnregisterBrokerResponse) response;
+            if (answer.errorCode() == Errors.BROKER_ID_NOT_REGISTERED) return;
+            Refused.check(answer.errorCode(), "unregistering broker " + broker, answer.errorMessage());
+        });
+    }
+
+    private static Map<String, List<Integer>> byTopic(Collection<TopicPartition> partitions) {
+        var byTopic = new TreeMap<String, List<Integer>>();
+        for (TopicPartition each : partitions) {
+            byTopic.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition());
+        }
+        return byTopic;
+    }
+
+    static boolean isUnsupported(Throwable failure) {
+        return cause(failure) instanceof Refused refused && refused.code() == Errors.UNSUPPORTED_VERSION;
+    }
+
+    /// What a future has failed with, without the wrapping of its stages.
+    public static RuntimeException cause(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException && failure.getCause() != null ? failure.getCause()
+                : failure;
+        return cause instanceof RuntimeException it ? it : new IllegalStateException(cause);
+    }
+}

@@ -1,0 +1,51 @@
+package moldau.balance;
+
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import moldau.balance.plan.BalancePolicy;
+import moldau.balance.plan.ClusterLayout;
+import moldau.client.Admin;
+
+/// Keeps the lists of drained and removed brokers, and ends the removal of a broker.
+///
+/// A broker that is running registers again as soon as it is unregistered. So `moldau broker remove` leaves such a
+/// broker empty, cordoned and listed as removed, and the broker is unregistered when it has stopped.
+final class BrokerRemovals {
+    static final String CORDONED = "cordoned.log.dirs";
+
+    private BrokerRemovals() {}
+
+    /// Unregisters the removed brokers that have stopped, and takes brokers that are gone off both lists, so that a new
+    /// broker with the same id gets its share.
+    static void tidy(ClusterLayout layout, BalancePolicy policy, Set<Integer> stopped, MoveOrders orders) {
+        for (int id : policy.removed()) {
+            if (stopped.contains(id) && isRegistered(layout, id) && layout.heldBy(id).isEmpty()) unregister(id, orders);
+        }
+        keepRegistered(layout, BalancePolicy.DRAINED, policy.drained(), orders);
+        keepRegistered(layout, BalancePolicy.REMOVED, policy.removed(), orders);
+    }
+
+    /// The settings of a broker outlive its registration, and cannot be changed without one, so the cordon goes first.
+    static void unregister(int broker, MoveOrders orders) {
+        MoveOrders.set(orders.tidy(), Admin.BROKER, Integer.toString(broker), CORDONED, null);
+        orders.unregister().add(broker);
+    }
+
+    private static void keepRegistered(ClusterLayout layout, String key, Set<Integer> listed, MoveOrders orders) {
+        var left = new TreeSet<>(listed);
+        if (left.removeIf(each -> !isRegistered(layout, each)) && layout.clusterSettings().containsKey(key)) {
+            MoveOrders.set(orders.tidy(), Admin.BROKER, "", key, text(left));
+        }
+    }
+
+    /// Returns null for an empty list.
+    static String text(Set<Integer> brokers) {
+        return brokers.isEmpty() ? null : brokers.stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+
+    private static boolean isRegistered(ClusterLayout layout, int id) {
+        return layout.brokers().get(id) instanceof ClusterLayout.Broker it
+                && it.presence() != ClusterLayout.Presence.UNREGISTERED;
+    }
+}

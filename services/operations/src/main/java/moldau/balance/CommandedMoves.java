@@ -1,0 +1,265 @@
+package moldau.balance;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import moldau.balance.MoveRunner.Ended;
+import moldau.balance.plan.BalancePlan;
+import moldau.balance.plan.BalancePolicy;
+import moldau.balance.plan.ClusterLayout;
+import moldau.balance.plan.Planner;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+import moldau.wire.message.DescribeConfigsResponse;
+import moldau.wire.message.IncrementalAlterConfigsRequest;
+import moldau.wire.message.IncrementalAlterConfigsResponse;
+
+/// Plans and moves for an operator, from a command or from the console, with the operator's own permissions. The
+/// methods block. If the process ends, the running moves finish, and the balancer removes their throttles.
+public final class CommandedMoves {
+    /// Below this size, a cluster's traffic is not worth waiting for.
+    private static final long MEASURED_BYTES_LEAST = 256 << 20;
+    private static final long MEASURING_MS = 2_000;
+    /// For how long a cluster may be unreachable, or without a controller, while moves are running.
+    private static final long PATIENCE_MS = 60_000;
+    private static final long PAUSE_MS_LEAST = 50;
+    private static final long PAUSE_MS_USUAL = 1_000;
+    /// The source `DYNAMIC_BROKER_CONFIG` of DescribeConfigs.
+    private static final byte SET_FOR_BROKER = 2;
+
+    private final Admin admin;
+    private final Links links;
+    private final BalanceClient client;
+    private final PartitionHistory history = new PartitionHistory();
+    private final MoveRunner runner = new MoveRunner(true);
+    private final Consumer<String> warnings;
+    private final Set<String> warned = new TreeSet<>();
+    private final List<Ended> ended = new ArrayList<>();
+    private final Map<TopicPartition, Refused> refused = new HashMap<>();
+    private ClusterLayout layout;
+    private BalancePolicy policy;
+    private long surveyMs;
+    private long progressMs;
+    private boolean isTidy = true;
+    private volatile boolean isAbandoned;
+    private volatile BalanceStatus.Work work = BalanceStatus.Work.NONE;
+
+    /// Surveys the cluster.
+    ///
+    /// @param warnings gets a sentence for each thing that the cluster refuses without stopping the moves
+    public CommandedMoves(Admin admin, Consumer<String> warnings) {
+        this.admin = admin;
+        this.links = admin.links();
+        this.client = new BalanceClient(links, false);
+        this.warnings = warnings;
+        survey();
+        this.policy = configured();
+    }
+
+    /// The cluster at the last survey.
+    public ClusterLayout layout() {
+        return layout;
+    }
+
+    public BalancePolicy policy() {
+        return policy;
+    }
+
+    public void use(BalancePolicy other) {
+        policy = other;
+    }
+
+    private BalancePolicy configured() {
+        return BalancePolicy.of(layout.brokerSettings()::get);
+    }
+
+    public ClusterLayout survey() {
+        long beganMs = links.nowMs();
+        layout = await(client.survey());
+        surveyMs = links.nowMs() - beganMs;
+        history.see(layout, links.nowMs(), _ -> true);
+        return layout;
+    }
+
+    private <T> T await(CompletableFuture<T> answer) {
+        return links.await(answer, links.nowMs() + 2 * PATIENCE_MS);
+    }
+
+    /// Surveys a second time, so that the planner knows how fast each partition grows.
+    public void measureTraffic() {
+        if (layout.partitions().stream().mapToLong(ClusterLayout.Partition::bytes).sum() < MEASURED_BYTES_LEAST) return;
+        pause(MEASURING_MS);
+        survey();
+    }
+
+    public Planner planner() {
+        return Planner.forCommand(layout, policy, history::traffic);
+    }
+
+    /// What a plan would take.
+    public BalanceStatus.Work estimate(BalancePlan plan) {
+        return BalanceStatus.Work.of(List.of(), plan.moves(), layout, policy.bytesPerSecond());
+    }
+
+    /// Starts the first moves of a plan.
+    public void begin(BalancePlan plan) {
+        ended.clear();
+        refused.clear();
+        runner.queue(plan.moves());
+        progressMs = links.nowMs();
+        step();
+    }
+
+    /// Whether all moves have ended and their throttles are removed.
+    public boolean isOver() {
+        return runner.isIdle() && isTidy;
+    }
+
+    /// Waits a little, surveys the cluster, and starts the moves whose turn has come.
+    public void advance() {
+        long deadlineMs = links.nowMs() + PATIENCE_MS;
+        // Small moves end within moments. While nothing ends, the surveys become rarer.
+        pause(Math.max(2 * surveyMs, Math.clamp((links.nowMs() - progressMs) / 4, PAUSE_MS_LEAST, PAUSE_MS_USUAL)));
+        while (true) {
+            try {
+                step();
+                return;
+            } catch (Unreachable | Refused e) {
+                if (e instanceof Refused it && !Errors.retriable(it.code()) || links.nowMs() >= deadlineMs) throw e;
+                pause(PAUSE_MS_USUAL);
+            }
+        }
+    }
+
+    private void step() {
+        survey();
+        if (isAbandoned) runner.queue(List.of());
+        MoveOrders orders = runner.step(layout, policy, history::traffic, links.nowMs());
+        if (ended.addAll(runner.takeEnded())) progressMs = links.nowMs();
+        work = BalanceStatus.Work.of(runner.running(), runner.waiting(), layout, policy.bytesPerSecond());
+        isTidy = false;
+        BalanceClient.Refusals refusals = await(client.deliver(orders));
+        isTidy = true;
+        refusals.moves().forEach((partition, why) -> runner.refused(partition, why.words()));
+        refused.putAll(refusals.moves());
+        for (Refused each : refusals.others()) warn("could not change a throttle", each);
+    }
+
+    /// Starts no more moves. Any thread may call this.
+    public void abandon() {
+        isAbandoned = true;
+    }
+
+    /// The moves that are left. Any thread may call this.
+    public BalanceStatus.Work work() {
+        return work;
+    }
+
+    /// The moves of the plan that have ended.
+    public List<Ended> ended() {
+        return ended;
+    }
+
+    /// The moves of the plan that the cluster has refused.
+    public Map<TopicPartition, Refused> refused() {
+        return refused;
+    }
+
+    public void pause(long ms) {
+        try {
+            Thread.sleep(ms);
+        } catch (InterruptedException e) {
+            throw Unreachable.interrupted();
+        }
+    }
+
+    /// Keeps the balancer from giving a broker replicas again.
+    public void listAsDrained(int broker) {
+        list(BalancePolicy.DRAINED, configured().drained(), broker, true);
+    }
+
+    /// Lets the balancer use the drained brokers again.
+    public void forgetDrained() {
+        if (!configured().drained().isEmpty()) setForAll(BalancePolicy.DRAINED, null);
+    }
+
+    /// Begins the removal of a broker. During the removal, the broker is cordoned, so that new topics avoid it.
+    ///
+    /// @return what calls the removal off. It restores both settings, so that an operator's own cordon stays.
+    public Runnable beginRemoval(int broker) {
+        boolean wasListed = configured().removed().contains(broker);
+        list(BalancePolicy.REMOVED, configured().removed(), broker, true);
+        Runnable restoreCordon = cordon(broker);
+        return () -> {
+            survey();
+            list(BalancePolicy.REMOVED, configured().removed(), broker, wasListed);
+            restoreCordon.run();
+        };
+    }
+
+    /// Returns what restores the cordon that the broker had.
+    private Runnable cordon(int broker) {
+        if (!(layout.brokers().get(broker) instanceof ClusterLayout.Broker it) || it.isAway()) return () -> { };
+        try {
+            String before = admin.configs(Admin.BROKER, Integer.toString(broker), List.of(BrokerRemovals.CORDONED))
+                    .stream().filter(each -> each.configSource() == SET_FOR_BROKER).findFirst()
+                    .map(DescribeConfigsResponse.Config::value).orElse(null);
+            setCordon(broker, "*");
+            return () -> setCordon(broker, before);
+        } catch (Refused | Unreachable e) {
+            warn("could not read " + BrokerRemovals.CORDONED + " of broker " + broker, e);
+            return () -> { };
+        }
+    }
+
+    /// @param directories null to remove the setting
+    private void setCordon(int broker, String directories) {
+        var resources = new ArrayList<IncrementalAlterConfigsRequest.Resource>();
+        MoveOrders.set(resources, Admin.BROKER, Integer.toString(broker), BrokerRemovals.CORDONED, directories);
+        try {
+            var answer = (IncrementalAlterConfigsResponse) links.await(
+                    links.ask(links.broker(broker), IncrementalAlterConfigsRequest.DEFAULT.withResources(resources)));
+            for (var each : answer.responses()) Refused.check(each.errorCode(), "cordon", each.errorMessage());
+        } catch (Refused | Unreachable e) {
+            warn("could not change " + BrokerRemovals.CORDONED + " of broker " + broker, e);
+        }
+    }
+
+    /// Ends the removal of a broker that has stopped.
+    public void unregister(int broker) {
+        MoveOrders orders = MoveOrders.empty();
+        BrokerRemovals.unregister(broker, orders);
+        await(client.deliver(orders));
+        list(BalancePolicy.REMOVED, configured().removed(), broker, false);
+        list(BalancePolicy.DRAINED, configured().drained(), broker, false);
+    }
+
+    private void list(String key, Set<Integer> listed, int broker, boolean isListed) {
+        var changed = new TreeSet<>(listed);
+        if (isListed ? changed.add(broker) : changed.remove(broker)) setForAll(key, BrokerRemovals.text(changed));
+    }
+
+    /// A cluster of Apache Kafka's brokers has no balancer that would read the setting.
+    private void setForAll(String key, String value) {
+        if (layout.brokerSettings().isEmpty()) return;
+        try {
+            byte operation = value == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET;
+            admin.alterConfigs(Admin.BROKER, "", List.of(new Admin.ConfigOp(key, operation, value)));
+        } catch (Refused e) {
+            warn("could not change " + key, e);
+        }
+    }
+
+    private void warn(String what, RuntimeException why) {
+        if (warned.add(what)) warnings.accept(what + ": " + why.getMessage());
+    }
+}

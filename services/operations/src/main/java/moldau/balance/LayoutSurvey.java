@@ -1,0 +1,243 @@
+package moldau.balance;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import moldau.balance.plan.BalancePolicy;
+import moldau.balance.plan.ClusterLayout;
+import moldau.balance.plan.ClusterLayout.Broker;
+import moldau.balance.plan.ClusterLayout.Disk;
+import moldau.balance.plan.ClusterLayout.Presence;
+import moldau.balance.plan.ClusterLayout.Reassigning;
+import moldau.balance.plan.ClusterLayout.Stored;
+import moldau.base.Endpoint;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+import moldau.wire.message.DescribeClusterRequest;
+import moldau.wire.message.DescribeClusterResponse;
+import moldau.wire.message.DescribeConfigsRequest;
+import moldau.wire.message.DescribeConfigsResponse;
+import moldau.wire.message.DescribeLogDirsRequest;
+import moldau.wire.message.DescribeLogDirsResponse;
+import moldau.wire.message.ListPartitionReassignmentsRequest;
+import moldau.wire.message.ListPartitionReassignmentsResponse;
+import moldau.wire.message.MetadataRequest;
+import moldau.wire.message.MetadataResponse;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+
+/// Finds out the layout of a cluster, with requests that Apache Kafka's brokers answer too. The answers arrive on the
+/// client's event loop, one after the other.
+final class LayoutSurvey {
+    private static final String PINNED = BalancePolicy.PINNED;
+    private static final String TIERED = "remote.storage.enable";
+    private static final String MIN_IN_SYNC = "min.insync.replicas";
+    private static final String HAS_REMOTE_STORAGE = "remote.log.storage.system.enable";
+    /// Describing settings occupies a broker's event loop, so a request names only this many topics.
+    private static final int TOPICS_PER_REQUEST = 200;
+    private static final int TIMEOUT_MS = 10_000;
+
+    private final Links links;
+    private final Function<Request, CompletableFuture<Response>> ask;
+    private final Map<TopicPartition, Reassigning> reassigning = new HashMap<>();
+    private final Map<Integer, List<Disk>> disks = new HashMap<>();
+    private final Map<TopicPartition, List<Stored>> stored = new HashMap<>();
+    private final SortedMap<Integer, Map<String, String>> brokerSettings = new TreeMap<>();
+    private final Map<String, ClusterLayout.Topic> topics = new HashMap<>();
+    private final Map<String, String> clusterSettings = new HashMap<>();
+    private List<DescribeClusterResponse.Broker> registered = List.of();
+    private MetadataResponse metadata;
+
+    /// @param ask sends a request to the broker whose metadata counts
+    LayoutSurvey(Links links, Function<Request, CompletableFuture<Response>> ask) {
+        this.links = links;
+        this.ask = ask;
+    }
+
+    /// Reassignments are listed before and after the metadata. Otherwise, a partition could be seen with both its old
+    /// and its new replicas, but without the reassignment that explains them.
+    CompletableFuture<ClusterLayout> take() {
+        return listReassignments()
+                .thenCompose(_ -> ask.apply(MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false).withTopics(null)))
+                .thenCompose(answer -> {
+                    metadata = (MetadataResponse) answer;
+                    var parts = new ArrayList<CompletableFuture<?>>();
+                    for (MetadataResponse.Broker each : metadata.brokers()) parts.add(describeBroker(each));
+                    parts.add(describeFenced());
+                    parts.add(describeSettings());
+                    return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new));
+                })
+                .thenCompose(_ -> listReassignments())
+                .thenApply(_ -> layout());
+    }
+
+    /// The addresses of the running brokers, once the survey has ended.
+    SortedMap<Integer, Endpoint> addresses() {
+        var addresses = new TreeMap<Integer, Endpoint>();
+        for (var each : metadata.brokers()) addresses.put(each.nodeId(), new Endpoint(each.host(), each.port()));
+        return addresses;
+    }
+
+    private CompletableFuture<Void> listReassignments() {
+        var request = ListPartitionReassignmentsRequest.DEFAULT.withTimeoutMs(TIMEOUT_MS).withTopics(null);
+        return ask.apply(request).thenAccept(response -> {
+            var answer = (ListPartitionReassignmentsResponse) response;
+            Refused.check(answer.errorCode(), "reassignments", answer.errorMessage());
+            for (var topic : answer.topics()) {
+                for (var each : topic.partitions()) {
+                    reassigning.put(new TopicPartition(topic.name(), each.partitionIndex()), new Reassigning(
+                            without(each.replicas(), each.addingReplicas()),
+                            without(each.replicas(), each.removingReplicas())));
+                }
+            }
+        });
+    }
+
+    private static List<Integer> without(List<Integer> all, List<Integer> some) {
+        return all.stream().filter(each -> !some.contains(each)).toList();
+    }
+
+    /// Brokers before Apache Kafka 4.0 cannot list fenced brokers, which then count as unregistered.
+    private CompletableFuture<Void> describeFenced() {
+        return ask.apply(DescribeClusterRequest.DEFAULT.withIncludeFencedBrokers(true)).handle((answer, failure) -> {
+            if (failure != null && !BalanceClient.isUnsupported(failure)) throw BalanceClient.cause(failure);
+            if (answer instanceof DescribeClusterResponse it) {
+                Refused.check(it.errorCode(), "the cluster", it.errorMessage());
+                registered = it.brokers();
+            }
+            return null;
+        });
+    }
+
+    /// A broker that does not answer is silent, which does not end the survey.
+    private CompletableFuture<Void> describeBroker(MetadataResponse.Broker broker) {
+        var at = new Endpoint(broker.host(), broker.port());
+        var keys = new ArrayList<>(BalancePolicy.KEYS);
+        keys.add(HAS_REMOTE_STORAGE);
+        var settings = DescribeConfigsRequest.DEFAULT.withResources(
+                List.of(new DescribeConfigsRequest.Resource(Admin.BROKER, Integer.toString(broker.nodeId()), keys)));
+        return links.ask(at, settings, Short.MAX_VALUE, TIMEOUT_MS)
+                .thenCompose(answer -> {
+                    for (var each : ((DescribeConfigsResponse) answer).results()) {
+                        brokerSettings.put(broker.nodeId(), values(each));
+                    }
+                    return links.ask(at, DescribeLogDirsRequest.DEFAULT.withTopics(null), Short.MAX_VALUE, TIMEOUT_MS);
+                })
+                .handle((answer, _) -> {
+                    if (answer instanceof DescribeLogDirsResponse it && it.errorCode() == Errors.NONE) {
+                        readDisks(broker.nodeId(), it);
+                    }
+                    return null;
+                });
+    }
+
+    private void readDisks(int broker, DescribeLogDirsResponse answer) {
+        var found = new ArrayList<Disk>();
+        var futures = new HashMap<TopicPartition, Integer>();
+        for (DescribeLogDirsResponse.LogDir directory : answer.results()) {
+            for (var topic : directory.topics()) {
+                for (var each : topic.partitions()) {
+                    var name = new TopicPartition(topic.name(), each.partitionIndex());
+                    if (each.isFutureKey()) futures.put(name, found.size());
+                    else stored.computeIfAbsent(name, _ -> new ArrayList<>(3))
+                            .add(new Stored(broker, found.size(), each.partitionSize(), -1));
+                }
+            }
+            found.add(new Disk(directory.logDir(), directory.totalBytes(), directory.usableBytes(),
+                    directory.keptBytes(), directory.isCordoned(), directory.errorCode() != Errors.NONE));
+        }
+        futures.forEach((name, disk) -> stored.getOrDefault(name, new ArrayList<>()).replaceAll(
+                each -> each.broker() == broker ? new Stored(broker, each.disk(), each.bytes(), disk) : each));
+        disks.put(broker, found);
+    }
+
+    private CompletableFuture<Void> describeSettings() {
+        var keys = List.of(PINNED, TIERED, MIN_IN_SYNC, MoveThrottles.LEADER_REPLICAS, MoveThrottles.FOLLOWER_REPLICAS);
+        var resources = new ArrayList<>(List.of(new DescribeConfigsRequest.Resource(Admin.BROKER, "", null)));
+        for (var each : metadata.topics()) {
+            resources.add(new DescribeConfigsRequest.Resource(Admin.TOPIC, each.name(), keys));
+        }
+        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+        for (int i = 0; i < resources.size(); i += TOPICS_PER_REQUEST) {
+            var some = resources.subList(i, Math.min(resources.size(), i + TOPICS_PER_REQUEST));
+            done = done.thenCompose(_ -> ask.apply(DescribeConfigsRequest.DEFAULT.withResources(some)))
+                    .thenAccept(answer -> ((DescribeConfigsResponse) answer).results().forEach(this::readSettings));
+        }
+        return done;
+    }
+
+    private void readSettings(DescribeConfigsResponse.Resource resource) {
+        Map<String, String> values = values(resource);
+        if (resource.resourceType() == Admin.BROKER) {
+            clusterSettings.putAll(values);
+            return;
+        }
+        String minInSync = values.get(MIN_IN_SYNC);
+        topics.put(resource.resourceName(), new ClusterLayout.Topic(Boolean.parseBoolean(values.get(PINNED)),
+                Boolean.parseBoolean(values.get(TIERED)), minInSync == null ? 1 : Integer.parseInt(minInSync.strip()),
+                MoveThrottles.entries(values.get(MoveThrottles.LEADER_REPLICAS)),
+                MoveThrottles.entries(values.get(MoveThrottles.FOLLOWER_REPLICAS))));
+    }
+
+    private static Map<String, String> values(DescribeConfigsResponse.Resource resource) {
+        var values = new HashMap<String, String>();
+        for (var each : resource.configs()) values.put(each.name(), each.value());
+        return values;
+    }
+
+    private ClusterLayout layout() {
+        var brokers = new TreeMap<Integer, Broker>();
+        for (var each : registered) {
+            brokers.put(each.brokerId(), new Broker(each.brokerId(), each.rack(), Presence.FENCED, true, List.of()));
+        }
+        for (var each : metadata.brokers()) {
+            int id = each.nodeId();
+            String hasRemoteStorage = brokerSettings.getOrDefault(id, Map.of()).get(HAS_REMOTE_STORAGE);
+            brokers.put(id, new Broker(id, each.rack(), disks.containsKey(id) ? Presence.UP : Presence.SILENT,
+                    !"false".equals(hasRemoteStorage), disks.getOrDefault(id, List.of())));
+        }
+        var partitions = new ArrayList<ClusterLayout.Partition>();
+        for (MetadataResponse.Topic topic : metadata.topics()) {
+            for (MetadataResponse.Partition each : topic.partitions()) {
+                partitions.add(partition(new TopicPartition(topic.name(), each.partitionIndex()), each, brokers));
+            }
+        }
+        partitions.sort(Comparator.comparing(ClusterLayout.Partition::name));
+        Map<String, String> known = brokerSettings.values().stream()
+                .filter(each -> each.get(BalancePolicy.LOST_BROKER_MS) != null).findFirst().orElse(Map.of());
+        return new ClusterLayout(brokers, partitions, topics, clusterSettings, known, sharesOneDisk());
+    }
+
+    private ClusterLayout.Partition partition(
+            TopicPartition name, MetadataResponse.Partition row, Map<Integer, Broker> brokers) {
+        Reassigning moving = reassigning.get(name);
+        var holders = new ArrayList<>(row.replicaNodes());
+        if (moving != null) holders.addAll(moving.from());
+        if (moving != null) holders.addAll(moving.to());
+        for (int id : holders) {
+            brokers.computeIfAbsent(id, _ -> new Broker(id, null, Presence.UNREGISTERED, true, List.of()));
+        }
+        List<Stored> found = stored.get(name);
+        if (found != null) found.removeIf(each -> !holders.contains(each.broker()));
+        return new ClusterLayout.Partition(name, row.replicaNodes(), row.isrNodes(), row.offlineReplicas(),
+                row.leaderId(), moving, found == null ? List.of() : found);
+    }
+
+    /// Brokers on one machine whose directories have the same size and nearly the same free space share one disk.
+    private boolean sharesOneDisk() {
+        long hosts = metadata.brokers().stream().map(MetadataResponse.Broker::host)
+                .map(each -> each.startsWith("127.") || each.equals("::1") ? "localhost" : each).distinct().count();
+        List<Disk> all = disks.values().stream().flatMap(List::stream).filter(each -> !each.isOffline()).toList();
+        return hosts == 1 && all.stream().allMatch(each -> each.totalBytes() == all.getFirst().totalBytes()
+                && Math.abs(each.freeBytes() - all.getFirst().freeBytes()) <= each.totalBytes() / 200);
+    }
+}

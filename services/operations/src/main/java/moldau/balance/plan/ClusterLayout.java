@@ -1,0 +1,168 @@
+package moldau.balance.plan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import moldau.client.TopicPartition;
+
+/// The brokers, disks and replicas of a cluster at one moment.
+///
+/// @param brokers every broker that is registered or holds a replica
+/// @param partitions in the order of their names
+/// @param clusterSettings the settings that are set for all brokers; a value is null if the broker hides it
+/// @param brokerSettings the balancer's settings that are in force on one broker; empty if no broker knows them
+/// @param sharesOneDisk whether all log directories are on the same disk, as on a developer's machine
+public record ClusterLayout(
+        SortedMap<Integer, Broker> brokers, List<Partition> partitions, Map<String, Topic> topics,
+        Map<String, String> clusterSettings, Map<String, String> brokerSettings, boolean sharesOneDisk) {
+
+    /// A size that no broker has reported.
+    public static final long UNKNOWN = -1;
+
+    /// Whether a broker can be reached.
+    public enum Presence {
+        UP,
+        /// The controller has not fenced the broker, but the broker did not describe its log directories.
+        SILENT,
+        FENCED,
+        UNREGISTERED
+    }
+
+    /// @param rack null if the broker has none, or is not registered
+    /// @param hasRemoteStorage whether the broker can hold replicas of tiered topics
+    /// @param disks its log directories; empty if they are not known
+    public record Broker(int id, String rack, Presence presence, boolean hasRemoteStorage, List<Disk> disks) {
+        public boolean isAway() {
+            return presence == Presence.FENCED || presence == Presence.UNREGISTERED;
+        }
+
+        /// Whether the broker can reach all records of a topic, which for a tiered topic takes remote storage.
+        public boolean canServe(Topic topic) {
+            return hasRemoteStorage || !topic.isTiered();
+        }
+
+        /// Whether the controller accepts this broker in a reassignment. It refuses a cordoned broker even for a
+        /// replica that the broker already has.
+        public boolean isAssignable() {
+            return presence != Presence.UNREGISTERED
+                    && (disks.isEmpty() || !disks.stream().allMatch(Disk::isCordoned));
+        }
+    }
+
+    /// A log directory.
+    ///
+    /// @param totalBytes [#UNKNOWN] if the broker does not report it, as is `freeBytes`
+    /// @param keptBytes the size of the deleted topics that the broker purges when the disk fills up
+    public record Disk(
+            String path, long totalBytes, long freeBytes, long keptBytes, boolean isCordoned, boolean isOffline) {
+        private static final long RESERVE_BYTES_MAX = 1_000_000_000;
+
+        /// The bytes that count against the disk limit.
+        public long usedBytes() {
+            return Math.max(0, totalBytes - freeBytes - keptBytes);
+        }
+
+        /// Whether writes fail, or are about to.
+        public boolean isFull() {
+            return totalBytes > 0 && freeBytes < Math.min(RESERVE_BYTES_MAX, totalBytes / 100);
+        }
+    }
+
+    /// @param isPinned whether the operator has placed the replicas by hand
+    /// @param leaderThrottles the entries of `leader.replication.throttled.replicas`
+    /// @param followerThrottles the entries of `follower.replication.throttled.replicas`
+    public record Topic(
+            boolean isPinned, boolean isTiered, int minInSync, List<String> leaderThrottles,
+            List<String> followerThrottles) {
+        public static final Topic PLAIN = new Topic(false, false, 1, List.of(), List.of());
+    }
+
+    /// What one broker stores of a partition.
+    ///
+    /// @param disk the index among the broker's disks
+    /// @param futureDisk the disk to which the broker is copying the replica, or -1
+    public record Stored(int broker, int disk, long bytes, int futureDisk) {}
+
+    /// A reassignment that is in progress.
+    public record Reassigning(List<Integer> from, List<Integer> to) {
+        public List<Integer> adding() {
+            return to.stream().filter(each -> !from.contains(each)).toList();
+        }
+    }
+
+    /// @param leader -1 if there is none
+    /// @param offline the replicas on a broker that is away or in a directory that has failed
+    /// @param reassigning null if no reassignment is in progress
+    public record Partition(
+            TopicPartition name, List<Integer> replicas, List<Integer> inSync, List<Integer> offline, int leader,
+            Reassigning reassigning, List<Stored> stored) {
+
+        /// The size of the largest replica. Of a tiered partition, only the local segments count, because only they
+        /// are copied.
+        public long bytes() {
+            long bytes = UNKNOWN;
+            for (Stored each : stored) bytes = Math.max(bytes, each.bytes());
+            return bytes;
+        }
+
+        /// Returns null if the broker has not reported a replica.
+        public Stored storedOn(int broker) {
+            for (Stored each : stored) if (each.broker() == broker) return each;
+            return null;
+        }
+
+        /// The bytes that a broker still has to copy.
+        public long bytesMissingOn(int broker) {
+            return Math.max(0, bytes() - (storedOn(broker) instanceof Stored there ? there.bytes() : 0));
+        }
+
+        public boolean changesDisk() {
+            for (Stored each : stored) if (each.futureDisk() >= 0) return true;
+            return false;
+        }
+    }
+
+    public Topic topic(String name) {
+        return topics.getOrDefault(name, Topic.PLAIN);
+    }
+
+    /// Returns null if the partition does not exist.
+    public Partition partition(TopicPartition name) {
+        int index = indexOf(name);
+        return index < 0 ? null : partitions.get(index);
+    }
+
+    int indexOf(TopicPartition name) {
+        int low = 0;
+        int high = partitions.size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            int order = partitions.get(middle).name().compareTo(name);
+            if (order == 0) return middle;
+            if (order < 0) low = middle + 1;
+            else high = middle - 1;
+        }
+        return -1;
+    }
+
+    /// Whether a broker has reported its replica of a partition on a disk that is full.
+    public boolean isOnFullDisk(Partition partition, int broker) {
+        return partition.storedOn(broker) instanceof Stored stored
+                && brokers.get(broker).disks().get(stored.disk()).isFull();
+    }
+
+    /// Those of `candidates` that can take over from a leader whose disk is full: they are in sync and have room. A
+    /// broker that cannot serve the whole topic is among them only if no other one is.
+    public List<Integer> successors(Partition partition, List<Integer> candidates) {
+        List<Integer> able = candidates.stream().filter(each -> partition.inSync().contains(each)
+                && partition.storedOn(each) != null && !isOnFullDisk(partition, each)).toList();
+        Topic topic = topic(partition.name().topic());
+        List<Integer> serving = able.stream().filter(each -> brokers.get(each).canServe(topic)).toList();
+        return serving.isEmpty() ? able : serving;
+    }
+
+    /// The partitions that have a replica on a broker.
+    public List<Partition> heldBy(int broker) {
+        return partitions.stream().filter(each -> each.replicas().contains(broker)).toList();
+    }
+}

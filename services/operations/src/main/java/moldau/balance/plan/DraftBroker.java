@@ -1,0 +1,101 @@
+package moldau.balance.plan;
+
+import java.util.List;
+import moldau.balance.plan.ClusterLayout.Disk;
+
+/// A broker in a [PlacementDraft], with running totals of what it will hold.
+final class DraftBroker {
+    final ClusterLayout.Broker source;
+    final int id;
+    /// The position among the brokers of the draft.
+    final int index;
+    /// Brokers in the same rack have the same number.
+    final int rack;
+    final boolean isAssignable;
+    final boolean keepsDeletedTopics;
+    /// Whether the broker may get new replicas and leaderships.
+    boolean takesReplicas;
+
+    int replicas;
+    int leads;
+    long bytes;
+    long traffic;
+
+    /// For each disk, the bytes that will arrive, the bytes that will leave, and the number of replicas.
+    final long[] arriving;
+    final long[] leaving;
+    final int[] held;
+    private final Disk[] disks;
+    private final double diskComfort;
+
+    /// @param diskComfort see [BalancePolicy#diskComfort]
+    DraftBroker(ClusterLayout.Broker source, int index, int rack, double diskComfort) {
+        this.diskComfort = diskComfort;
+        this.source = source;
+        this.id = source.id();
+        this.index = index;
+        this.rack = rack;
+        this.isAssignable = source.isAssignable();
+        List<Disk> known = source.disks();
+        this.disks = known.isEmpty() ? new Disk[] {new Disk("", ClusterLayout.UNKNOWN, ClusterLayout.UNKNOWN,
+                0, false, false)} : known.toArray(Disk[]::new);
+        this.keepsDeletedTopics = known.stream().anyMatch(each -> each.keptBytes() > 0);
+        this.arriving = new long[disks.length];
+        this.leaving = new long[disks.length];
+        this.held = new int[disks.length];
+        this.takesReplicas = isOpen();
+    }
+
+    /// Whether the broker is running and has a disk for new replicas.
+    boolean isOpen() {
+        return source.presence() == ClusterLayout.Presence.UP && diskFor(0) >= 0;
+    }
+
+    int diskCount() {
+        return disks.length;
+    }
+
+    Disk disk(int disk) {
+        return disks[disk];
+    }
+
+    boolean isUsable(int disk) {
+        return !disks[disk].isCordoned() && !disks[disk].isOffline();
+    }
+
+    /// The disk for a new replica of this size, or -1. Of the disks with room to spare, it is the one with the fewest
+    /// replicas. If no disk has room to spare, it is the emptiest one.
+    int diskFor(long bytes) {
+        int best = -1;
+        for (int i = 0; i < disks.length; i++) if (isUsable(i) && (best < 0 || isBetter(i, best, bytes))) best = i;
+        return best;
+    }
+
+    private boolean isBetter(int disk, int other, long bytes) {
+        boolean isRoomy = hasRoomBesideKept(disk, bytes, diskComfort);
+        if (isRoomy != hasRoomBesideKept(other, bytes, diskComfort)) return isRoomy;
+        return isRoomy ? held[disk] < held[other] : peakUse(disk, bytes) < peakUse(other, bytes);
+    }
+
+    /// Whether a disk stays within the share `use` while it also keeps its deleted topics.
+    boolean hasRoomBesideKept(int disk, long more, double use) {
+        return peakUse(disk, more + disks[disk].keptBytes()) <= use;
+    }
+
+    /// The share of a disk that is in use if `more` bytes arrive too, or 0 if the size of the disk is not known.
+    /// Replicas that will leave still count, so that the moves of a plan are safe in any order.
+    double peakUse(int disk, long more) {
+        Disk it = disks[disk];
+        if (it.totalBytes() <= 0) return 0;
+        return (double) (it.usedBytes() + arriving[disk] + more) / it.totalBytes();
+    }
+
+    /// The share of a disk that is in use when all moves have ended.
+    double finalUse(int disk) {
+        return peakUse(disk, -leaving[disk]);
+    }
+
+    BalancePlan.Share share() {
+        return new BalancePlan.Share(replicas, leads, bytes, traffic);
+    }
+}

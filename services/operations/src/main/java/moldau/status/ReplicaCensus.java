@@ -1,0 +1,65 @@
+package moldau.status;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import moldau.client.Admin;
+import moldau.client.TopicPartition;
+import moldau.wire.message.MetadataResponse;
+
+/// Which brokers hold and lead each partition at one moment.
+///
+/// @param leaders -1 where there is none
+/// @param brokers that are up
+public record ReplicaCensus(
+        Map<TopicPartition, List<Integer>> replicas, Map<TopicPartition, Integer> leaders, List<Integer> brokers) {
+
+    /// Blocks.
+    public static ReplicaCensus of(Admin admin) {
+        MetadataResponse now = admin.links().metadata(null, false);
+        var replicas = new TreeMap<TopicPartition, List<Integer>>();
+        var leaders = new TreeMap<TopicPartition, Integer>();
+        for (MetadataResponse.Topic topic : now.topics()) {
+            for (MetadataResponse.Partition each : topic.partitions()) {
+                var partition = new TopicPartition(topic.name(), each.partitionIndex());
+                replicas.put(partition, each.replicaNodes());
+                leaders.put(partition, each.leaderId());
+            }
+        }
+        return new ReplicaCensus(
+                replicas, leaders, now.brokers().stream().map(MetadataResponse.Broker::nodeId).toList());
+    }
+
+    /// There is nobody to ask about these, or to copy them from.
+    public Set<TopicPartition> leaderless() {
+        var found = new TreeSet<>(leaders.keySet());
+        found.removeIf(this::isLed);
+        return found;
+    }
+
+    public boolean isLed(TopicPartition partition) {
+        return leaders.getOrDefault(partition, -1) >= 0;
+    }
+
+    /// The bytes that each broker has of these partitions; one that nobody has is left out. Blocks.
+    public static Map<TopicPartition, Map<Integer, Long>> sizes(Admin admin, Set<TopicPartition> wanted) {
+        var sizes = new HashMap<TopicPartition, Map<Integer, Long>>();
+        if (wanted.isEmpty()) return sizes;
+        for (MetadataResponse.Broker broker : admin.links().metadata(List.of(), false).brokers()) {
+            for (var dir : admin.replicas().logDirs(broker.nodeId())) {
+                for (var topic : dir.topics()) {
+                    for (var each : topic.partitions()) {
+                        var partition = new TopicPartition(topic.name(), each.partitionIndex());
+                        if (!wanted.contains(partition)) continue;
+                        sizes.computeIfAbsent(partition, _ -> new HashMap<>())
+                                .merge(broker.nodeId(), each.partitionSize(), Math::max);
+                    }
+                }
+            }
+        }
+        return sizes;
+    }
+}

@@ -1,0 +1,161 @@
+package moldau.proxy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+import moldau.client.Consumer;
+import moldau.client.Received;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
+import moldau.proxy.JsonSlice.Members;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A consumer of API v2, which lives in this node between the requests of its owner. Only the holder of [#lock] may
+/// use it.
+final class ConsumerInstance {
+    private static final Logger LOG = LoggerFactory.getLogger(ConsumerInstance.class);
+    private static final Duration CLOSING = Duration.ofSeconds(5);
+
+    final ReentrantLock lock = new ReentrantLock(true);
+    final Consumer consumer;
+    final ProxyDialect dialect;
+    /// Brokers authorize the consumer's connections for this address.
+    final String address;
+    volatile long usedNanos = System.nanoTime();
+    /// Whether the group assigns the partitions.
+    boolean isSubscribed;
+
+    private final String group;
+    private final EmbeddedFormat format;
+    private final boolean commitsByItself;
+    private final long timeoutMs;
+    private final ReaderSlots.Slot slot;
+    private boolean hasUncommitted;
+    private boolean isClosed;
+
+    /// @param usual the dialect, unless the request has a setting that only one dialect knows
+    ConsumerInstance(ProxyCall call, Members given, ProxyDialect usual, ReaderSlots slots) {
+        group = call.http().part("group");
+        address = call.address();
+        dialect = given.has("enable.auto.commit") ? ProxyDialect.STRIMZI
+                : given.has("auto.commit.enable") ? ProxyDialect.CONFLUENT : usual;
+        format = EmbeddedFormat.named(given.text("format", "binary"), ProxyError.INVALID_CONSUMER_SETTING);
+        String commits = given.text("enable.auto.commit", given.text("auto.commit.enable", "true"));
+        commitsByItself = commits.equalsIgnoreCase("true");
+        if (!commitsByItself && !commits.equalsIgnoreCase("false")) {
+            throw new ProxyError(ProxyError.INVALID_CONSUMER_SETTING, "automatic commits must be true or false");
+        }
+        timeoutMs = given.number("consumer.request.timeout.ms", 1_000, Integer.MAX_VALUE);
+        String reset = given.text("auto.offset.reset", "latest");
+        // Only these settings are passed on. Others could name files or classes of the node.
+        Map<String, String> settings = call.consumerSettings(Map.of("group.id", group, "group.protocol", "consumer",
+                "auto.offset.reset", reset.replace("smallest", "earliest").replace("largest", "latest"),
+                "isolation.level", given.text("isolation.level", "read_committed"),
+                "fetch.min.bytes", "" + Math.max(1, given.number("fetch.min.bytes", 1, Integer.MAX_VALUE))));
+        slot = slots.take(call.caller().user());
+        try {
+            consumer = Consumer.open(settings);
+        } catch (RuntimeException e) {
+            slot.close();
+            throw e instanceof IllegalArgumentException
+                    ? new ProxyError(ProxyError.INVALID_CONSUMER_SETTING, e.getMessage()) : e;
+        }
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    /// Responds with the next records. If that fails, the consumer goes back to the first of them.
+    void sendRecords(ProxyCall call) throws IOException {
+        EmbeddedFormat accepted = EmbeddedFormat.inHeader(call.http().header("Accept"), ProxyError.WRONG_FORMAT);
+        if (accepted != null && accepted != format) {
+            throw new ProxyError(ProxyError.WRONG_FORMAT, "this consumer needs Accept: " + format.mediaType());
+        }
+        if (!isSubscribed && consumer.assignment().isEmpty()) {
+            throw new ProxyError(ProxyError.WRONG_STATE, "the consumer has no subscription and no assignment");
+        }
+        commitDelivered();
+        var firsts = new HashMap<TopicPartition, Long>();
+        boolean isSent = false;
+        try {
+            List<byte[]> records = collect(call, firsts);
+            ProxyCall.send(call.http(), 200, format.mediaType(), RecordJson.array("", records, ""));
+            isSent = true;
+            hasUncommitted |= !records.isEmpty();
+        } finally {
+            if (!isSent) firsts.forEach(this::goBack);
+        }
+    }
+
+    /// @param firsts gets the first offset that is taken of each partition
+    private List<byte[]> collect(ProxyCall call, Map<TopicPartition, Long> firsts) {
+        long wanted = call.http().number("max_bytes", -1, -1, Long.MAX_VALUE);
+        long bytesMax = wanted <= 0 ? ReaderSlots.PAGE_BYTES : Math.min(wanted, ReaderSlots.PAGE_BYTES);
+        var json = new RecordJson(call, format);
+        var records = new ArrayList<byte[]>();
+        long bytes = 0;
+        for (Duration wait = call.timeout(timeoutMs); bytes < bytesMax; wait = Duration.ZERO) {
+            List<Received> polled = consumer.poll(wait);
+            assert polled.size() <= 1 : polled.size();
+            if (polled.isEmpty()) break;
+            Received record = polled.getFirst();
+            var partition = new TopicPartition(record.topic(), record.partition());
+            firsts.putIfAbsent(partition, record.offset());
+            byte[] written = null;
+            try {
+                written = json.of(record, 0);
+            } catch (ProxyError e) {
+                if (records.isEmpty()) throw e;
+            }
+            if (written == null || !records.isEmpty() && bytes + written.length > bytesMax) {
+                goBack(partition, record.offset());
+                break;
+            }
+            records.add(written);
+            bytes += written.length + 1;
+        }
+        return records;
+    }
+
+    private void goBack(TopicPartition partition, long offset) {
+        if (consumer.assignment().contains(partition)) consumer.seek(partition, offset);
+    }
+
+    /// An automatic commit waits for the owner's next request, which shows that the last response has arrived.
+    void commitDelivered() {
+        if (!commitsByItself || !hasUncommitted) return;
+        try {
+            consumer.commitSync();
+        } catch (Refused e) {
+            if (ProxyError.of(e).status() == 403) throw e;
+            LOG.info("The REST proxy could not commit for group {}, whose records will be read again: {}", group,
+                    e.getMessage());
+        }
+        hasUncommitted = false;
+    }
+
+    /// @param isAsked whether the owner asked for it. Otherwise the owner may have died with the last response, so
+    ///     nothing is committed.
+    void close(boolean isAsked) {
+        if (isClosed) return;
+        isClosed = true;
+        try (slot) {
+            try {
+                if (isAsked) commitDelivered();
+            } finally {
+                consumer.close(CLOSING, GroupMembershipOperation.DEFAULT);
+            }
+        } catch (Refused | Unreachable e) {
+            if (isAsked) throw e;
+            LOG.info("A consumer of the REST proxy could not leave group {}: {}", group, e.getMessage());
+        }
+    }
+}

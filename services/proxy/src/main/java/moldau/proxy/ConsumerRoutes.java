@@ -1,0 +1,304 @@
+package moldau.proxy;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import moldau.client.RebalanceListener;
+import moldau.client.TopicPartition;
+import moldau.client.consumer.OffsetAndMetadata;
+import moldau.http.Call;
+import moldau.http.HttpListener;
+import moldau.proxy.JsonSlice.Members;
+import moldau.registry.json.PlainJson;
+
+/// The consumer instances of API v2, and the requests for them. Each user has names of their own, so nobody can reach
+/// another user's instance.
+final class ConsumerRoutes implements AutoCloseable {
+    private static final String INSTANCE = "/consumers/{group}/instances/{name}";
+    private static final long IDLE_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final int NAME_LENGTH_MAX = 255;
+    private static final int ITEMS_MAX = 10_000;
+
+    private record Name(String user, String group, String instance) {}
+
+    private interface Step {
+        void run(ProxyCall call, Members body, ConsumerInstance instance) throws IOException;
+    }
+
+    private final Map<Name, ConsumerInstance> instances = new ConcurrentHashMap<>();
+    private final ReaderSlots slots;
+    private final ProxyDialect dialect;
+
+    ConsumerRoutes(ReaderSlots slots, ProxyDialect dialect) {
+        this.slots = slots;
+        this.dialect = dialect;
+    }
+
+    void addTo(ProxyRouter router) {
+        router.add("POST", "/consumers/{group}", this::create);
+        add(router, "DELETE", "", this::delete);
+        add(router, "POST", "/subscription", ConsumerRoutes::subscribe);
+        add(router, "GET", "/subscription", ConsumerRoutes::subscription);
+        add(router, "DELETE", "/subscription", ConsumerRoutes::unsubscribe);
+        add(router, "POST", "/assignments", ConsumerRoutes::assign);
+        add(router, "GET", "/assignments", (call, _, instance) -> call.reply(Map.of("partitions",
+                instance.consumer.assignment().stream().sorted().map(ConsumerRoutes::json).toList())));
+        add(router, "GET", "/records", (call, _, instance) -> instance.sendRecords(call));
+        add(router, "GET", "/topics/{topic}", ConsumerRoutes::readTopic);
+        add(router, "POST", "/offsets", ConsumerRoutes::commit);
+        add(router, "GET", "/offsets", ConsumerRoutes::committed);
+        add(router, "POST", "/positions", ConsumerRoutes::seek);
+        add(router, "POST", "/positions/beginning", (call, body, instance) -> seekToEdge(call, body, instance, true));
+        add(router, "POST", "/positions/end", (call, body, instance) -> seekToEdge(call, body, instance, false));
+    }
+
+    private void add(ProxyRouter router, String method, String path, Step step) {
+        router.add(method, INSTANCE + path, call -> {
+            Members body = call.members();
+            ConsumerInstance instance = instances.get(name(call, call.http().part("name")));
+            if (instance == null || !call.mayActFor(instance.address)) throw noInstance();
+            if (!instance.lock.tryLock(ProxyCall.TIMEOUT_MS_MAX + 5_000, TimeUnit.MILLISECONDS)) {
+                throw new ProxyError(ProxyError.UNAVAILABLE, "other requests are using this consumer; try again");
+            }
+            try {
+                if (instance.isClosed()) throw noInstance();
+                step.run(call, body, instance);
+            } finally {
+                instance.usedNanos = System.nanoTime();
+                instance.lock.unlock();
+            }
+        });
+    }
+
+    private static ProxyError noInstance() {
+        return new ProxyError(ProxyError.NO_CONSUMER, "you have no such consumer on this node; a consumer is closed"
+                + " after five minutes without a request");
+    }
+
+    private static Name name(ProxyCall call, String instance) {
+        return new Name(call.caller().user(), call.http().part("group"), instance);
+    }
+
+    private void create(ProxyCall call) throws IOException {
+        Members given = call.members();
+        String id = given.text("name", given.text("id", "consumer-" + HttpListener.random()));
+        if (id.isEmpty() || id.length() > NAME_LENGTH_MAX) {
+            throw new ProxyError(ProxyError.INVALID, "name must have 1 to " + NAME_LENGTH_MAX + " characters");
+        }
+        Name name = name(call, id);
+        instances.compute(name, (_, earlier) -> {
+            if (earlier == null) return new ConsumerInstance(call, given, dialect, slots);
+            throw new ProxyError(ProxyError.NAME_IN_USE, "the group already has a consumer named " + id);
+        });
+        call.reply(PlainJson.object("instance_id", id, "base_uri",
+                origin(call.http()) + "/consumers/" + encoded(name.group) + "/instances/" + encoded(id)));
+    }
+
+    /// The address as the caller sees it. It is only sent back, so the caller's headers can be believed.
+    private static String origin(Call http) {
+        List<String> schemes = http.headerValues("X-Forwarded-Proto");
+        List<String> hosts = http.headerValues("X-Forwarded-Host");
+        return (schemes.isEmpty() ? http.scheme() : schemes.getFirst()) + "://" + (hosts.isEmpty()
+                ? Objects.requireNonNullElse(http.header("Host"), "localhost:" + http.port()) : hosts.getFirst());
+    }
+
+    private static String encoded(String part) {
+        return URLEncoder.encode(part, StandardCharsets.UTF_8).replace("+", "%20");
+    }
+
+    private void delete(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
+        instances.values().remove(instance);
+        instance.close(true);
+        call.http().noContent();
+    }
+
+    private static void subscribe(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
+        if (body.has("topics") && body.has("topic_pattern")) {
+            throw new ProxyError(ProxyError.WRONG_STATE, "give either topics or topic_pattern, not both");
+        }
+        if (!instance.isSubscribed && !instance.consumer.assignment().isEmpty()) {
+            throw new ProxyError(ProxyError.WRONG_STATE, "a consumer with assigned partitions cannot subscribe");
+        }
+        if (body.has("topic_pattern")) {
+            instance.consumer.subscribeMatching(shortText(body.get("topic_pattern")), RebalanceListener.NONE);
+        } else {
+            List<String> topics = items(body.required("topics")).stream().map(ConsumerRoutes::shortText).toList();
+            if (topics.isEmpty()) throw new ProxyError(ProxyError.INVALID, "the array topics is empty");
+            instance.consumer.subscribe(topics);
+        }
+        instance.isSubscribed = true;
+        call.http().noContent();
+    }
+
+    private static void subscription(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
+        Map<String, List<Integer>> held = instance.consumer.assignment().stream().sorted()
+                .collect(Collectors.groupingBy(TopicPartition::topic,
+                        Collectors.mapping(TopicPartition::partition, Collectors.toList())));
+        List<?> partitions = held.keySet().stream().map(topic -> Map.of(topic, held.get(topic))).toList();
+        call.reply(PlainJson.object("topics", instance.consumer.topics(),
+                "partitions", instance.dialect == ProxyDialect.STRIMZI ? partitions : null));
+    }
+
+    private static void unsubscribe(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
+        instance.commitDelivered();
+        instance.consumer.unsubscribe();
+        instance.isSubscribed = false;
+        call.http().noContent();
+    }
+
+    private static void assign(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
+        if (instance.isSubscribed) {
+            throw new ProxyError(ProxyError.WRONG_STATE, "a consumer with a subscription gets its partitions from"
+                    + " the group");
+        }
+        List<TopicPartition> partitions = partitions(body);
+        instance.commitDelivered();
+        instance.consumer.assign(partitions);
+        call.http().noContent();
+    }
+
+    /// In API v1, the first read subscribes.
+    private static void readTopic(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
+        if (!instance.isSubscribed && instance.consumer.assignment().isEmpty()) {
+            instance.consumer.subscribe(List.of(MetadataRoutes.topic(call).name()));
+            instance.isSubscribed = true;
+        } else if (!instance.consumer.topics().equals(List.of(call.topic()))) {
+            throw new ProxyError(ProxyError.ALREADY_SUBSCRIBED, "this consumer already reads another topic");
+        }
+        instance.sendRecords(call);
+    }
+
+    private static void commit(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
+        var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
+        for (JsonSlice item : items(body.get("offsets"))) {
+            Members each = item.members();
+            long offset = each.requiredNumber("offset", Long.MAX_VALUE - 1);
+            offsets.put(partition(each), new OffsetAndMetadata(
+                    instance.dialect == ProxyDialect.CONFLUENT ? offset + 1 : offset, each.text("metadata", "")));
+        }
+        if (!body.has("offsets")) {
+            // A misspelled field must not commit more than the caller meant.
+            if (!body.all().isEmpty()) body.required("offsets");
+            offsets.putAll(instance.consumer.positions());
+        }
+        if (!offsets.isEmpty()) instance.consumer.commitOffsets(offsets);
+        if (instance.dialect == ProxyDialect.STRIMZI) call.http().noContent();
+        else call.reply(offsets.keySet().stream().sorted()
+                .map(each -> json(each, "committed", offsets.get(each).offset())).toList());
+    }
+
+    private static void committed(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
+        var all = instance.consumer.committed();
+        call.reply(Map.of("offsets", partitions(body).stream().filter(all::containsKey).map(each -> {
+            Map<String, Object> json = json(each, "offset", all.get(each).offset());
+            json.put("metadata", all.get(each).metadata());
+            return json;
+        }).toList()));
+    }
+
+    private static void seek(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
+        var offsets = new HashMap<TopicPartition, Long>();
+        for (JsonSlice item : items(body.required("offsets"))) {
+            Members each = item.members();
+            offsets.put(partition(each), each.requiredNumber("offset", Long.MAX_VALUE));
+        }
+        checkAssigned(instance, offsets.keySet());
+        offsets.forEach(instance.consumer::seek);
+        call.http().noContent();
+    }
+
+    private static void seekToEdge(ProxyCall call, Members body, ConsumerInstance instance, boolean isBeginning)
+            throws IOException {
+        List<TopicPartition> partitions = partitions(body);
+        checkAssigned(instance, Set.copyOf(partitions));
+        // The end is looked up now, so that a record written after this request is not skipped.
+        (isBeginning ? instance.consumer.beginningOffsets(partitions) : instance.consumer.endOffsets(partitions))
+                .forEach(instance.consumer::seek);
+        call.http().noContent();
+    }
+
+    private static void checkAssigned(ConsumerInstance instance, Set<TopicPartition> partitions) {
+        Set<TopicPartition> assigned = instance.consumer.assignment();
+        for (TopicPartition each : partitions) {
+            if (assigned.contains(each)) continue;
+            throw new ProxyError(instance.dialect == ProxyDialect.STRIMZI ? ProxyError.NOT_FOUND
+                    : ProxyError.WRONG_STATE, each + " is not assigned to this consumer");
+        }
+    }
+
+    private static List<JsonSlice> items(JsonSlice array) {
+        var items = new ArrayList<JsonSlice>();
+        array.eachItem(each -> {
+            if (items.size() == ITEMS_MAX) {
+                throw new ProxyError(ProxyError.TOO_LARGE, "a list may have at most " + ITEMS_MAX + " entries");
+            }
+            items.add(each);
+        });
+        return items;
+    }
+
+    /// The consumer keeps names after the request, so their length is limited.
+    private static String shortText(JsonSlice value) {
+        String text = value.string();
+        if (!text.isEmpty() && text.length() <= NAME_LENGTH_MAX) return text;
+        throw new ProxyError(ProxyError.INVALID, "a topic or pattern must have 1 to " + NAME_LENGTH_MAX
+                + " characters");
+    }
+
+    private static List<TopicPartition> partitions(Members body) {
+        return items(body.required("partitions")).stream().map(each -> partition(each.members())).toList();
+    }
+
+    private static TopicPartition partition(Members item) {
+        return new TopicPartition(shortText(item.required("topic")),
+                (int) item.requiredNumber("partition", Integer.MAX_VALUE));
+    }
+
+    private static Map<String, Object> json(TopicPartition partition) {
+        return json(partition, "offset", null);
+    }
+
+    private static Map<String, Object> json(TopicPartition partition, String name, Long offset) {
+        return PlainJson.object("topic", partition.topic(), "partition", partition.partition(), name, offset);
+    }
+
+    void closeIdle() {
+        for (ConsumerInstance each : instances.values()) {
+            if (System.nanoTime() - each.usedNanos > IDLE_NANOS && each.lock.tryLock()) closeLocked(each);
+        }
+    }
+
+    private void closeLocked(ConsumerInstance instance) {
+        try {
+            instances.values().remove(instance);
+            instance.close(false);
+        } finally {
+            instance.lock.unlock();
+        }
+    }
+
+    /// Closes all instances at the same time, because each may wait for its group.
+    @Override
+    public void close() {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (ConsumerInstance each : instances.values()) {
+                threads.execute(() -> {
+                    each.consumer.wakeup();
+                    each.lock.lock();
+                    closeLocked(each);
+                });
+            }
+        }
+    }
+}

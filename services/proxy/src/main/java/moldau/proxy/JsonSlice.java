@@ -1,0 +1,204 @@
+package moldau.proxy;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
+
+/// One valid JSON value inside a body. No tree is built, because a tree can be forty times as large as its text, and
+/// because a record must keep its numbers exactly as they were written.
+record JsonSlice(byte[] body, int from, int to) {
+    static final JsonSlice NULL = new JsonSlice("null".getBytes(StandardCharsets.UTF_8), 0, 4);
+
+    private static final JsonFactory JSON = new JsonFactory();
+    private static final int FIELDS_MAX = 100;
+
+    /// The fields of an object in a request. A field that is null counts as missing.
+    record Members(Map<String, JsonSlice> all) {
+        JsonSlice get(String name) {
+            return all.getOrDefault(name, NULL);
+        }
+
+        boolean has(String name) {
+            return !get(name).isNull();
+        }
+
+        JsonSlice required(String name) {
+            if (has(name)) return get(name);
+            throw new ProxyError(ProxyError.INVALID, "the field " + name + " is missing");
+        }
+
+        /// Clients write settings both with and without quotes, so a number or a boolean gives its text.
+        String text(String name, String otherwise) {
+            if (!has(name)) return otherwise;
+            return get(name).isString() ? get(name).string() : get(name).toString();
+        }
+
+        long number(String name, long otherwise, long most) {
+            if (!has(name)) return otherwise;
+            try {
+                long number = Long.parseLong(text(name, ""));
+                if (number >= 0 && number <= most) return number;
+            } catch (NumberFormatException _) {
+                // The message below covers this too.
+            }
+            throw new ProxyError(ProxyError.INVALID, name + " must be an integer from 0 to " + most);
+        }
+
+        long requiredNumber(String name, long most) {
+            required(name);
+            return number(name, 0, most);
+        }
+    }
+
+    /// Passes on each value of a body in UTF-8 with the number of its first line. Each must begin on a new line.
+    static void eachLine(byte[] body, ObjIntConsumer<JsonSlice> taker) {
+        // The parser would take a zero byte at the start for a sign of another encoding.
+        for (int i = 0; i < Math.min(4, body.length); i++) {
+            if (body[i] == 0 || i == 0 && body[i] < 0) throw malformed(1, "it does not begin with a JSON value");
+        }
+        var whole = new JsonSlice(body, 0, body.length);
+        int line = 0;
+        try (JsonParser parser = whole.parser()) {
+            for (int lastEnd = -1; parser.nextToken() != null; line = 0) {
+                line = parser.currentTokenLocation().getLineNr();
+                JsonSlice value = whole.current(parser);
+                if (lastEnd >= 0 && !hasLineBreak(body, lastEnd, value.from)) {
+                    throw malformed(line, "a second value begins on the same line (curl needs --data-binary)");
+                }
+                lastEnd = value.to;
+                taker.accept(value, line);
+            }
+        } catch (JacksonException e) {
+            int found = e.getLocation() == null ? line : e.getLocation().getLineNr();
+            // The parser's advice in brackets or after a colon is for programmers who configure the parser.
+            String why = e.getOriginalMessage()
+                    .replaceFirst("(?s)(: enable `| \\((start marker|not recog|for )).*", "");
+            throw malformed(line > 0 ? line : found, why + (found > line && line > 0 ? " in line " + found : ""));
+        }
+    }
+
+    private static boolean hasLineBreak(byte[] body, int from, int to) {
+        for (int i = from; i < to; i++) if (body[i] == '\n' || body[i] == '\r') return true;
+        return false;
+    }
+
+    private static ProxyError malformed(int line, String why) {
+        return new ProxyError(ProxyError.BAD_REQUEST, "line " + line + " is not valid JSON: " + why);
+    }
+
+    /// @throws ProxyError unless the bytes are exactly one value
+    static JsonSlice of(byte[] body) {
+        var found = new JsonSlice[1];
+        eachLine(body, (value, line) -> {
+            if (found[0] != null) throw malformed(line, "only one value is expected");
+            found[0] = value;
+        });
+        if (found[0] == null) throw new ProxyError(ProxyError.INVALID, "the body is empty");
+        return found[0];
+    }
+
+    private JsonParser parser() {
+        return JSON.createParser(ObjectReadContext.empty(), body, from, to - from);
+    }
+
+    /// Reads to the end of the value at which the parser stands.
+    private JsonSlice current(JsonParser parser) {
+        int start = from + (int) parser.currentTokenLocation().getByteOffset();
+        if (!parser.currentToken().isStructStart() && parser.currentToken() != JsonToken.VALUE_STRING) {
+            return new JsonSlice(body, start, start + parser.getStringLength());
+        }
+        parser.skipChildren().finishToken();
+        return new JsonSlice(body, start, from + (int) parser.currentLocation().getByteOffset());
+    }
+
+    boolean isNull() {
+        return body[from] == 'n';
+    }
+
+    boolean isString() {
+        return body[from] == '"';
+    }
+
+    boolean isArray() {
+        return body[from] == '[';
+    }
+
+    /// Whether it is an array whose first item is an object.
+    boolean isArrayOfObjects() {
+        if (!isArray()) return false;
+        int first = from + 1;
+        while (Character.isWhitespace(body[first])) first++;
+        return body[first] == '{';
+    }
+
+    String string() {
+        if (!isString()) throw unexpected("a string");
+        try (JsonParser parser = parser()) {
+            parser.nextToken();
+            return parser.getString();
+        }
+    }
+
+    Members members() {
+        if (body[from] != '{') throw unexpected("an object");
+        var all = new HashMap<String, JsonSlice>();
+        try (JsonParser parser = parser()) {
+            parser.nextToken();
+            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+                parser.nextToken();
+                all.put(name, current(parser));
+                if (all.size() > FIELDS_MAX) throw unexpected("an object with at most " + FIELDS_MAX + " fields");
+            }
+        }
+        return new Members(all);
+    }
+
+    /// One field of an object of any size; [#NULL] if there is no such field.
+    JsonSlice field(String wanted) {
+        try (JsonParser parser = parser()) {
+            if (parser.nextToken() != JsonToken.START_OBJECT) return NULL;
+            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
+                parser.nextToken();
+                JsonSlice value = current(parser);
+                if (name.equals(wanted)) return value;
+            }
+        }
+        return NULL;
+    }
+
+    /// Null counts as an empty array.
+    void eachItem(Consumer<JsonSlice> taker) {
+        if (isNull()) return;
+        if (!isArray()) throw unexpected("an array");
+        try (JsonParser parser = parser()) {
+            parser.nextToken();
+            while (parser.nextToken() != JsonToken.END_ARRAY) taker.accept(current(parser));
+        }
+    }
+
+    private ProxyError unexpected(String what) {
+        return new ProxyError(ProxyError.INVALID, "expected " + what + ", not "
+                + new JsonSlice(body, from, Math.min(to, from + 40)));
+    }
+
+    int length() {
+        return to - from;
+    }
+
+    byte[] bytes() {
+        return Arrays.copyOfRange(body, from, to);
+    }
+
+    @Override
+    public String toString() {
+        return new String(body, from, to - from, StandardCharsets.UTF_8);
+    }
+}

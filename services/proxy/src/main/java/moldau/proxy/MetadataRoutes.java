@@ -1,0 +1,95 @@
+package moldau.proxy;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.registry.json.PlainJson;
+import moldau.wire.Errors;
+import moldau.wire.message.MetadataResponse;
+
+/// The requests that describe brokers, topics and partitions.
+final class MetadataRoutes {
+    private MetadataRoutes() {}
+
+    static void brokers(ProxyCall call) throws IOException {
+        call.reply(Map.of("brokers",
+                call.caller().admin().describeCluster().brokers().stream().map(each -> each.brokerId()).toList()));
+    }
+
+    static void clusters(ProxyCall call, String clusterId) throws IOException {
+        call.reply(PlainJson.object("kind", "KafkaClusterList",
+                "data", List.of(PlainJson.object("kind", "KafkaCluster", "cluster_id", clusterId))));
+    }
+
+    static void topics(ProxyCall call) throws IOException {
+        call.reply(call.caller().admin().topics().stream().filter(each -> !each.isInternal())
+                .map(MetadataResponse.Topic::name).toList());
+    }
+
+    static void describeTopic(ProxyCall call) throws IOException {
+        List<Object> partitions = partitions(call);
+        Map<String, String> configs = new TreeMap<>();
+        try {
+            for (var each : call.caller().admin().configs(Admin.TOPIC, call.topic(), null)) {
+                configs.put(each.name(), each.value());
+            }
+        } catch (Refused e) {
+            // A caller without DescribeConfigs still sees the partitions.
+            if (e.code() != Errors.TOPIC_AUTHORIZATION_FAILED) throw e;
+            configs = null;
+        }
+        call.reply(PlainJson.object("name", call.topic(), "configs", configs, "partitions", partitions));
+    }
+
+    static void describePartitions(ProxyCall call) throws IOException {
+        call.reply(partitions(call));
+    }
+
+    static void describePartition(ProxyCall call) throws IOException {
+        call.reply(json(partition(call, call.partition())));
+    }
+
+    static void offsets(ProxyCall call) throws IOException {
+        var partition = new TopicPartition(call.topic(), partition(call, call.partition()).partitionIndex());
+        Admin admin = call.caller().admin();
+        call.reply(PlainJson.object(
+                "beginning_offset", admin.offsets(List.of(partition), Admin.EARLIEST).get(partition),
+                "end_offset", admin.offsets(List.of(partition), Admin.LATEST).get(partition)));
+    }
+
+    static MetadataResponse.Topic topic(ProxyCall call) {
+        return topic(call, call.topic());
+    }
+
+    static MetadataResponse.Topic topic(ProxyCall call, String name) {
+        MetadataResponse.Topic topic = call.caller().admin().topic(name);
+        if (topic != null) return topic;
+        throw new ProxyError(ProxyError.NO_TOPIC, "the topic " + name + " does not exist");
+    }
+
+    static MetadataResponse.Partition partition(ProxyCall call, int index) {
+        for (var each : topic(call).partitions()) if (each.partitionIndex() == index) return each;
+        throw noPartition(call, index);
+    }
+
+    static ProxyError noPartition(ProxyCall call, int index) {
+        return new ProxyError(ProxyError.NO_PARTITION, "the topic " + call.topic() + " has no partition " + index);
+    }
+
+    private static List<Object> partitions(ProxyCall call) {
+        return topic(call).partitions().stream()
+                .sorted(Comparator.comparingInt(MetadataResponse.Partition::partitionIndex))
+                .map(MetadataRoutes::json).toList();
+    }
+
+    private static Object json(MetadataResponse.Partition partition) {
+        return PlainJson.object("partition", partition.partitionIndex(), "leader", partition.leaderId(),
+                "replicas", partition.replicaNodes().stream().map(id -> PlainJson.object("broker", id,
+                        "leader", id == partition.leaderId(), "in_sync", partition.isrNodes().contains(id))).toList());
+    }
+}

@@ -1,0 +1,116 @@
+package moldau.proxy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import moldau.http.Call;
+import moldau.http.Callers;
+import moldau.registry.json.PlainJson;
+
+/// A request of an authenticated caller.
+record ProxyCall(Call http, ProxyCaller caller, Callers addresses, BodyBudget.Charge charge) {
+    static final String JSON = "application/json";
+    static final String V2 = "application/vnd.kafka.v2+json";
+    static final int READ_BYTES = 16 << 10;
+    static final long TIMEOUT_MS_MAX = 30_000;
+
+    private static final Duration BODY_TIME_MAX = Duration.ofMinutes(1);
+
+    String topic() {
+        return http.part("topic");
+    }
+
+    /// The partition in the path.
+    int partition() {
+        String text = http.part("partition");
+        if (text.matches("\\d{1,9}")) return Integer.parseInt(text);
+        throw new ProxyError(ProxyError.NO_PARTITION, "'" + text + "' is not the number of a partition");
+    }
+
+    String address() {
+        return addresses.address(http);
+    }
+
+    /// Whether the caller may use a consumer that brokers authorize for this address.
+    boolean mayActFor(String address) {
+        return address.equals(address()) || !addresses.addressesMatter();
+    }
+
+    Map<String, String> consumerSettings(Map<String, String> more) {
+        return caller.consumerSettings(address(), more);
+    }
+
+    /// How long the caller wants to wait for records. A longer wait is cut, because the caller simply asks again.
+    Duration timeout(long otherwiseMs) {
+        return Duration.ofMillis(Math.min(TIMEOUT_MS_MAX, http.number("timeout", otherwiseMs, 0, Long.MAX_VALUE)));
+    }
+
+    /// The media type of the body, without parameters; empty if the request names none.
+    String mediaType() {
+        String header = http.header("Content-Type");
+        return header == null ? "" : header.split(";", -1)[0].strip().toLowerCase(Locale.ROOT);
+    }
+
+    InputStream input() {
+        String encoding = http.header("Content-Encoding");
+        if (encoding == null || encoding.equalsIgnoreCase("identity")) return http.input();
+        throw new ProxyError(ProxyError.WRONG_MEDIA_TYPE, "the body must not be compressed");
+    }
+
+    /// Reads the whole body, once.
+    byte[] bytes() throws IOException {
+        if (http.length() > BodyBudget.BODY_BYTES_MAX) throw tooLarge();
+        long beganNanos = System.nanoTime();
+        InputStream in = input();
+        var body = new ByteArrayOutputStream();
+        byte[] piece = new byte[http.length() < 0 ? READ_BYTES : Math.clamp(http.length(), 1, READ_BYTES)];
+        for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
+            if (body.size() + count > BodyBudget.BODY_BYTES_MAX) throw tooLarge();
+            checkPace(beganNanos);
+            charge.add((long) count * BodyBudget.COPIES);
+            body.write(piece, 0, count);
+        }
+        return body.toByteArray();
+    }
+
+    /// A sender must not hold its part of the budget for ever.
+    static void checkPace(long beganNanos) {
+        if (System.nanoTime() - beganNanos > BODY_TIME_MAX.toNanos()) {
+            throw new ProxyError(408, "the data did not arrive within a minute");
+        }
+    }
+
+    static ProxyError tooLarge() {
+        return new ProxyError(ProxyError.TOO_LARGE, "the body is larger than " + BodyBudget.BODY_BYTES_MAX
+                + " bytes; send it in several requests");
+    }
+
+    /// Reads the body as one object. An empty body has no fields.
+    JsonSlice.Members members() throws IOException {
+        byte[] body = bytes();
+        JsonSlice value = body.length == 0 ? JsonSlice.NULL : JsonSlice.of(BodyText.asUtf8(body));
+        return value.isNull() ? new JsonSlice.Members(Map.of()) : value.members();
+    }
+
+    void reply(Object value) throws IOException {
+        reply(http, 200, value);
+    }
+
+    static void reply(Call http, int status, Object value) throws IOException {
+        send(http, status, responseType(http), (PlainJson.write(value) + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    static void send(Call http, int status, String type, byte[] body) throws IOException {
+        http.with("Cache-Control", "no-store").send(status, type, body);
+    }
+
+    /// Callers that use the proxy's own media types get one back.
+    static String responseType(Call http) {
+        String named = http.header("Accept") + " " + http.header("Content-Type");
+        return !named.contains("vnd.kafka") ? JSON : named.contains("v1+json") ? V2.replace("v2", "v1") : V2;
+    }
+}

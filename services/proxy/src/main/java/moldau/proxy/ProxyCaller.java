@@ -1,0 +1,100 @@
+package moldau.proxy;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import moldau.client.Admin;
+import moldau.client.Producer;
+import moldau.http.CallerClients;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rule.RegistryError;
+
+/// The clients that the requests of one user share: one producer and one admin client.
+final class ProxyCaller implements AutoCloseable {
+    static final int BATCH_BYTES = 16 << 10;
+    static final int BUFFER_BYTES = BodyBudget.BODY_BYTES_MAX + (1 << 20);
+    /// The producer gives a record up after this time, so that it is not sent long after the caller saw a failure.
+    static final Duration DELIVERY = Duration.ofSeconds(30);
+
+    /// Quotas for a client id can name the proxy by this one.
+    private static final String CLIENT_ID = "rest-proxy";
+    private static final long SCHEMA_TRUST_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final int SUBJECTS_MAX = 100;
+
+    /// @param schema null if the subject does not exist
+    private record Latest(RegisteredSchema schema, long atNanos) {}
+
+    private final String user;
+    private final CallerClients cluster;
+    private final Function<String, CallerClients> atAddress;
+    private final Map<String, Latest> latest = new ConcurrentHashMap<>();
+    private Producer producer;
+    private boolean isClosed;
+
+    /// @param user empty for an unauthenticated caller
+    /// @param atAddress gives the cluster as the same user sees it from an address
+    ProxyCaller(String user, CallerClients cluster, Function<String, CallerClients> atAddress) {
+        this.user = user;
+        this.cluster = cluster;
+        this.atAddress = atAddress;
+    }
+
+    String user() {
+        return user;
+    }
+
+    Admin admin() {
+        return cluster.admin();
+    }
+
+    RegistryClient schemas() {
+        return cluster.schemas();
+    }
+
+    /// The latest version of a subject, as it was at most a second ago; null if there is no such subject.
+    RegisteredSchema latestSchema(String subject) {
+        Latest known = latest.get(subject);
+        if (known != null && System.nanoTime() - known.atNanos < SCHEMA_TRUST_NANOS) return known.schema;
+        RegisteredSchema schema = null;
+        try {
+            schema = RegisteredSchema.ofVersion(schemas(), subject, RegistryClient.LATEST);
+        } catch (RegistryError e) {
+            if (e.status() != RegistryError.NO_PATH) throw e;
+        }
+        if (latest.size() >= SUBJECTS_MAX) latest.clear();
+        latest.put(subject, new Latest(schema, System.nanoTime()));
+        return schema;
+    }
+
+    synchronized Producer producer() {
+        if (isClosed) throw new ProxyError(ProxyError.UNAVAILABLE, "the node is shutting down");
+        if (producer != null) return producer;
+        return producer = Producer.open(settings(cluster, Map.of("acks", "all", "enable.idempotence", "true",
+                "batch.size", "" + BATCH_BYTES, "buffer.memory", "" + BUFFER_BYTES,
+                "max.request.size", "" + BUFFER_BYTES, "max.block.ms", "15000", "request.timeout.ms", "20000",
+                "delivery.timeout.ms", "" + DELIVERY.toMillis())));
+    }
+
+    /// A consumer can outlive the ACLs under which addresses did not matter, so it always names the real address.
+    Map<String, String> consumerSettings(String address, Map<String, String> more) {
+        var own = new HashMap<>(ReaderSlots.SMALL_CONSUMER);
+        own.putAll(more);
+        return settings(atAddress.apply(address), own);
+    }
+
+    private static Map<String, String> settings(CallerClients cluster, Map<String, String> more) {
+        var settings = new HashMap<>(more);
+        settings.putAll(cluster.connection());
+        settings.put("client.id", CLIENT_ID);
+        return settings;
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        if (producer != null) producer.close(Duration.ZERO);
+        cluster.close();
+    }
+}

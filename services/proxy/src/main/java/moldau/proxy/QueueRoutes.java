@@ -1,0 +1,226 @@
+package moldau.proxy;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.function.Predicate;
+import moldau.client.consumer.AcknowledgeType;
+import moldau.http.HttpListener;
+import moldau.proxy.JsonSlice.Members;
+import moldau.proxy.QueueMember.Place;
+import moldau.proxy.QueueMember.Purpose;
+import moldau.registry.json.PlainJson;
+
+/// Take and acknowledge on a share group. Brokers lock records for one member, so each take borrows a member, and its
+/// receipt finds that member again. A member that a request is using belongs to that request alone.
+final class QueueRoutes implements AutoCloseable {
+    private static final int RECORDS_MAX = 500;
+    /// The group assigns partitions to an idle member too, so it must not stay for long.
+    private static final Duration IDLE = Duration.ofSeconds(10);
+
+    /// @param isIdle whether the member holds no records
+    private record Parked(QueueMember member, boolean isIdle, long untilNanos) {}
+
+    private final ReaderSlots slots;
+    /// By receipt, the oldest first. The receipt of an idle member was given to nobody.
+    private final Map<String, Parked> parked = new LinkedHashMap<>();
+    /// The receipts whose members a request has borrowed.
+    private final Set<String> inUse = new HashSet<>();
+    private volatile boolean isClosed;
+
+    QueueRoutes(ReaderSlots slots) {
+        this.slots = slots;
+    }
+
+    void addTo(ProxyRouter router) {
+        router.add("POST", "/queues/{group}/take", this::take);
+        for (AcknowledgeType each : AcknowledgeType.values()) {
+            String action = each == AcknowledgeType.ACCEPT ? "acknowledge" : each.name().toLowerCase(Locale.ROOT);
+            router.add("POST", "/queues/{group}/" + action, call -> acknowledge(call, each));
+        }
+    }
+
+    private void take(ProxyCall call) throws IOException {
+        call.bytes();
+        String topic = call.http().query("topic", "");
+        if (topic.isEmpty()) throw new ProxyError(ProxyError.BAD_REQUEST, "name the topic with ?topic=");
+        var purpose = new Purpose(call.caller().user(), call.address(), call.http().part("group"), topic,
+                (int) call.http().number("limit", 1, 1, RECORDS_MAX));
+        Duration timeout = call.timeout(10_000);
+        RecordJson json = RecordJson.asQueried(call);
+        QueueMember member = borrowIdle(purpose);
+        if (member == null) {
+            MetadataRoutes.topic(call, topic);
+            member = new QueueMember(call, purpose, slots, this::checkOpen);
+        }
+        OutputStream out;
+        List<PackedJob> jobs;
+        try {
+            jobs = member.take(timeout);
+            out = new BufferedOutputStream(call.http().stream(ProxyCall.JSON), ProxyCall.READ_BYTES);
+            write(jobs, json, out);
+        } catch (IOException | RuntimeException e) {
+            member.close();
+            throw e;
+        }
+        String receipt = HttpListener.random();
+        String end = jobs.isEmpty() ? "" : ",\"receipt\":\"" + receipt + "\",\"lock_ms\":" + member.lockMs();
+        // The acknowledgement can arrive before sending the receipt returns.
+        park(receipt, member);
+        try (out) {
+            out.write((end + "}\n").getBytes(StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            Parked unsent = remove(receipt);
+            if (unsent != null) unsent.member.close();
+            throw e;
+        }
+    }
+
+    /// Writes the response up to its receipt. Only one job at a time is in memory without its compression.
+    private static void write(List<PackedJob> jobs, RecordJson json, OutputStream out) throws IOException {
+        out.write("{\"records\":[".getBytes(StandardCharsets.UTF_8));
+        try (var unpacker = new PackedJob.Unpacker()) {
+            for (int i = 0; i < jobs.size(); i++) {
+                if (i > 0) out.write(',');
+                out.write(json.ofJob(unpacker.record(jobs.get(i)), jobs.get(i).deliveries()));
+            }
+        }
+        out.write(']');
+    }
+
+    private void checkOpen() {
+        if (isClosed) throw new ProxyError(ProxyError.UNAVAILABLE, "the node is shutting down");
+    }
+
+    /// The member that has waited longest is taken, so that the partitions of all members get their turn.
+    private synchronized QueueMember borrowIdle(Purpose purpose) {
+        for (var each : parked.entrySet()) {
+            Parked found = each.getValue();
+            if (found.isIdle && found.member.purpose.equals(purpose)) return remove(each.getKey()).member;
+        }
+        return null;
+    }
+
+    private void acknowledge(ProxyCall call, AcknowledgeType action) throws IOException, InterruptedException {
+        Members body = call.members();
+        String receipt = body.required("receipt").string();
+        QueueMember member = borrow(call, receipt);
+        int remaining;
+        try {
+            remaining = acknowledge(member, receipt, body, action);
+        } finally {
+            endUse(receipt);
+        }
+        call.reply(PlainJson.object("remaining", remaining));
+    }
+
+    /// @return how many records the receipt still holds
+    private int acknowledge(QueueMember member, String receipt, Members body, AcknowledgeType action) {
+        var actions = new HashMap<Place, AcknowledgeType>();
+        try {
+            for (Place each : places(body, member.held(), action)) actions.put(each, action);
+        } catch (RuntimeException e) {
+            park(receipt, member);
+            throw e;
+        }
+        try {
+            member.acknowledge(actions);
+        } catch (RuntimeException e) {
+            member.close();
+            throw e;
+        }
+        int remaining = member.held().size();
+        park(receipt, member);
+        return remaining;
+    }
+
+    private static List<Place> places(Members body, Set<Place> held, AcknowledgeType action) {
+        for (String name : body.all().keySet()) {
+            // A misspelled field must not acknowledge more than the caller meant.
+            if (name.equals("receipt") || name.equals("records") || name.equals("lock_ms")) continue;
+            throw new ProxyError(ProxyError.INVALID, "the body may have the fields receipt and records, not " + name);
+        }
+        if (!body.has("records")) return List.copyOf(held);
+        var places = new HashSet<Place>();
+        body.get("records").eachItem(each -> {
+            Members record = each.members();
+            var place = new Place((int) record.requiredNumber("partition", Integer.MAX_VALUE),
+                    record.requiredNumber("offset", Long.MAX_VALUE));
+            if (!held.contains(place)) {
+                throw new ProxyError(ProxyError.CONFLICT, "the receipt does not hold offset " + place.offset()
+                        + " of partition " + place.partition());
+            }
+            places.add(place);
+        });
+        if (action == AcknowledgeType.RENEW && !places.equals(held)) {
+            throw new ProxyError(ProxyError.INVALID, "a renewal applies to all records of the receipt");
+        }
+        return List.copyOf(places);
+    }
+
+    /// Waits while another request with the same receipt has the member.
+    private synchronized QueueMember borrow(ProxyCall call, String receipt) throws InterruptedException {
+        while (inUse.contains(receipt)) wait();
+        Parked found = parked.get(receipt);
+        Purpose purpose = found == null || found.isIdle ? null : found.member.purpose;
+        if (purpose == null || !purpose.user().equals(call.caller().user()) || !call.mayActFor(purpose.address())
+                || !purpose.group().equals(call.http().part("group"))) {
+            throw new ProxyError(ProxyError.NOT_FOUND, "this node holds no records for that receipt: they were"
+                    + " acknowledged, or their lock has expired and they will be delivered again");
+        }
+        inUse.add(receipt);
+        return remove(receipt).member;
+    }
+
+    private synchronized void endUse(String receipt) {
+        inUse.remove(receipt);
+        notifyAll();
+    }
+
+    private synchronized Parked remove(String receipt) {
+        return parked.remove(receipt);
+    }
+
+    private void park(String receipt, QueueMember member) {
+        boolean isIdle = member.held().isEmpty();
+        long untilNanos = System.nanoTime() + (isIdle ? IDLE : Duration.ofMillis(member.lockMs())).toNanos();
+        synchronized (this) {
+            if (!isClosed) {
+                parked.put(receipt, new Parked(member, isIdle, untilNanos));
+                return;
+            }
+        }
+        member.close();
+    }
+
+    void closeIdle() {
+        closeIf(each -> System.nanoTime() - each.untilNanos > 0);
+    }
+
+    private void closeIf(Predicate<Parked> isDue) {
+        var due = new ArrayList<Parked>();
+        synchronized (this) {
+            parked.values().removeIf(each -> isDue.test(each) && due.add(each));
+        }
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (Parked each : due) threads.execute(each.member::close);
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        closeIf(_ -> true);
+    }
+}

@@ -1,0 +1,148 @@
+package moldau.proxy;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import moldau.client.Received;
+import moldau.registry.record.Decoded;
+import moldau.registry.record.RecordDecoder;
+import moldau.registry.rule.RegistryError;
+import moldau.wire.batch.Header;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+
+/// Writes a record as one line of JSON. For one thread.
+final class RecordJson {
+    private static final JsonFactory JSON = new JsonFactory();
+
+    private final EmbeddedFormat format;
+    private final RecordDecoder decoder;
+
+    /// @param format null to choose the best form for each key and value, and to name it if it is not JSON
+    RecordJson(ProxyCall call, EmbeddedFormat format) {
+        this.format = format;
+        this.decoder = new RecordDecoder(call.caller().schemas());
+    }
+
+    /// The format that the query of a plain read asks for.
+    static RecordJson asQueried(ProxyCall call) {
+        String name = call.http().query("format", null);
+        return new RecordJson(call, name == null ? null : EmbeddedFormat.named(name, ProxyError.BAD_REQUEST));
+    }
+
+    /// The record as a condition should see it.
+    Received searchable(Received record) {
+        return RecordDecoder.searchable(record, answered(decoder.key(record)), answered(decoder.value(record)));
+    }
+
+    /// @param deliveries how often a queue has delivered the record; 0 if it does not come from a queue
+    /// @throws ProxyError if the record does not have the format that was asked for
+    byte[] of(Received record, int deliveries) {
+        return write(record, deliveries, format, null);
+    }
+
+    /// As [#of], but a record that cannot be written so comes in Base64, with the reason. A refusal would count as a
+    /// delivery of every job that was taken with it, and after a few the queue would give them up unseen.
+    byte[] ofJob(Received record, int deliveries) {
+        try {
+            return of(record, deliveries);
+        } catch (ProxyError | RegistryError e) {
+            return write(record, deliveries, EmbeddedFormat.BINARY, e.getMessage());
+        }
+    }
+
+    private byte[] write(Received record, int deliveries, EmbeddedFormat wanted, String error) {
+        var out = new ByteArrayOutputStream();
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
+            json.writeStartObject().writeStringProperty("topic", record.topic())
+                    .writeNumberProperty("partition", record.partition())
+                    .writeNumberProperty("offset", record.offset())
+                    .writeNumberProperty("timestamp", record.timestampMs());
+            if (deliveries > 0) json.writeNumberProperty("delivery_count", deliveries);
+            if (error != null) json.writeStringProperty("error", error);
+            part(json, record, true, wanted);
+            part(json, record, false, wanted);
+            if (!record.headers().isEmpty()) headers(json, record.headers());
+            json.writeEndObject();
+        }
+        return out.toByteArray();
+    }
+
+    /// Joins records to an array, with a text before and behind it.
+    static byte[] array(String before, List<byte[]> records, String behind) {
+        var out = new ByteArrayOutputStream(records.stream().mapToInt(each -> each.length + 1).sum() + 256);
+        out.writeBytes((before + "[").getBytes(StandardCharsets.UTF_8));
+        for (int i = 0; i < records.size(); i++) {
+            if (i > 0) out.write(',');
+            out.writeBytes(records.get(i));
+        }
+        out.writeBytes(("]" + behind + "\n").getBytes(StandardCharsets.UTF_8));
+        return out.toByteArray();
+    }
+
+    private void part(JsonGenerator json, Received record, boolean isKey, EmbeddedFormat wanted) {
+        String name = isKey ? "key" : "value";
+        byte[] bytes = isKey ? record.key() : record.value();
+        json.writeName(name);
+        if (bytes == null) {
+            json.writeNull();
+            return;
+        }
+        boolean decodes = wanted == null || wanted.schemaType != null;
+        Decoded decoded = !decodes ? null : answered(isKey ? decoder.key(record) : decoder.value(record));
+        if (decoded instanceof Decoded.Text text) {
+            if (text.format().equals("AVRO") && decoder.lastSchema().isString()) json.writeString(text.text());
+            else json.writeRawValue(text.text());
+            return;
+        }
+        EmbeddedFormat used = wanted != null ? wanted : bestFormat(bytes);
+        if (used == EmbeddedFormat.BINARY) {
+            json.writeString(Base64.getEncoder().encodeToString(bytes));
+        } else if (used == EmbeddedFormat.TEXT && (wanted == null || BodyText.isUtf8(bytes))) {
+            json.writeString(new String(bytes, StandardCharsets.UTF_8));
+        } else if (used == EmbeddedFormat.JSON && (wanted == null || BodyText.isUtf8(bytes) && isJson(bytes))) {
+            // In valid JSON a line break can only stand between tokens.
+            json.writeRawValue(new String(bytes, StandardCharsets.UTF_8).replace('\n', ' ').replace('\r', ' '));
+        } else {
+            throw new ProxyError(ProxyError.WRONG_FORMAT, "the " + name + " at offset " + record.offset() + " of "
+                    + record.topic() + "-" + record.partition() + " does not have the format " + used.label()
+                    + (decoded instanceof Decoded.Undecodable it ? " (" + it.why() + ")" : "")
+                    + "; read it as binary, or seek past it");
+        }
+        if (wanted == null && used != EmbeddedFormat.JSON) json.writeStringProperty(name + "_format", used.label());
+    }
+
+    /// A record must not turn into Base64 only because the registry is unavailable for a moment.
+    private static Decoded answered(Decoded decoded) {
+        if (decoded instanceof Decoded.Unanswered it && it.why().status() >= 500) throw it.why();
+        return decoded instanceof Decoded.Unanswered it ? new Decoded.Undecodable(it.why().getMessage()) : decoded;
+    }
+
+    private static EmbeddedFormat bestFormat(byte[] bytes) {
+        if (bytes.length > 0 && bytes[0] == 0 || !BodyText.isUtf8(bytes)) return EmbeddedFormat.BINARY;
+        return isJson(bytes) ? EmbeddedFormat.JSON : EmbeddedFormat.TEXT;
+    }
+
+    private static boolean isJson(byte[] bytes) {
+        try {
+            JsonSlice.of(bytes);
+            return true;
+        } catch (ProxyError e) {
+            return false;
+        }
+    }
+
+    private static void headers(JsonGenerator json, List<Header> headers) {
+        json.writeArrayPropertyStart("headers");
+        for (Header each : headers) {
+            ByteBuffer encoded = each.value() == null ? null : Base64.getEncoder().encode(each.value().duplicate());
+            json.writeStartObject().writeStringProperty("key", each.key())
+                    .writeStringProperty("value", encoded == null ? null
+                            : StandardCharsets.US_ASCII.decode(encoded).toString()).writeEndObject();
+        }
+        json.writeEndArray();
+    }
+}

@@ -1,0 +1,114 @@
+package moldau.proxy;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.client.Receipt;
+import moldau.client.TopicPartition;
+import moldau.wire.batch.Header;
+
+/// The records of one request on their way to a topic. All are collected before the first is sent, so that a request
+/// with a mistake writes nothing.
+final class RecordWrite {
+    /// What became of one record.
+    ///
+    /// @param failure null if all in-sync replicas have the record
+    record Result(int partition, long offset, long timestampMs, ProxyError failure) {
+        static Result failed(ProxyError failure) {
+            return new Result(-1, -1, -1, failure);
+        }
+    }
+
+    private static final Result UNANSWERED = Result.failed(
+            new ProxyError(ProxyError.UNAVAILABLE, "no broker answered in time; the record may still be written"));
+    private static final Result UNSENT = Result.failed(
+            new ProxyError(ProxyError.UNAVAILABLE, "the record was not sent, because earlier ones took too long"));
+
+    private final ProxyCall call;
+    private final Producer producer;
+    private int partitions;
+    private final List<Event> events = new ArrayList<>();
+
+    /// @param createsTopics whether brokers create a missing topic, so that it is worth waiting for
+    RecordWrite(ProxyCall call, boolean createsTopics) {
+        this.call = call;
+        this.producer = call.caller().producer();
+        if (!createsTopics && !producer.knows(call.topic())) MetadataRoutes.topic(call);
+        this.partitions = producer.partitions(call.topic());
+    }
+
+    /// How many records were added since the last [#send].
+    int size() {
+        return events.size();
+    }
+
+    void add(int partition, long timestampMs, byte[] key, byte[] value, List<Header> headers) {
+        if (events.size() == BodyBudget.RECORDS_MAX) throw tooMany();
+        // The producer's count may be older than the topic's newest partitions.
+        if (partition >= partitions) partitions = MetadataRoutes.partition(call, partition).partitionIndex() + 1;
+        boolean mayOpenBatch = events.size() < Math.min(partitions, ProxyCaller.BUFFER_BYTES / ProxyCaller.BATCH_BYTES);
+        call.charge().add(BodyBudget.BYTES_PER_RECORD + (mayOpenBatch ? ProxyCaller.BATCH_BYTES : 0)
+                + (key == null ? 0 : key.length));
+        events.add(new Event(call.topic(), partition, timestampMs, key, value, headers));
+    }
+
+    static ProxyError tooMany() {
+        return new ProxyError(ProxyError.TOO_LARGE, "a request may have at most " + BodyBudget.RECORDS_MAX
+                + " records");
+    }
+
+    /// Reads headers whose values are Base64.
+    ///
+    /// @param nameField the field that holds a header's name
+    List<Header> headers(JsonSlice array, String nameField) {
+        if (array.isNull()) return List.of();
+        var headers = new ArrayList<Header>();
+        array.eachItem(each -> {
+            call.charge().add(BodyBudget.BYTES_PER_RECORD);
+            JsonSlice.Members header = each.members();
+            headers.add(Header.of(header.required(nameField).string(),
+                    EmbeddedFormat.BINARY.bytes(header.get("value"))));
+        });
+        return headers;
+    }
+
+    /// Sends the records in their order, and waits until each is written or has failed.
+    List<Result> send() throws InterruptedException {
+        var results = new Result[events.size()];
+        var pending = new CountDownLatch(results.length);
+        long beganNanos = System.nanoTime();
+        for (int i = 0; i < results.length; i++) {
+            var receipt = new ResultReceipt(results, i, pending);
+            if (System.nanoTime() - beganNanos > ProxyCaller.DELIVERY.toNanos()) receipt.end(UNSENT);
+            else producer.send(events.get(i), receipt);
+        }
+        events.clear();
+        producer.sendNow();
+        pending.await(2 * ProxyCaller.DELIVERY.toSeconds(), TimeUnit.SECONDS);
+        var all = new ArrayList<Result>(results.length);
+        for (Result each : results) all.add(Objects.requireNonNullElse(each, UNANSWERED));
+        return all;
+    }
+
+    private record ResultReceipt(Result[] results, int index, CountDownLatch pending) implements Receipt {
+        @Override
+        public void written(TopicPartition partition, long offset, long timestampMs) {
+            end(new Result(partition.partition(), offset, timestampMs, null));
+        }
+
+        @Override
+        public void refused(RuntimeException why) {
+            ProxyError known = ProxyError.of(why);
+            end(Result.failed(known != null ? known : new ProxyError(500, why.toString())));
+        }
+
+        void end(Result result) {
+            results[index] = result;
+            pending.countDown();
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package moldau.proxy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import moldau.http.Call;
+import moldau.http.CallerClients;
+import moldau.http.Callers;
+import moldau.http.HttpListener;
+import moldau.http.Sessions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The REST proxy of one node: its listener and its routes.
+public final class RestProxy implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RestProxy.class);
+    private static final Duration SWEEP = Duration.ofSeconds(2);
+    private static final int CONNECTIONS_MAX = 2_000;
+
+    /// How callers reach the cluster.
+    ///
+    /// @param users null if the listener accepts no passwords
+    /// @param anybody gives the cluster for an unauthenticated caller at an address; null if there may be none
+    public record Access(Callers addresses, Sessions.Entry users, Function<String, CallerClients> anybody) {}
+
+    /// @param clusterId gives null until the node is ready
+    /// @param createsTopics whether brokers create a topic that a producer asks for
+    public record Setup(BrowserOrigins origins, ProxyDialect dialect, Supplier<String> clusterId,
+            boolean createsTopics) {}
+
+    private final CountDownLatch closing = new CountDownLatch(1);
+    private final ReaderSlots slots = ReaderSlots.ofHeap();
+    private final QueueRoutes queues = new QueueRoutes(slots);
+    private final ProxyCallers callers;
+    private final ConsumerRoutes consumers;
+    private final HttpListener listener;
+
+    /// Begins to listen.
+    ///
+    /// @throws IOException if it cannot listen there
+    public RestProxy(HttpListener.Place place, Access access, Setup setup) throws IOException {
+        callers = new ProxyCallers(access);
+        consumers = new ConsumerRoutes(slots, setup.dialect);
+        var router = new ProxyRouter(setup.origins, callers, access.addresses, setup.dialect);
+        addTopics(router, setup);
+        addV3(router, setup);
+        consumers.addTo(router);
+        queues.addTo(router);
+        addPublic(router, setup);
+        listener = HttpListener.start(place, router.routes(), CONNECTIONS_MAX);
+        Thread.ofVirtual().name("rest-proxy").start(this::sweep);
+    }
+
+    private void addTopics(ProxyRouter router, Setup setup) {
+        var produce = new TopicProduce(setup.createsTopics, setup.dialect);
+        var reads = new ReadRoutes(slots, () -> closing.getCount() == 0);
+        String partition = "/topics/{topic}/partitions/{partition}";
+        router.add("POST", "/topics/{topic}", produce::produce);
+        router.add("POST", partition, produce::produce);
+        router.add("GET", "/topics/{topic}/records", reads::page);
+        router.add("GET", "/topics/{topic}/events", reads::events);
+        router.add("GET", partition + "/messages", reads::messages);
+        router.add("GET", "/brokers", MetadataRoutes::brokers);
+        router.add("GET", "/topics", MetadataRoutes::topics);
+        router.add("GET", "/topics/{topic}", MetadataRoutes::describeTopic);
+        router.add("GET", "/topics/{topic}/partitions", MetadataRoutes::describePartitions);
+        router.add("GET", partition, MetadataRoutes::describePartition);
+        router.add("GET", partition + "/offsets", MetadataRoutes::offsets);
+    }
+
+    private static void addV3(ProxyRouter router, Setup setup) {
+        // Clients of Confluent's hosted service put `/kafka` before the path.
+        for (String clusters : List.of("/v3/clusters", "/kafka/v3/clusters")) {
+            String records = clusters + "/{cluster}/topics/{topic}/records";
+            router.add("GET", clusters, call -> MetadataRoutes.clusters(call, clusterId(setup)));
+            router.add("POST", records, call -> new V3Produce(call, clusterId(setup), setup.createsTopics).stream());
+            router.add("POST", records + ":batch",
+                    call -> new V3Produce(call, clusterId(setup), setup.createsTopics).batch());
+        }
+    }
+
+    private static void addPublic(ProxyRouter router, Setup setup) {
+        router.addPublic("OPTIONS", "/*", Call::noContent);
+        router.addPublic("GET", "/", call -> ProxyCall.reply(call, 200, Map.of()));
+        router.addPublic("GET", "/healthy", Call::noContent);
+        router.addPublic("GET", "/ready", call -> {
+            clusterId(setup);
+            call.noContent();
+        });
+        for (String method : List.of("GET", "POST", "PUT", "PATCH", "DELETE")) {
+            router.addPublic(method, "/*", call -> {
+                throw new ProxyError(ProxyError.NOT_FOUND, "the REST proxy has no route " + method + " " + call.path());
+            });
+        }
+    }
+
+    private static String clusterId(Setup setup) {
+        String id = setup.clusterId.get();
+        if (id == null) throw new ProxyError(ProxyError.UNAVAILABLE, "the node is starting");
+        return id;
+    }
+
+    private void sweep() {
+        try {
+            while (!closing.await(SWEEP.toMillis(), TimeUnit.MILLISECONDS)) {
+                try {
+                    queues.closeIdle();
+                    consumers.closeIdle();
+                    callers.closeIdle();
+                } catch (RuntimeException e) {
+                    LOG.warn("The REST proxy could not close an idle client", e);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    public String address() {
+        return listener.address();
+    }
+
+    @Override
+    public void close() {
+        closing.countDown();
+        queues.close();
+        listener.close();
+        consumers.close();
+        callers.close();
+    }
+}

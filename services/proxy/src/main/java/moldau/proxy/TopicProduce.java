@@ -1,0 +1,201 @@
+package moldau.proxy;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import moldau.client.Event;
+import moldau.proxy.JsonSlice.Members;
+import moldau.proxy.RecordWrite.Result;
+import tools.jackson.core.JsonGenerator;
+
+/// `POST /topics/T`. The media type decides between the envelope of API v2 and plain values.
+final class TopicProduce {
+    private final boolean createsTopics;
+    private final ProxyDialect dialect;
+
+    TopicProduce(boolean createsTopics, ProxyDialect dialect) {
+        this.createsTopics = createsTopics;
+        this.dialect = dialect;
+    }
+
+    void produce(ProxyCall call) throws IOException, InterruptedException {
+        int partition = call.http().part("partition") != null ? call.partition()
+                : (int) call.http().number("partition", Event.ANY, 0, Integer.MAX_VALUE);
+        if (call.mediaType().startsWith("application/vnd.kafka")) envelope(call, partition);
+        else plain(call, partition);
+    }
+
+    private void plain(ProxyCall call, int partition) throws IOException, InterruptedException {
+        String type = call.mediaType();
+        if (type.startsWith("multipart/")) {
+            throw new ProxyError(ProxyError.WRONG_MEDIA_TYPE, "send the file itself as the body, not a form");
+        }
+        byte[] body = call.bytes();
+        var write = new RecordWrite(call, createsTopics);
+        String keyText = call.http().query("key", null);
+        byte[] key = keyText == null ? null : keyText.getBytes(StandardCharsets.UTF_8);
+        String keyField = call.http().query("key_field", null);
+        if (type.equals("application/octet-stream") || type.equals("text/plain")) {
+            if (keyField != null || !call.http().query("schema", "none").equals("none")) {
+                throw new ProxyError(ProxyError.WRONG_MEDIA_TYPE, "key_field and schema need a JSON body");
+            }
+            write.add(partition, Event.NOW, key, body, List.of());
+        } else {
+            RegisteredSchema schema = plainSchema(call);
+            eachValue(call, BodyText.asUtf8(body), value -> write.add(partition, Event.NOW,
+                    keyField == null ? key : keyIn(value, keyField), encoded(call, value, EmbeddedFormat.JSON, schema),
+                    List.of()));
+            if (write.size() == 0) throw new ProxyError(ProxyError.INVALID, "the body has no JSON value");
+        }
+        List<Result> results = write.send();
+        reply(call, results, firstFailure(results), null, null);
+    }
+
+    /// Passes on each value that is to become a record, and adds its line to a refusal.
+    private static void eachValue(ProxyCall call, byte[] body, Consumer<JsonSlice> taker) {
+        String arrays = call.http().query("array", "");
+        if (!List.of("", "split", "keep").contains(arrays)) {
+            throw new ProxyError(ProxyError.BAD_REQUEST, "array must be split or keep, not " + arrays);
+        }
+        JsonSlice.eachLine(body, (value, line) -> {
+            try {
+                if (arrays.isEmpty() && value.isArrayOfObjects()) {
+                    throw new ProxyError(ProxyError.INVALID, "an array of objects is ambiguous; add array=split to"
+                            + " the query for a record for each object, or array=keep for one record");
+                }
+                if (arrays.equals("split") && value.isArray()) value.eachItem(taker);
+                else taker.accept(value);
+            } catch (ProxyError e) {
+                throw e.at("line " + line);
+            }
+        });
+    }
+
+    /// @return null if values are stored as they are
+    private static RegisteredSchema plainSchema(ProxyCall call) {
+        String subject = call.topic() + "-value";
+        String wanted = call.http().query("schema", null);
+        if (wanted == null) return call.caller().latestSchema(subject);
+        if (wanted.equals("none")) return null;
+        if (wanted.matches("\\d{1,9}")) {
+            return RegisteredSchema.ofId(call.caller().schemas(), Integer.parseInt(wanted), subject);
+        }
+        if (!wanted.matches(".+@\\d+")) return RegisteredSchema.ofVersion(call.caller().schemas(), wanted, "latest");
+        int at = wanted.lastIndexOf('@');
+        return RegisteredSchema.ofVersion(call.caller().schemas(), wanted.substring(0, at), wanted.substring(at + 1));
+    }
+
+    private static byte[] keyIn(JsonSlice value, String field) {
+        JsonSlice key = value.field(field);
+        if (key.isNull()) throw new ProxyError(ProxyError.INVALID, "the key field " + field + " is missing");
+        return key.isString() ? EmbeddedFormat.TEXT.bytes(key) : key.bytes();
+    }
+
+    private void envelope(ProxyCall call, int partition) throws IOException, InterruptedException {
+        EmbeddedFormat format = Objects.requireNonNullElse(
+                EmbeddedFormat.inHeader(call.mediaType(), ProxyError.WRONG_MEDIA_TYPE), EmbeddedFormat.BINARY);
+        Members body = call.members();
+        JsonSlice records = body.required("records");
+        var write = new RecordWrite(call, createsTopics);
+        RegisteredSchema keys = envelopeSchema(call, body, format, "key");
+        RegisteredSchema values = envelopeSchema(call, body, format, "value");
+        records.eachItem(each -> {
+            try {
+                Members record = each.members();
+                for (String name : record.all().keySet()) checkField(name);
+                if (format.schemaType != null && keys == null && record.has("key")) {
+                    throw new ProxyError(ProxyError.NO_KEY_SCHEMA, "a key needs key_schema or key_schema_id");
+                }
+                if (format.schemaType != null && values == null && record.has("value")) {
+                    throw new ProxyError(ProxyError.NO_VALUE_SCHEMA, "a value needs value_schema or value_schema_id");
+                }
+                write.add(partition >= 0 ? partition : (int) record.number("partition", Event.ANY, Integer.MAX_VALUE),
+                        record.number("timestamp", Event.NOW, Long.MAX_VALUE),
+                        encoded(call, record.get("key"), format, keys),
+                        encoded(call, record.get("value"), format, values),
+                        write.headers(record.get("headers"), "key"));
+            } catch (ProxyError e) {
+                throw e.at("record " + (write.size() + 1));
+            }
+        });
+        if (write.size() == 0) throw new ProxyError(ProxyError.INVALID, "the array records is empty");
+        List<Result> results = write.send();
+        ProxyError failure = firstFailure(results);
+        boolean isAsync = call.http().query("async", "").equals("true");
+        if (isAsync && failure == null) {
+            call.http().noContent();
+            return;
+        }
+        // Clients of API v2 expect status 200 when only some records fail, and then read the result of each.
+        boolean isPartial = !isAsync && results.stream().anyMatch(each -> each.failure() == null);
+        reply(call, results, isPartial ? null : failure, keys, values);
+    }
+
+    /// A misspelled `value` would otherwise write a tombstone.
+    private static void checkField(String name) {
+        switch (name) {
+            case "key", "value", "partition", "timestamp", "headers" -> { }
+            default -> throw new ProxyError(ProxyError.INVALID, "a record has no field " + name
+                    + "; put your data into the field value");
+        }
+    }
+
+    /// @param part `key` or `value`
+    private static RegisteredSchema envelopeSchema(ProxyCall call, Members body, EmbeddedFormat format, String part) {
+        if (format.schemaType == null) return null;
+        String subject = call.topic() + "-" + part;
+        int id = (int) body.number(part + "_schema_id", -1, Integer.MAX_VALUE);
+        if (id >= 0) return RegisteredSchema.ofId(call.caller().schemas(), id, subject);
+        String text = body.text(part + "_schema", null);
+        return text == null ? null : RegisteredSchema.ofText(call.caller().schemas(), subject, format.schemaType, text);
+    }
+
+    private static byte[] encoded(ProxyCall call, JsonSlice data, EmbeddedFormat format, RegisteredSchema schema) {
+        if (data.isNull()) return null;
+        return schema == null ? format.bytes(data) : schema.encode(data, call.charge());
+    }
+
+    private static ProxyError firstFailure(List<Result> results) {
+        for (int i = 0; i < results.size(); i++) {
+            if (results.get(i).failure() != null) return results.get(i).failure().at("record " + (i + 1));
+        }
+        return null;
+    }
+
+    /// @param failure decides the status; null for 200
+    private void reply(ProxyCall call, List<Result> results, ProxyError failure, RegisteredSchema keys,
+            RegisteredSchema values) throws IOException {
+        String type = ProxyCall.responseType(call.http());
+        call.http().json(failure == null ? 200 : failure.status(), type, json -> {
+            json.writeStartObject();
+            if (failure != null) {
+                json.writeNumberProperty("error_code", dialect.code(failure));
+                json.writeStringProperty("message", failure.getMessage());
+            }
+            json.writeArrayPropertyStart("offsets");
+            boolean withNulls = dialect == ProxyDialect.CONFLUENT && !type.equals(ProxyCall.JSON);
+            for (Result each : results) write(json, each, withNulls);
+            json.writeEndArray();
+            if (keys != null) json.writeNumberProperty("key_schema_id", keys.id());
+            if (values != null) json.writeNumberProperty("value_schema_id", values.id());
+            json.writeEndObject().writeRaw('\n');
+        });
+    }
+
+    /// @param withNulls whether a record that was written has error fields too, as Confluent's clients expect
+    private void write(JsonGenerator json, Result result, boolean withNulls) {
+        json.writeStartObject();
+        if (result.failure() == null) {
+            json.writeNumberProperty("partition", result.partition()).writeNumberProperty("offset", result.offset());
+            if (withNulls) json.writeNullProperty("error_code").writeNullProperty("error");
+        } else {
+            json.writeNullProperty("partition").writeNullProperty("offset");
+            json.writeNumberProperty("error_code", dialect.code(result.failure()));
+            json.writeStringProperty(dialect == ProxyDialect.CONFLUENT ? "error" : "message",
+                    result.failure().getMessage());
+        }
+        json.writeEndObject();
+    }
+}

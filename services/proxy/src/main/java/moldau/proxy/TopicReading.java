@@ -1,0 +1,128 @@
+package moldau.proxy;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import moldau.client.Admin;
+import moldau.client.Consumer;
+import moldau.client.Received;
+import moldau.client.TopicPartition;
+import moldau.wire.acl.AclOperation;
+
+/// Reads the committed records of a topic without a group, and keeps a cursor from which another request, on any node,
+/// can go on. A cursor holds the next offset of each partition: `0:17,1:4`.
+final class TopicReading implements AutoCloseable {
+    /// A cursor must fit into a request's headers.
+    private static final int PARTITIONS_MAX = 256;
+    private static final byte COMMITTED = 1;
+
+    private final String topic;
+    private final SortedMap<Integer, Long> next = new TreeMap<>();
+    private final Map<TopicPartition, Admin.Position> ends;
+    private final Consumer consumer;
+
+    /// @param wanted numbers of partitions, separated by commas; null for all
+    /// @param from `earliest`, `latest`, an offset or a cursor
+    TopicReading(ProxyCall call, String wanted, String from) {
+        topic = call.topic();
+        Admin admin = call.caller().admin();
+        List<TopicPartition> partitions = partitions(call, wanted);
+        // Brokers refuse the fetch in any case. Asking first gives a stream the right status.
+        int operations = admin.describeTopics(List.of(topic)).getFirst().topicAuthorizedOperations();
+        if (operations >= 0 && (operations & 1 << AclOperation.READ.code()) == 0) {
+            throw new ProxyError(ProxyError.FORBIDDEN, "you need the Read permission on the topic " + topic);
+        }
+        ends = admin.offsets(partitions.stream().collect(Collectors.toMap(each -> each, _ -> Admin.LATEST)), COMMITTED);
+        begin(admin, partitions, from);
+        consumer = Consumer.open(call.consumerSettings(Map.of("isolation.level", "read_committed",
+                "auto.offset.reset", "earliest", "metadata.max.age.ms", "30000")));
+        consumer.assign(partitions);
+        for (TopicPartition each : partitions) consumer.seek(each, next.get(each.partition()));
+        if (wanted == null) consumer.assignAdded(topic, partitions.size());
+    }
+
+    private static List<TopicPartition> partitions(ProxyCall call, String wanted) {
+        int count = MetadataRoutes.topic(call).partitions().size();
+        var partitions = new ArrayList<TopicPartition>();
+        if (wanted == null) {
+            for (int i = 0; i < count; i++) partitions.add(new TopicPartition(call.topic(), i));
+        } else {
+            for (String each : wanted.split(",", -1)) {
+                if (!each.matches("\\d{1,9}")) throw new IllegalArgumentException("'" + each + "' is not a partition");
+                var partition = new TopicPartition(call.topic(), Integer.parseInt(each));
+                if (partition.partition() >= count) throw MetadataRoutes.noPartition(call, partition.partition());
+                if (!partitions.contains(partition)) partitions.add(partition);
+            }
+        }
+        if (partitions.size() <= PARTITIONS_MAX) return partitions;
+        throw new IllegalArgumentException("one request reads at most " + PARTITIONS_MAX + " partitions; name some"
+                + " with partition=0,1,2");
+    }
+
+    private void begin(Admin admin, List<TopicPartition> partitions, String from) {
+        if (from.equals("latest")) {
+            for (TopicPartition each : partitions) next.put(each.partition(), ends.get(each).offset());
+            return;
+        }
+        boolean isOffset = from.matches("\\d{1,18}");
+        Map<Integer, Long> cursor = isOffset || from.equals("earliest") ? Map.of() : parse(from);
+        Map<TopicPartition, Long> firsts = admin.offsets(partitions, Admin.EARLIEST);
+        for (TopicPartition each : partitions) {
+            long offset = isOffset ? Long.parseLong(from) : cursor.getOrDefault(each.partition(), 0L);
+            // Between the last stable offset and the end of the log are the records of open transactions.
+            if (offset > ends.get(each).offset() && offset > admin.offsets(List.of(each), Admin.LATEST).get(each)) {
+                throw new ProxyError(416, "offset " + offset + " is beyond the end of " + each);
+            }
+            next.put(each.partition(), Math.max(offset, firsts.get(each)));
+        }
+    }
+
+    private static Map<Integer, Long> parse(String cursor) {
+        var offsets = new TreeMap<Integer, Long>();
+        for (String each : cursor.split(",", -1)) {
+            if (!each.matches("\\d{1,9}:\\d{1,18}")) {
+                throw new IllegalArgumentException("offset must be earliest, latest, a number, or pairs of partition"
+                        + " and offset such as 0:17,1:4");
+            }
+            String[] pair = each.split(":");
+            offsets.put(Integer.parseInt(pair[0]), Long.parseLong(pair[1]));
+        }
+        return offsets;
+    }
+
+    /// Returns the next record, or null if none comes in time. Call [#pass] when the record is dealt with.
+    Received poll(Duration timeout) {
+        List<Received> records = consumer.poll(timeout);
+        assert records.size() <= 1 : records.size();
+        if (!records.isEmpty()) return records.getFirst();
+        // The consumer also moves over transaction markers and aborted records.
+        consumer.positions().forEach((partition, at) -> next.put(partition.partition(), at.offset()));
+        return null;
+    }
+
+    void pass(Received record) {
+        next.put(record.partition(), record.offset() + 1);
+    }
+
+    /// Whether everything was read that the topic held when the request began.
+    boolean isAtEnd() {
+        for (var each : ends.entrySet()) {
+            if (next.get(each.getKey().partition()) < each.getValue().offset()) return false;
+        }
+        return true;
+    }
+
+    String cursor() {
+        return next.entrySet().stream().map(each -> each.getKey() + ":" + each.getValue())
+                .collect(Collectors.joining(","));
+    }
+
+    @Override
+    public void close() {
+        consumer.closeInGroup();
+    }
+}

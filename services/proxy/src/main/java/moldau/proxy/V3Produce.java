@@ -1,0 +1,215 @@
+package moldau.proxy;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import moldau.client.Event;
+import moldau.proxy.JsonSlice.Members;
+import moldau.proxy.RecordWrite.Result;
+import moldau.registry.json.PlainJson;
+import moldau.registry.rest.RegistryClient;
+
+/// One produce request of Confluent's API v3. Each record gets a report of its own, in the order of the records.
+final class V3Produce {
+    private static final Set<String> FIELDS = Set.of("id", "partition_id", "headers", "key", "value", "timestamp");
+    private static final int BATCH_ENTRIES_MAX = 1_000;
+    private static final int SCHEMAS_MAX = 16;
+    /// After the brokers or the registry have failed to respond, records are refused at once for this time. Otherwise
+    /// every few records of a long body would wait for a timeout of their own.
+    private static final Duration PAUSE = Duration.ofSeconds(10);
+
+    /// A key or a value, and what its report says of it.
+    private record Part(byte[] bytes, Map<String, Object> report) {}
+
+    /// @param failure null if the record was passed on to be sent
+    private record Pending(Part key, Part value, ProxyError failure) {}
+
+    private final ProxyCall call;
+    private final String clusterId;
+    private final RecordWrite write;
+    private final List<Pending> pending = new ArrayList<>();
+    private final Map<List<String>, RegisteredSchema> schemas = new HashMap<>();
+    /// What records get until `pausedUntilNanos`; null if nothing has failed.
+    private ProxyError paused;
+    private long pausedUntilNanos;
+
+    V3Produce(ProxyCall call, String clusterId, boolean createsTopics) {
+        if (!clusterId.equals(call.http().part("cluster"))) {
+            throw new ProxyError(ProxyError.NOT_FOUND, "the id of this cluster is " + clusterId);
+        }
+        this.call = call;
+        this.clusterId = clusterId;
+        this.write = new RecordWrite(call, createsTopics);
+    }
+
+    /// The body may go on for ever. What has arrived is written and reported before more is read.
+    void stream() throws IOException, InterruptedException {
+        InputStream in = call.input();
+        var frames = new ObjectFrames();
+        byte[] piece = new byte[ProxyCall.READ_BYTES];
+        OutputStream out = null;
+        long objectBeganNanos = 0;
+        for (boolean isOver = false; !isOver; ) {
+            int count = in.read(piece);
+            isOver = count < 0;
+            try {
+                if (isOver && (frames.unfinishedBytes() > 0 || out == null)) {
+                    throw new ProxyError(ProxyError.BAD_REQUEST, "the body ends before a JSON object is complete");
+                }
+                if (isOver) break;
+                if (frames.unfinishedBytes() == 0) objectBeganNanos = System.nanoTime();
+                ProxyCall.checkPace(objectBeganNanos);
+                call.charge().add((long) count * BodyBudget.COPIES);
+                frames.add(piece, count, object -> add(() -> JsonSlice.of(BodyText.asUtf8(object)).members()));
+            } catch (ProxyError e) {
+                if (out == null && pending.isEmpty()) throw e;
+                pending.add(new Pending(null, null, e));
+                isOver = true;
+            }
+            if (!pending.isEmpty()) {
+                var lines = new StringBuilder();
+                for (Map<String, Object> each : send()) lines.append(PlainJson.write(each)).append("\r\n");
+                if (out == null) out = call.http().stream(ProxyCall.JSON);
+                out.write(lines.toString().getBytes(StandardCharsets.UTF_8));
+                objectBeganNanos = System.nanoTime();
+            }
+            call.charge().remove(Math.max(0,
+                    call.charge().held() - (long) frames.unfinishedBytes() * BodyBudget.COPIES));
+        }
+        out.close();
+    }
+
+    void batch() throws IOException, InterruptedException {
+        var ids = new ArrayList<String>();
+        call.members().required("entries").eachItem(each -> {
+            if (ids.size() == BATCH_ENTRIES_MAX) {
+                throw new ProxyError(ProxyError.TOO_LARGE, "a batch may have at most " + ids.size() + " entries");
+            }
+            Members entry = each.members();
+            entry.required("id");
+            ids.add(entry.text("id", ""));
+            add(() -> entry);
+        });
+        var successes = new ArrayList<Object>();
+        var failures = new ArrayList<Object>();
+        Iterator<String> id = ids.iterator();
+        for (Map<String, Object> each : send()) {
+            each.put("id", id.next());
+            (each.remove("error_code", 200) ? successes : failures).add(each);
+        }
+        ProxyCall.reply(call.http(), 207, PlainJson.object("successes", successes, "failures", failures));
+    }
+
+    private void add(Supplier<Members> reading) {
+        // The charge covers the report, also that of a record that fails.
+        call.charge().add(4 * BodyBudget.BYTES_PER_RECORD);
+        try {
+            if (paused != null && System.nanoTime() - pausedUntilNanos < 0) throw paused;
+            Members record = reading.get();
+            for (String name : record.all().keySet()) {
+                if (!FIELDS.contains(name)) throw new ProxyError(ProxyError.INVALID, "a record has no field " + name);
+            }
+            Part key = part(record, "key");
+            Part value = part(record, "value");
+            write.add((int) record.number("partition_id", Event.ANY, Integer.MAX_VALUE), timestampMs(record),
+                    key.bytes, value.bytes, write.headers(record.get("headers"), "name"));
+            pending.add(new Pending(key, value, null));
+        } catch (RuntimeException e) {
+            ProxyError failure = ProxyError.of(e);
+            if (failure == null) throw e;
+            // The proxy's own refusals have not waited for anything.
+            if (!(e instanceof ProxyError)) pauseIfUnavailable(failure);
+            pending.add(new Pending(null, null, failure));
+        }
+    }
+
+    private void pauseIfUnavailable(ProxyError failure) {
+        if (failure == null || failure.status() != ProxyError.UNAVAILABLE) return;
+        paused = failure.at("the record was not sent, because an earlier one failed");
+        pausedUntilNanos = System.nanoTime() + PAUSE.toNanos();
+    }
+
+    private static long timestampMs(Members record) {
+        if (!record.get("timestamp").isString()) return record.number("timestamp", Event.NOW, Long.MAX_VALUE);
+        try {
+            long ms = OffsetDateTime.parse(record.get("timestamp").string()).toInstant().toEpochMilli();
+            if (ms >= 0) return ms;
+        } catch (DateTimeParseException | ArithmeticException _) {
+            // The message below covers this too.
+        }
+        throw new ProxyError(ProxyError.INVALID, "timestamp must be a time since 1970, such as 2026-03-01T12:00:00Z");
+    }
+
+    /// @param name `key` or `value`
+    private Part part(Members record, String name) {
+        if (!record.has(name)) return new Part(null, null);
+        Members part = record.get(name).members();
+        if (!part.all().containsKey("data")) throw new ProxyError(ProxyError.INVALID, name + " needs the field data");
+        boolean namesSchema = part.has("schema_id") || part.has("schema_version") || part.has("subject");
+        EmbeddedFormat format = part.has("type") ? EmbeddedFormat.named(part.text("type", ""), ProxyError.INVALID)
+                : namesSchema ? null : EmbeddedFormat.JSON;
+        if (format != null && format.schemaType == null) {
+            if (namesSchema || part.has("schema")) {
+                throw new ProxyError(ProxyError.INVALID, "a schema needs the type AVRO, JSONSCHEMA or PROTOBUF");
+            }
+            byte[] bytes = format.bytes(part.get("data"));
+            return new Part(bytes, PlainJson.object("type", format == EmbeddedFormat.TEXT ? "STRING" : format.name(),
+                    "size", bytes == null ? 0 : bytes.length));
+        }
+        if (!part.has("subject") && !part.text("subject_name_strategy", "TOPIC_NAME").equals("TOPIC_NAME")) {
+            throw new ProxyError(ProxyError.INVALID, "only the strategy TOPIC_NAME is supported; name the subject");
+        }
+        String subject = part.text("subject", call.topic() + "-" + name);
+        RegisteredSchema schema = schema(part, subject, format);
+        byte[] bytes = schema.encode(part.get("data"), call.charge());
+        return new Part(bytes, PlainJson.object("type", schema.type().equals("JSON") ? "JSONSCHEMA" : schema.type(),
+                "subject", subject, "schema_id", schema.id(),
+                "schema_version", schema.version() == null ? null : schema.version().version(),
+                "size", bytes == null ? 0 : bytes.length));
+    }
+
+    /// @param format null if the request names none
+    private RegisteredSchema schema(Members part, String subject, EmbeddedFormat format) {
+        int id = (int) part.number("schema_id", -1, Integer.MAX_VALUE);
+        String version = part.text("schema_version", RegistryClient.LATEST);
+        String text = part.text("schema", "");
+        if (!text.isEmpty() && format == null) throw new ProxyError(ProxyError.INVALID, "a schema needs a type");
+        RegistryClient registry = call.caller().schemas();
+        if (schemas.size() > SCHEMAS_MAX) schemas.clear();
+        return schemas.computeIfAbsent(List.of(subject, "" + id, version, text, "" + format), _ -> {
+            if (id >= 0) return RegisteredSchema.ofId(registry, id, subject);
+            return text.isEmpty() ? RegisteredSchema.ofVersion(registry, subject, version)
+                    : RegisteredSchema.ofText(registry, subject, format.schemaType, text);
+        });
+    }
+
+    private List<Map<String, Object>> send() throws InterruptedException {
+        Iterator<Result> results = write.send().iterator();
+        var reports = new ArrayList<Map<String, Object>>();
+        for (Pending each : pending) {
+            Result result = each.failure == null ? results.next() : Result.failed(each.failure);
+            if (each.failure == null) pauseIfUnavailable(result.failure());
+            reports.add(result.failure() != null
+                    ? PlainJson.object("error_code", result.failure().code(), "message", result.failure().getMessage())
+                    : PlainJson.object("error_code", 200, "cluster_id", clusterId, "topic_name", call.topic(),
+                            "partition_id", result.partition(), "offset", result.offset(),
+                            "timestamp", Instant.ofEpochMilli(result.timestampMs()),
+                            "key", each.key.report, "value", each.value.report));
+        }
+        pending.clear();
+        schemas.clear();
+        return reports;
+    }
+}

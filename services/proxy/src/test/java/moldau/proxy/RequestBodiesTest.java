@@ -1,0 +1,87 @@
+package moldau.proxy;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RequestBodiesTest {
+    private static List<String> lines(byte[] body) {
+        var values = new ArrayList<String>();
+        JsonSlice.eachLine(BodyText.asUtf8(body), (value, _) -> values.add(value.toString()));
+        return values;
+    }
+
+    private static void assertRefused(String beginning, byte[] body) {
+        String message = assertThrows(ProxyError.class, () -> lines(body)).getMessage();
+        assertTrue(message.startsWith(beginning), message);
+    }
+
+    @Test
+    void valuesStayExactlyAsWrittenHoweverTheFileWasSaved() {
+        List<String> values = List.of("{\"né\": 1.10, \"n\":12345678901234567890}", "-1e400", "\"a\\\"}\"", "[]",
+                "true", "null", "{\n}", "7");
+        for (String lineBreak : List.of("\n", "\r\n", "\r", " \n\n\t")) {
+            String text = String.join(lineBreak, values);
+            assertEquals(values, lines(text.getBytes(UTF_8)));
+            assertEquals(values, lines(("\uFEFF" + text + lineBreak).getBytes(UTF_8)));
+            assertEquals(values, lines(("\uFEFF" + text).getBytes(UTF_16LE)));
+        }
+    }
+
+    @Test
+    void aMistakeNamesItsLine() {
+        assertRefused("line 2 is not valid JSON", "{}\n{\"a\":1\n{}\n".getBytes(UTF_8));
+        assertRefused("line 3 is not valid JSON", "{}\n\nname,total\n".getBytes(UTF_8));
+        assertRefused("line 2 is not valid JSON", "{}\n\"cut".getBytes(UTF_8));
+        assertRefused("line 1 is not valid JSON: a second value", "{}{}".getBytes(UTF_8));
+        assertRefused("line 2 is not valid UTF-8", "{}\n\"é\"".getBytes(ISO_8859_1));
+        assertRefused("line 1 is not valid JSON", "{}".getBytes(UTF_16LE));
+        assertRefused("line 1 is not valid JSON", "[".repeat(100_000).getBytes(UTF_8));
+    }
+
+    @Test
+    void fieldsAndItemsAreFoundInsideOtherValues() {
+        var items = new ArrayList<String>();
+        JsonSlice.Members members = JsonSlice.of(" {\"a\" : { \"b\":[ 1.0 ,\"é\\n\",{\"c\":[]}, null]},\"d\":false}"
+                .getBytes(UTF_8)).members();
+        members.get("a").field("b").eachItem(each -> items.add(each.toString()));
+        assertEquals(List.of("1.0", "\"é\\n\"", "{\"c\":[]}", "null"), items);
+        assertEquals("false", members.text("d", ""));
+    }
+
+    @Test
+    void aStreamGivesTheSameObjectsWhereverItIsCut() {
+        List<String> objects = List.of("{\"a\":\"}\\\"{\\\\\"}", "{\"b\":{}}", "{}");
+        byte[] body = (" " + objects.get(0) + "\r\n" + objects.get(1) + objects.get(2) + "\n").getBytes(UTF_8);
+        for (int cut = 0; cut <= body.length; cut++) {
+            var found = new ArrayList<String>();
+            var frames = new ObjectFrames();
+            for (byte[] piece : List.of(Arrays.copyOf(body, cut), Arrays.copyOfRange(body, cut, body.length))) {
+                frames.add(piece, piece.length, each -> found.add(new String(each, UTF_8)));
+            }
+            assertEquals(objects, found);
+            assertEquals(0, frames.unfinishedBytes());
+        }
+    }
+
+    @Test
+    void bodiesShareOneBudget() {
+        var budget = new BodyBudget(100);
+        BodyBudget.Charge second = budget.open();
+        try (BodyBudget.Charge first = budget.open()) {
+            first.add(60);
+            assertEquals(503, assertThrows(ProxyError.class, () -> second.add(41)).status());
+            assertEquals(413, assertThrows(ProxyError.class, () -> first.add(41)).status());
+        }
+        second.add(100);
+        assertEquals(100, second.held());
+    }
+}

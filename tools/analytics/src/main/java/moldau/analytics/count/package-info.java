@@ -1,0 +1,2 @@
+/// The Streams program. [SiteAnalytics] is its topology: read that first.
+package moldau.analytics.count;

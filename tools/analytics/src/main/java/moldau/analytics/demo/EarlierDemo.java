@@ -1,0 +1,48 @@
+package moldau.analytics.demo;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.wire.Errors;
+import moldau.wire.message.MetadataResponse;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Takes over from the demo of an earlier release, which had other state stores. Its committed offsets and internal
+/// topics are deleted, so that the stores are computed again from the page views, which stay as they are.
+final class EarlierDemo {
+    private static final Logger LOG = LoggerFactory.getLogger(EarlierDemo.class);
+    private static final String APPLICATION = AnalyticsDemo.TOPICS.application();
+    private static final List<String> INTERNAL_TOPICS = List.of("all-repartition", "kinds-repartition",
+            "counted-changelog", "present-changelog", "seen-changelog", "kinds-changelog");
+    /// A little more than the session timeout, after which a demo that has stopped leaves its group.
+    private static final int WAIT_SECONDS_MAX = 60;
+
+    private EarlierDemo() {}
+
+    static void takeOver(Admin admin) {
+        List<String> existing = admin.topics().stream().map(MetadataResponse.Topic::name).toList();
+        List<String> obsolete = INTERNAL_TOPICS.stream().map(name -> APPLICATION + "-" + name)
+                .filter(existing::contains).toList();
+        if (obsolete.isEmpty()) return;
+        // The topics go last, so that a start that is interrupted here is repeated.
+        deleteGroup(admin);
+        obsolete.forEach(admin::deleteTopic);
+    }
+
+    private static void deleteGroup(Admin admin) {
+        for (int waited = 0; ; waited++) {
+            try {
+                admin.groups().delete(APPLICATION);
+                return;
+            } catch (Refused e) {
+                if (e.code() == Errors.GROUP_ID_NOT_FOUND) return;
+                if (e.code() != Errors.NON_EMPTY_GROUP || waited == WAIT_SECONDS_MAX) throw e;
+                if (waited == 0) LOG.warn("Waiting for the demo of an earlier release to leave its group");
+                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1));
+            }
+        }
+    }
+}

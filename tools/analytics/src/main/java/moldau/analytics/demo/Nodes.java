@@ -1,0 +1,33 @@
+package moldau.analytics.demo;
+
+import java.util.List;
+
+/// Nodes of a cluster on this machine that may be stopped to see what happens.
+public interface Nodes {
+    /// None: the cluster is not ours to play with.
+    Nodes NONE = new Nodes() {
+        @Override
+        public List<Node> all() {
+            return List.of();
+        }
+
+        @Override
+        public void kill(int id) {
+            throw new IllegalArgumentException("there is no node " + id + " to kill");
+        }
+
+        @Override
+        public void start(int id) {
+            throw new IllegalArgumentException("there is no node " + id + " to start");
+        }
+    };
+
+    record Node(int id, boolean isUp) {}
+
+    List<Node> all();
+
+    /// Ends a node's process at once, as a power cut would.
+    void kill(int id);
+
+    void start(int id);
+}

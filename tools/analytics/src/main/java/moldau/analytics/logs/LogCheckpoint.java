@@ -1,0 +1,154 @@
+package moldau.analytics.logs;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import moldau.client.Admin;
+import moldau.client.Consumer;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.client.Received;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.wire.Errors;
+
+/// Writes the page views of one log together with how far the log has been read, in one transaction.
+///
+/// This is what makes an import exactly-once. After a crash, the committed position says which lines are in the topic.
+/// The transactional id names the log, so a second reader of the same log fences the first.
+///
+/// Page views wait in memory until the commit, so that no transaction is open while a slow input is read.
+final class LogCheckpoint implements AutoCloseable {
+    /// The last line that was read.
+    record Mark(long offset, long number, long checksum) {}
+
+    private static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+    private static final int WAITING_BYTES_MAX = 4 << 20;
+    private static final int ATTEMPTS_MAX = 3;
+    /// The brokers answer with these both after a transaction has timed out and after another reader has taken over.
+    private static final Set<Short> ENDED_BY_BROKERS = Set.of(Errors.PRODUCER_FENCED, Errors.INVALID_PRODUCER_EPOCH,
+            Errors.INVALID_TXN_STATE, Errors.INVALID_PRODUCER_ID_MAPPING, Errors.TRANSACTION_ABORTABLE);
+
+    private final LogImport.Target target;
+    private final byte[] log;
+    private final List<Event> waiting = new ArrayList<>();
+    private long waitingBytes;
+    private Producer producer;
+    private Mark mark;
+
+    /// @param log identifies the log by its content, so that it may be renamed or compressed
+    LogCheckpoint(LogImport.Target target, String log) {
+        this.target = target;
+        this.log = log.getBytes(UTF_8);
+        connect();
+    }
+
+    private void connect() {
+        var settings = new HashMap<>(Map.of("linger.ms", "50", "compression.type", "lz4", "batch.size", "131072",
+                "transaction.timeout.ms", Long.toString(TRANSACTION_TIMEOUT.toMillis())));
+        settings.putAll(target.connection());
+        settings.put("transactional.id", target.positions() + "-" + new String(log, UTF_8));
+        producer = Producer.open(settings);
+        try {
+            // This ends what an earlier reader left open, so the position that is read next is final.
+            producer.initTransactions();
+            mark = committed();
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private Mark committed() {
+        var settings = new HashMap<>(target.connection());
+        settings.putAll(Map.of("isolation.level", "read_committed", "fetch.max.wait.ms", "50"));
+        try (Consumer consumer = Consumer.open(settings); Admin admin = Admin.open(target.connection())) {
+            var partition = new TopicPartition(target.positions(), 0);
+            // The end includes open transactions of other logs, because ours may have committed behind one of them.
+            long end = admin.offsets(List.of(partition), Admin.LATEST).get(partition);
+            consumer.assign(List.of(partition));
+            consumer.seekToBeginning(List.of(partition));
+            long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(TRANSACTION_TIMEOUT.multipliedBy(3));
+            Mark last = null;
+            while (consumer.position(partition) < end) {
+                if (System.nanoTime() > deadline) throw new Unreachable("timed out reading " + target.positions());
+                for (Received record : consumer.poll(Duration.ofMillis(50))) {
+                    if (Arrays.equals(record.key(), log)) last = record.value() == null ? null : parse(record.value());
+                }
+            }
+            return last;
+        }
+    }
+
+    private static Mark parse(byte[] value) {
+        String[] parts = new String(value, UTF_8).split(" ");
+        return new Mark(Long.parseLong(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]));
+    }
+
+    /// @return null if nothing of the log has been committed
+    Mark mark() {
+        return mark;
+    }
+
+    /// Adds a record to the next commit.
+    void add(String key, byte[] value) {
+        waiting.add(Event.of(target.events(), key.getBytes(UTF_8), value));
+        waitingBytes += value.length;
+    }
+
+    boolean isFull() {
+        return waitingBytes >= WAITING_BYTES_MAX;
+    }
+
+    /// Writes the records that were added, and repeats a transaction that has timed out.
+    void commit(LineInput.Line last) {
+        var next = new Mark(last.offset(), last.number(), last.checksum());
+        for (int attempt = 1; !next.equals(mark); attempt++) {
+            try {
+                write(next);
+            } catch (Refused e) {
+                if (!ENDED_BY_BROKERS.contains(e.code())) throw e;
+                recover(e, next, attempt);
+            }
+        }
+        waiting.clear();
+        waitingBytes = 0;
+    }
+
+    private void write(Mark next) {
+        // A record that fails makes the commit fail.
+        waiting.forEach(producer::send);
+        byte[] value = (next.offset + " " + next.number + " " + next.checksum).getBytes(UTF_8);
+        producer.send(new Event(target.positions(), 0, Event.NOW, log, value, List.of()));
+        producer.commitTransaction();
+        mark = next;
+    }
+
+    /// Only the committed position shows whether the records may be sent again.
+    private void recover(Refused refused, Mark next, int attempt) {
+        Mark before = mark;
+        close();
+        connect();
+        if (next.equals(mark)) return;
+        boolean hasMoved = !Objects.equals(before, mark);
+        if (!hasMoved && attempt < ATTEMPTS_MAX) return;
+        throw new Refused(refused.code(), "line " + next.number, (hasMoved ? "another process is importing the same log"
+                : "the transaction was aborted " + attempt + " times; it may be too slow for transaction.timeout.ms")
+                + ". Import the log again to continue; no line is counted twice");
+    }
+
+    @Override
+    public void close() {
+        producer.close(CLOSE_TIMEOUT);
+    }
+}

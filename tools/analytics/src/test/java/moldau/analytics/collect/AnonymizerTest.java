@@ -1,0 +1,155 @@
+package moldau.analytics.collect;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import moldau.analytics.count.PageView;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class AnonymizerTest {
+    private static final String FIREFOX = "Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0";
+    private static final long NOON_MS = Instant.parse("2026-03-30T12:00:00Z").toEpochMilli();
+
+    @TempDir
+    Path directory;
+
+    private Anonymizer anonymizer(CountryFile countries) throws IOException {
+        return new Anonymizer(new DailySalts(directory.resolve("salts")), countries, ZoneOffset.UTC);
+    }
+
+    private PageView view(String url, String referrer) throws IOException {
+        return anonymizer(CountryFile.NONE).anonymize(new Anonymizer.PageRequest("shop.example", NOON_MS,
+                PageAddress.parse(url), referrer, "192.0.2.7", FIREFOX, "", "", 0)).view();
+    }
+
+    @Test
+    void theSiteIsNeverItsOwnSource() throws IOException {
+        for (String own : List.of("https://shop.example/", "http://WWW.shop.example:8080/a", "https://pay.shop.example",
+                "", "-")) {
+            assertEquals(PageView.Origin.DIRECT, view("https://shop.example/a", own).origin(), own);
+        }
+        assertEquals("myshop.example",
+                view("https://shop.example/", "https://www.myshop.example/x?y").origin().source());
+        assertEquals(new PageView.Origin("news letter", "email", "été"), view(
+                "/?utm_source=news+letter&utm_medium=email&utm_campaign=%C3%A9t%C3%A9", "https://a.example").origin());
+    }
+
+    @Test
+    void pathsAreDecodedAndNothingPersonalIsKept() throws IOException {
+        PageView view = view("https://shop.example/caf%C3%A9/a+b%20c?email=ann", "https://b.example/private");
+
+        assertEquals("/café/a+b c", view.page());
+        for (String personal : List.of("192.0.2.7", "ann", "private", "Gecko")) {
+            assertFalse(new String(view.json(), UTF_8).contains(personal), personal);
+        }
+        assertEquals("/caf%E9", PageAddress.parse("/caf%E9").path());
+        assertEquals("/100%", PageAddress.parse("/100%").path());
+        assertEquals("/#/inbox", PageAddress.parse("https://shop.example?ref=a#/inbox").path());
+    }
+
+    @Test
+    void aVisitorKeepsTheIdOverARestartButNotOverDaysOrSites() throws IOException {
+        Anonymizer first = anonymizer(CountryFile.NONE);
+        String id = first.visitor("a.example", NOON_MS, "192.0.2.7", FIREFOX);
+
+        assertEquals(id, anonymizer(CountryFile.NONE).visitor("a.example", NOON_MS + 1, "192.0.2.7:4711", FIREFOX));
+        assertNotEquals(id, first.visitor("a.example", NOON_MS + 86_400_000, "192.0.2.7", FIREFOX));
+        assertNotEquals(id, first.visitor("b.example", NOON_MS, "192.0.2.7", FIREFOX));
+        first.salts().deleteExpired(Instant.now().plus(DailySalts.LIFETIME).plusSeconds(5));
+        assertNotEquals(id, first.visitor("a.example", NOON_MS, "192.0.2.7", FIREFOX));
+    }
+
+    @Test
+    void browsersAreRecognizedAndProgramsAreBots() {
+        assertEquals(new UserAgent("Computer", "Firefox", "Linux", false), UserAgent.parse(FIREFOX));
+        assertEquals(new UserAgent("Phone", "Chrome", "Android", false), UserAgent.parse(
+                "Mozilla/5.0 (Linux; Android 13; CUBOT X70) AppleWebKit/537.36 Chrome/140.0 Mobile Safari/537.36"));
+        assertEquals(new UserAgent("Tablet", "Safari", "iOS", false), UserAgent.parse(
+                "Mozilla/5.0 (iPad; CPU OS 18_0 like Mac OS X) AppleWebKit/605.1.15 Mobile/15E148 Safari/604.1"));
+        assertEquals(new UserAgent("Computer", "Edge", "Windows", false),
+                UserAgent.parse("Mozilla/5.0 (Windows NT 10.0) Chrome/140.0 Safari/537.36 Edg/140.0"));
+        for (String bot : List.of("", "-", "curl/8.0", "Mozilla/5.0 (compatible; Googlebot/2.1)",
+                "Mozilla/5.0 (X11; Linux x86_64) HeadlessChrome/140.0", "Mozilla/5.0 (+https://tool.example/about)")) {
+            assertTrue(UserAgent.parse(bot).isBot(), bot);
+        }
+    }
+
+    @Test
+    void onlyTrustedProxiesNameTheClient() {
+        var proxies = new TrustedProxies(List.of("10.0.0.0/8", "2001:db8::/32"));
+
+        assertEquals("192.0.2.7", proxies.client("127.0.0.1", List.of("198.51.100.1", "192.0.2.7", "10.1.2.3")));
+        assertEquals("192.0.2.7", proxies.client("[2001:db8::1]", List.of("192.0.2.7")));
+        assertEquals("11.0.0.1", proxies.client("11.0.0.1", List.of("192.0.2.7")));
+        assertThrows(IllegalArgumentException.class, () -> new TrustedProxies(List.of("10.0.0.0/33")));
+        assertThrows(IllegalArgumentException.class, () -> new TrustedProxies(List.of("proxy.example")));
+    }
+
+    @Test
+    void aHostBelongsToTheMostSpecificSite() {
+        var sites = new TrackedSites(List.of(TrackedSites.name("https://WWW.a.example/"), "blog.a.example"), false);
+
+        assertEquals("a.example", sites.find("shop.a.example"));
+        assertEquals("blog.a.example", sites.find("blog.a.example"));
+        assertNull(sites.find("extra.example"));
+        assertThrows(IllegalArgumentException.class, () -> TrackedSites.name("a.example/blog"));
+    }
+
+    @Test
+    void requestsAreLimitedForEachNetworkAndInTotal() {
+        var limit = new RequestLimit(2, 3);
+
+        assertEquals(List.of(true, true, false, true, false), List.of(limit.tryAcquire("2001:db8::1", 0),
+                limit.tryAcquire("2001:db8::2", 0), limit.tryAcquire("2001:db8::3", 0),
+                limit.tryAcquire("192.0.2.1", 0), limit.tryAcquire("192.0.2.2", 0)));
+        assertTrue(limit.tryAcquire("2001:db8::1", 60_000));
+    }
+
+    @Test
+    void countriesComeFromAMaxMindFileUnlessTheProxyKnowsThem() throws IOException {
+        Anonymizer anonymizer = anonymizer(CountryFile.open(Files.write(directory.resolve("a.mmdb"), countryFile())));
+
+        for (String each : List.of("100.64.0.1,,CZ", "192.0.2.1,,FR", "192.0.2.1,XX,FR", "192.0.2.1,de,DE",
+                "2001:db8::1,,", "host.example,,")) {
+            String[] parts = each.split(",", -1);
+            assertEquals(parts[2], anonymizer.anonymize(new Anonymizer.PageRequest("a.example", NOON_MS,
+                    PageAddress.parse("/"), "", parts[0], FIREFOX, parts[1], "", 0)).view().profile().country(), each);
+        }
+        Path text = Files.writeString(directory.resolve("a.csv"), "network,country\n");
+        assertTrue(assertThrows(IOException.class, () -> CountryFile.open(text)).getMessage().contains("MaxMind"));
+    }
+
+    /// A database with one node. The lower half of IPv4 has an entry as GeoLite2 writes it, and the upper half one as
+    /// IPinfo writes it. A record points to its data by the node count, plus 16, plus the data's offset.
+    private static byte[] countryFile() {
+        String lower = map(1) + text("country") + map(1) + text("iso_code") + text("CZ");
+        String upper = map(2) + text("country") + text("France") + text("country_code") + text("FR");
+        String tree = "\0\0" + (char) 17 + "\0\0" + (char) (17 + lower.length());
+        String metadata = map(9) + text("binary_format_major_version") + "\241\2"
+                + text("binary_format_minor_version") + "\240" + text("build_epoch") + "\1\2\1"
+                + text("database_type") + text("Test") + text("description") + map(0) + text("ip_version") + "\241\4"
+                + text("languages") + "\0\4" + text("node_count") + "\301\1" + text("record_size") + "\241\30";
+        return (tree + "\0".repeat(16) + lower + upper + "\253\315\357MaxMind.com" + metadata).getBytes(ISO_8859_1);
+    }
+
+    private static String map(int entries) {
+        return String.valueOf((char) (0xe0 + entries));
+    }
+
+    private static String text(String text) {
+        return (char) (0x40 + text.length()) + text;
+    }
+}

@@ -1,0 +1,265 @@
+package moldau.cli.kafka.groups;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import moldau.base.settings.SavedText;
+import moldau.cli.kafka.tool.Tool;
+import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.client.Groups;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.wire.Errors;
+
+/// `--reset-offsets` of `kafka-consumer-groups.sh`, `kafka-share-groups.sh` and `kafka-streams-groups.sh`:
+/// what offsets groups are to have, and giving them those.
+final class OffsetReset {
+    /// As Kafka's tool counts them up.
+    private static final List<String> SCENARIOS = List.of("--to-offset", "--to-datetime", "--by-duration",
+            "--to-earliest", "--to-latest", "--to-current", "--shift-by", "--from-file");
+
+    private final Arguments given;
+    private final Admin admin;
+    private final Groups groups;
+    private final Kind kind;
+
+    /// Of groups, with the options by which their tool names some topics, and all.
+    enum Kind {
+        CONSUMER("--topic", "--all-topics"),
+        SHARE("--topic", "--all-topics"),
+        STREAMS("--input-topic", "--all-input-topics");
+
+        private final String some;
+        private final String all;
+
+        Kind(String some, String all) {
+            this.some = some;
+            this.all = all;
+        }
+    }
+
+    OffsetReset(Arguments given, Admin admin, Kind kind) {
+        this.kind = kind;
+        this.given = given;
+        this.admin = admin;
+        this.groups = admin.groups();
+    }
+
+    /// Adds those that say where to.
+    static Grammar options(Grammar grammar) {
+        return grammar
+                .flag("--dry-run", "show what would be done, and change nothing")
+                .flag("--execute", "apply the new offsets").flag("--export", "print the new offsets as CSV")
+                .flag("--to-earliest", "reset to the earliest offset").flag("--to-latest", "reset to the latest offset")
+                .flag("--to-current", "reset to the currently committed offset")
+                .value("--to-offset", "offset", "reset to this offset")
+                .value("--shift-by", "count", "move the offsets by this number, which can be negative")
+                .value("--to-datetime", "time",
+                        "2026-11-01T00:00:00.000")
+                .value("--by-duration", "duration", "reset to this long before now, such as P1DT2H")
+                .value("--from-file", "file", "reset to the offsets in a CSV file of topic,partition,offset");
+    }
+
+    /// Which options go together.
+    static void check(Terminal terminal, Arguments given, Kind kind) {
+        if (given.has("--dry-run") && given.has("--execute")) {
+            throw given.grammar().misused("--execute and --dry-run cannot be used together.");
+        }
+        KafkaConsumerGroups.needsGroup(given, "--reset-offsets");
+        for (String each : SCENARIOS) {
+            Tool.conflicts(given, each, SCENARIOS.stream().filter(other -> !other.equals(each)).toArray(String[]::new));
+        }
+        if (SCENARIOS.stream().noneMatch(given::has)) {
+            throw given.grammar().misused("--reset-offsets needs one of these options: "
+                    + SCENARIOS.stream().map(Tool::label).toList());
+        }
+        if (!given.has("--from-file") && !given.has(kind.some) && !given.has(kind.all)) {
+            throw given.grammar().misused("--reset-offsets needs " + kind.all + " or " + kind.some + ".");
+        }
+        if (!given.has("--dry-run") && !given.has("--execute")) {
+            terminal.err().println("WARN: nothing is changed without --execute; add --dry-run to hide this warning");
+        }
+    }
+
+    /// Shows, and with `--execute` sets.
+    ///
+    /// @return the groups that have no members
+    Set<String> run(Terminal terminal, List<String> names) {
+        Map<String, SortedMap<TopicPartition, Long>> then = new TreeMap<>();
+        for (String name : names) {
+            if (!isInactive(terminal, name)) continue;
+            SortedMap<TopicPartition, Long> offsets = given.has("--from-file")
+                    ? fromFile(name, names.size() > 1) : target(terminal, name, partitions(name));
+            if (given.has("--execute") && !offsets.isEmpty()) set(name, offsets);
+            then.put(name, offsets);
+        }
+        if (given.has("--export")) export(terminal, then);
+        else table(terminal, then);
+        return then.keySet();
+    }
+
+    private void set(String name, SortedMap<TopicPartition, Long> offsets) {
+        if (kind != Kind.SHARE) groups.commit(name, offsets);
+        else for (Refused each : groups.shares().alterOffsets(name, offsets).values()) throw each;
+    }
+
+    private SortedMap<TopicPartition, Long> current(String name) {
+        var now = new TreeMap<TopicPartition, Long>();
+        if (kind == Kind.SHARE) groups.shares().offsets(name, null).forEach((each, at) -> now.put(each, at.start()));
+        else groups.committed(name).forEach((each, at) -> now.put(each, at.offset()));
+        return now;
+    }
+
+    private void export(Terminal terminal, Map<String, SortedMap<TopicPartition, Long>> then) {
+        boolean isOfOne = given.all("--group").size() == 1;
+        then.forEach((name, offsets) -> offsets.forEach((each, offset) -> terminal.out().println(
+                (isOfOne ? "" : name + ",") + each.topic() + "," + each.partition() + "," + offset)));
+        terminal.out().println();
+    }
+
+    private void table(Terminal terminal, Map<String, SortedMap<TopicPartition, Long>> then) {
+        int group = 15;
+        int topic = 15;
+        for (var each : then.entrySet()) {
+            if (!each.getValue().isEmpty()) group = Math.max(group, each.getKey().length());
+            for (TopicPartition one : each.getValue().keySet()) topic = Math.max(topic, one.topic().length());
+        }
+        String format = kind == Kind.STREAMS ? "%-30s %-30s %-10s %-15s%n"
+                : "%-" + group + "s %-" + topic + "s %-10s %s%n";
+        terminal.out().println();
+        terminal.out().printf(format, "GROUP", "TOPIC", "PARTITION", "NEW-OFFSET");
+        then.forEach((name, offsets) -> offsets.forEach((each, offset) ->
+                terminal.out().printf(format, name, each.topic(), each.partition(), offset)));
+    }
+
+    /// Members would go on from where they are: of a group that has any, nothing is changed.
+    private boolean isInactive(Terminal terminal, String name) {
+        String state;
+        try {
+            state = switch (kind) {
+                case CONSUMER -> groups.describe(name, false).group().state();
+                case SHARE -> groups.shares().describe(name, false).groupState();
+                case STREAMS -> groups.streams().describe(name).group().groupState();
+            };
+        } catch (Refused refused) {
+            if (refused.code() == Errors.GROUP_ID_NOT_FOUND) return true;
+            throw refused;
+        }
+        if (state.equals("Empty") || state.equals("Dead")) return true;
+        terminal.out().println("\nError: Assignments can only be reset if the group '" + name
+                + "' is inactive, but the current state is " + state + ".");
+        return false;
+    }
+
+    /// `topic,partition,offset` lines, for one group, or `group,topic,partition,offset`.
+    SortedMap<TopicPartition, Long> fromFile(String name, boolean isOfMany) {
+        String file = given.get("--from-file", "");
+        var wanted = new TreeMap<TopicPartition, Long>();
+        int number = 0;
+        try {
+            for (String line : SavedText.of(Files.readAllBytes(Path.of(file))).lines().toList()) {
+                number++;
+                if (line.isBlank()) continue;
+                // No topic's name has one of these; which of them a spreadsheet writes depends on its country.
+                String[] cells = line.replace("\"", "").split("[,;\t]");
+                int first = isOfMany || cells.length > 3 ? 1 : 0;
+                if (first == 1 && !cells[0].trim().equals(name)) continue;
+                wanted.put(new TopicPartition(cells[first].trim(), Integer.parseInt(cells[first + 1].trim())),
+                        Long.parseLong(cells[first + 2].trim()));
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException("Unable to read file " + file);
+        } catch (NumberFormatException | ArrayIndexOutOfBoundsException e) {
+            throw new IllegalArgumentException(file + " has lines that are not topic,partition,offset,"
+                    + " the first of them line " + number);
+        }
+        Map<TopicPartition, Long> starts = admin.offsets(wanted.keySet(), Admin.EARLIEST);
+        Map<TopicPartition, Long> ends = admin.offsets(wanted.keySet(), Admin.LATEST);
+        wanted.replaceAll((each, offset) -> Math.clamp(offset, starts.get(each), ends.get(each)));
+        return wanted;
+    }
+
+    /// Where the options want these partitions to be read on.
+    SortedMap<TopicPartition, Long> target(Terminal terminal, String name, List<TopicPartition> partitions) {
+        SortedMap<TopicPartition, Long> now = current(name);
+        now.values().removeIf(offset -> offset < 0);
+        SortedMap<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
+        SortedMap<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
+        if (given.has("--to-earliest")) return starts;
+        if (given.has("--to-latest")) return ends;
+        var then = new TreeMap<TopicPartition, Long>();
+        if (given.has("--to-datetime") || given.has("--by-duration")) {
+            admin.offsets(partitions, time()).forEach((each, offset) -> {
+                if (offset < 0) {
+                    terminal.out().println("\nWarn: Partition " + each.partition() + " from topic " + each.topic()
+                            + " is empty. Falling back to latest known offset.");
+                }
+                then.put(each, offset < 0 ? ends.get(each) : offset);
+            });
+            return then;
+        }
+        for (TopicPartition each : partitions) {
+            Long current = now.get(each);
+            if (given.has("--shift-by") && current == null) {
+                throw new IllegalArgumentException("Cannot shift offset for partition " + each
+                        + " since there is no current committed offset");
+            }
+            long offset = given.has("--to-offset") ? given.number("--to-offset", 0)
+                    : given.has("--shift-by") ? current + given.number("--shift-by", 0)
+                    : current == null ? ends.get(each) : current;
+            then.put(each, Math.clamp(offset, starts.get(each), ends.get(each)));
+        }
+        return then;
+    }
+
+    private List<TopicPartition> partitions(String name) {
+        if (given.has(kind.all)) {
+            return kind == Kind.STREAMS ? KafkaStreamsGroups.committedInputs(groups, name)
+                    : List.copyOf(current(name).keySet());
+        }
+        var missing = new ArrayList<String>();
+        List<TopicPartition> named = Topics.named(given, given.all(kind.some), admin, missing);
+        if (!missing.isEmpty()) throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "", null);
+        var unknown = new ArrayList<String>();
+        for (TopicPartition each : named) {
+            if (!admin.partitions(each.topic()).contains(each)) unknown.add(each.toString());
+        }
+        if (!unknown.isEmpty()) {
+            throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "",
+                    "The partitions \"" + String.join(",", unknown) + "\" do not exist");
+        }
+        return named;
+    }
+
+    private long time() {
+        if (given.has("--by-duration")) {
+            try {
+                return System.currentTimeMillis() - Duration.parse(given.get("--by-duration", "")).toMillis();
+            } catch (DateTimeParseException e) {
+                throw new IllegalArgumentException(e.getMessage());
+            }
+        }
+        String text = given.get("--to-datetime", "");
+        try {
+            boolean hasZone = text.endsWith("Z") || text.matches(".*[+-]\\d\\d:?\\d\\d");
+            return hasZone ? OffsetDateTime.parse(text).toInstant().toEpochMilli()
+                    : LocalDateTime.parse(text).toInstant(ZoneOffset.UTC).toEpochMilli();
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException("'" + text + "' is not a time such as 2026-11-01T00:00:00.000");
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package moldau.cli.kafka.groups;
+
+import static moldau.cli.kafka.groups.KafkaShareGroups.column;
+
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import moldau.cli.options.Arguments;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.client.Groups;
+import moldau.client.StreamsGroups;
+import moldau.client.TopicPartition;
+import moldau.wire.message.FindCoordinatorResponse;
+import moldau.wire.message.StreamsGroupDescribeResponse;
+import moldau.wire.message.StreamsGroupDescribeResponse.Assignment;
+import moldau.wire.message.StreamsGroupDescribeResponse.Member;
+import moldau.wire.message.StreamsGroupDescribeResponse.Tasks;
+
+/// `--describe` of `kafka-streams-groups.sh`, for one group.
+final class StreamsGroupTables {
+    private final PrintStream out;
+    private final Arguments given;
+    private final Admin admin;
+    private final String name;
+    private final StreamsGroups.Running running;
+    private final StreamsGroupDescribeResponse.Group group;
+    private final boolean isVerbose;
+
+    StreamsGroupTables(Terminal terminal, Arguments given, Admin admin, String name) {
+        this.out = terminal.out();
+        this.given = given;
+        this.admin = admin;
+        this.name = name;
+        this.running = admin.groups().streams().describe(name);
+        this.group = running.group();
+        this.isVerbose = given.has("--verbose");
+    }
+
+    /// @return false if what was asked for cannot be shown
+    boolean describe() {
+        if (given.has("--topology")) {
+            out.println("\nError: No topology description is stored for streams group '" + name + "'.");
+            return false;
+        }
+        if (given.has("--state")) state();
+        else if (given.has("--members")) members();
+        else offsets();
+        return true;
+    }
+
+    private void state() {
+        if (group.members().isEmpty()) out.println("\nError: Streams group '" + name + "' has no active members.");
+        FindCoordinatorResponse.Coordinator at = admin.groups().coordinator(name);
+        String coordinator = at.host() + ":" + at.port() + " (" + at.nodeId() + ")";
+        String assignor = group.assignorName() == null ? "" : group.assignorName();
+        String format = column(Stream.of(name)) + " %-" + Math.max(25, coordinator.length()) + "s "
+                + column(Stream.of(assignor)) + " %-25s " + (isVerbose ? "%5$-15s %6$-25s " : "") + "%7$s%n";
+        out.printf(format, "GROUP", "COORDINATOR (ID)", "ASSIGNOR", "STATE", "GROUP-EPOCH", "TARGET-ASSIGNMENT-EPOCH",
+                "#MEMBERS");
+        out.printf(format, name, coordinator, assignor, group.groupState(), group.groupEpoch(), group.assignmentEpoch(),
+                group.members().size());
+    }
+
+    private void members() {
+        List<Member> all = group.members();
+        if (all.isEmpty()) return;
+        String format = column(Stream.of(name)) + " " + (isVerbose ? "%2$-25s %3$-15s" : "")
+                + "%4$" + column(all.stream().map(Member::memberId)).substring(1) + " "
+                + (isVerbose ? "%5$-15s %6$-15s " : "")
+                + "%7$" + column(all.stream().map(Member::processId)).substring(1)
+                + " %8$" + column(all.stream().map(Member::clientId)).substring(1) + " %9$s%n";
+        out.printf(format, "GROUP", "TARGET-ASSIGNMENT-EPOCH", "TOPOLOGY-EPOCH", "MEMBER", "MEMBER-PROTOCOL",
+                "MEMBER-EPOCH", "PROCESS", "CLIENT-ID", "ASSIGNMENTS");
+        for (Member each : all) {
+            out.printf(format, name, group.assignmentEpoch(), each.topologyEpoch(), each.memberId(),
+                    each.isClassic() ? "classic" : "streams", each.memberEpoch(), each.processId(), each.clientId(),
+                    tasks("", each.assignment()) + (isVerbose ? tasks("TARGET-", each.targetAssignment()) : ""));
+        }
+    }
+
+    private static String tasks(String prefix, Assignment assignment) {
+        return tasks(prefix + "ACTIVE", assignment.activeTasks()) + tasks(prefix + "STANDBY", assignment.standbyTasks())
+                + tasks(prefix + "WARMUP", assignment.warmupTasks());
+    }
+
+    private static String tasks(String role, List<Tasks> rows) {
+        return rows.isEmpty() ? "" : rows.stream()
+                .map(row -> row.subtopologyId() + ":" + row.partitions().toString().replace(" ", "") + "; ")
+                .collect(Collectors.joining("", role + ": ", ""));
+    }
+
+    /// Of what members read, and of what the group has offsets for: one that has stopped lags, too.
+    private void offsets() {
+        Map<TopicPartition, Groups.Committed> committed = admin.groups().committed(name);
+        var partitions = new TreeSet<>(committed.keySet());
+        partitions.removeIf(each -> each.partition() >= running.partitions().getOrDefault(each.topic(), 0));
+        for (Member each : group.members()) partitions.addAll(running.inputs(each.assignment()));
+        if (partitions.isEmpty()) return;
+        Map<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
+        Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
+        String format = column(Stream.of(name)) + " " + column(partitions.stream().map(TopicPartition::topic))
+                + " %-10s " + (isVerbose ? "%-15s %-15s %-15s %-15s%n" : "%7$s%n");
+        out.printf(format, "GROUP", "TOPIC", "PARTITION", "CURRENT-OFFSET", "LEADER-EPOCH", "LOG-END-OFFSET",
+                "OFFSET-LAG");
+        for (TopicPartition each : partitions) {
+            Groups.Committed at = committed.get(each);
+            out.printf(format, name, each.topic(), each.partition(), at == null ? "-" : at.offset(),
+                    GroupTables.dash(at == null ? -1 : at.leaderEpoch()), ends.get(each),
+                    ends.get(each) - (at == null ? starts.get(each) : at.offset()));
+        }
+    }
+}

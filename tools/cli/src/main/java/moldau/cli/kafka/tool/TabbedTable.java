@@ -1,0 +1,36 @@
+package moldau.cli.kafka.tool;
+
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import moldau.base.Printable;
+
+/// A table as some of Kafka's newer tools print it: columns of one width, and a tab behind each.
+public final class TabbedTable {
+    private final List<String[]> rows = new ArrayList<>();
+
+    public TabbedTable(Object... headings) {
+        row(headings);
+    }
+
+    public TabbedTable row(Object... cells) {
+        String[] row = new String[cells.length];
+        for (int i = 0; i < cells.length; i++) row[i] = Printable.escape(String.valueOf(cells[i]));
+        rows.add(row);
+        return this;
+    }
+
+    public void print(PrintStream out) {
+        int[] widths = new int[rows.getFirst().length];
+        for (String[] row : rows) {
+            for (int i = 0; i < row.length; i++) widths[i] = Math.max(widths[i], row[i].length());
+        }
+        for (String[] row : rows) {
+            var line = new StringBuilder();
+            for (int i = 0; i < row.length; i++) {
+                line.append(row[i]).repeat(" ", widths[i] - row[i].length()).append('\t');
+            }
+            out.println(line);
+        }
+    }
+}

@@ -1,2 +1,0 @@
-/// The Streams program. [SiteAnalytics] is its topology: read that first.
-package moldau.demo.count;

@@ -1,2 +1,0 @@
-/// Reads the access logs of nginx and Apache httpd into the input topic, each line exactly once.
-package moldau.demo.logs;

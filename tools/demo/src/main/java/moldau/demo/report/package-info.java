@@ -1,2 +1,0 @@
-/// Computes the figures of the dashboard from the page views of each visitor. It does no I/O.
-package moldau.demo.report;

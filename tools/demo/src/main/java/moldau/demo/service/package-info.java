@@ -1,2 +1,0 @@
-/// Runs the Streams program as a service, and serves its dashboard. [AnalyticsService] puts the parts together.
-package moldau.demo.service;
