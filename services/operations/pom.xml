@@ -10,11 +10,12 @@
   </parent>
   <artifactId>moldau-operations</artifactId>
   <name>moldau-operations</name>
-  <description>The balancer, backups and a cluster's status, as clients of the cluster.</description>
+  <description>The balancer, backups, and a cluster's status and history, as clients of the cluster.</description>
 
   <dependencies>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-wire</artifactId></dependency>
+    <dependency><groupId>dev.moldau</groupId><artifactId>moldau-log</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-client</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-registry</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

@@ -13,6 +13,7 @@ import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.client.Refused;
 import moldau.console.api.GroupLag;
+import moldau.http.CallerClients;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,8 +46,17 @@ final class GroupLagMetrics {
     /// The last answer was late: nobody waits for the next one, and who comes after it has it.
     private volatile boolean isLate;
 
-    GroupLagMetrics(GroupLag lag) {
-        this.lag = lag::lags;
+    GroupLagMetrics(CallerClients cluster, int broker) {
+        var lag = new GroupLag(broker, cluster::consumer);
+        this.lag = () -> {
+            try {
+                return lag.lags(cluster.admin());
+            } catch (Refused refused) {
+                // Keys and passwords change while a node runs.
+                cluster.forget();
+                throw refused;
+            }
+        };
     }
 
     private static Metric group(String name, String help) {

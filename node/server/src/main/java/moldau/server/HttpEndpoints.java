@@ -15,7 +15,6 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SecurityProtocol;
 import moldau.console.Console;
 import moldau.console.api.Apis;
-import moldau.console.api.GroupLag;
 import moldau.console.api.Pulse;
 import moldau.console.api.RecoveryApi;
 import moldau.console.api.RegistryRoutes;
@@ -152,7 +151,7 @@ final class HttpEndpoints implements AutoCloseable {
         parts.add(own);
         boolean isBroker = node.settings().isBroker();
         var monitoring = new MonitoringRoutes(node, watch,
-                isBroker ? new GroupLagMetrics(new GroupLag(own, node.settings().nodeId())) : null);
+                isBroker ? new GroupLagMetrics(own, node.settings().nodeId()) : null);
         parts.addFirst(JmxMetrics.offer(monitoring::readings));
         String pages = null;
         String wanted = settings.get(BrokerSettings.MOLDAU_HTTP_LISTENERS);

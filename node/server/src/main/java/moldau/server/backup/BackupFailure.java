@@ -18,7 +18,7 @@ public final class BackupFailure extends RuntimeException {
         return new BackupFailure(Kind.DAMAGED, "the backup file " + file + " " + how);
     }
 
-    static BackupFailure notFound(String message) {
+    public static BackupFailure notFound(String message) {
         return new BackupFailure(Kind.NOT_FOUND, message);
     }
 
@@ -27,7 +27,7 @@ public final class BackupFailure extends RuntimeException {
         return new BackupFailure(Kind.BUSY, message);
     }
 
-    static BackupFailure refused(String message) {
+    public static BackupFailure refused(String message) {
         return new BackupFailure(Kind.REFUSED, message);
     }
 

@@ -123,7 +123,7 @@ public final class BackupSchedule implements AutoCloseable {
     }
 
     private void look(Map<String, String> own) {
-        try (BackupStore store = BackupStore.open(world, location, storeSettings(), System.getenv(), true)) {
+        try (BackupStore store = BackupLocation.open(world, location, storeSettings(), System.getenv(), true)) {
             list(store);
             if (!isDue()) return;
             var client = new HashMap<>(own);

@@ -1,27 +1,14 @@
 package moldau.server.backup;
 
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
-import moldau.base.LogDir;
-import moldau.base.World;
-import moldau.base.settings.Settings;
-import moldau.broker.config.SettingsRefused;
-import moldau.broker.config.TierStoreSettings;
-import moldau.broker.tier.BrokerTier;
-import moldau.log.tier.FolderStore;
 import moldau.log.tier.ObjectStore;
 import moldau.log.tier.StoreFault;
 import moldau.server.backup.Manifest.RecordFile;
@@ -36,7 +23,6 @@ import moldau.server.backup.Manifest.RecordFile;
 public final class BackupStore implements AutoCloseable {
     static final String ID = "\\d{8}T\\d{6}\\.\\d{3}Z";
 
-    private static final String S3 = "s3://";
     private static final String MANIFESTS = "backups/";
     private static final String SUFFIX = ".jsonl";
     private static final int READ_BYTES = 4 << 20;
@@ -47,68 +33,13 @@ public final class BackupStore implements AutoCloseable {
     private final String prefix;
     private final String location;
 
-    private BackupStore(ObjectStore objects, String prefix, String location) {
+    /// @param objects is closed with this store
+    /// @param prefix of all keys: empty, or ending with a slash
+    /// @param location as messages name it
+    public BackupStore(ObjectStore objects, String prefix, String location) {
         this.objects = objects;
         this.prefix = prefix;
         this.location = location;
-    }
-
-    /// @param location a directory, or `s3://bucket/prefix`
-    /// @param settings of a bucket, under the keys that remote storage has after `rsm.config.`
-    /// @param environment gives the region and the endpoint where `settings` does not
-    /// @param creates whether a missing directory is created. Its parent must exist, because it may be a mount.
-    public static BackupStore open(
-            World world, String location, Map<String, String> settings, Map<String, String> environment,
-            boolean creates) {
-        String bare = location.replaceAll("(?<=[^/:])/+$", "");
-        if (!bare.startsWith(S3)) {
-            if (bare.isBlank() || bare.contains("://")) {
-                throw BackupFailure.refused("'" + location + "' is neither a directory nor s3://bucket/prefix");
-            }
-            return new BackupStore(new FolderStore(world.disk(new LogDir(directory(bare, creates)))), "", bare);
-        }
-        String[] parts = bare.substring(S3.length()).split("/", 2);
-        var all = new HashMap<>(settings);
-        all.put(TierStoreSettings.BUCKET.key(), parts[0]);
-        all.putIfAbsent(TierStoreSettings.REGION.key(), environment.getOrDefault("AWS_REGION", "us-east-1"));
-        all.computeIfAbsent(TierStoreSettings.ENDPOINT.key(), _ -> environment.get("AWS_ENDPOINT_URL"));
-        return new BackupStore(bucket(world, all), parts.length == 1 ? "" : parts[1] + "/", bare);
-    }
-
-    private static ObjectStore bucket(World world, Map<String, String> texts) {
-        for (String key : texts.keySet()) {
-            // Nobody may believe that a backup is encrypted because the file has a setting for it.
-            if (key.startsWith("storage.") && TierStoreSettings.STORE.has(key)) continue;
-            throw BackupFailure.refused("a backup's bucket has no setting '" + key + "'");
-        }
-        if (texts.containsKey(TierStoreSettings.KEY_ID.key())
-                != texts.containsKey(TierStoreSettings.KEY_SECRET.key())) {
-            throw BackupFailure.refused(TierStoreSettings.KEY_ID.key() + " and " + TierStoreSettings.KEY_SECRET.key()
-                    + " must be set together");
-        }
-        try {
-            return switch (Settings.parse(TierStoreSettings.STORE, texts)) {
-                case Settings.Parsed.Good(Settings store) -> BrokerTier.bucket(world, store);
-                case Settings.Parsed.Bad bad -> throw BackupFailure.refused(String.join(" ", bad.complaints()));
-            };
-        } catch (SettingsRefused e) {
-            throw BackupFailure.refused(e.getMessage().replace("rsm.config.", "").replace("remote storage ", ""));
-        }
-    }
-
-    private static String directory(String location, boolean creates) {
-        Path path = Path.of(location).toAbsolutePath().normalize();
-        if (Files.isDirectory(path)) return path.toString();
-        if (!creates) throw BackupFailure.notFound("there is no directory " + location);
-        try {
-            // A backup holds all records and the keys of users.
-            Files.createDirectory(path, PosixFilePermissions.asFileAttribute(
-                    PosixFilePermissions.fromString("rwx------")));
-            return path.toString();
-        } catch (IOException e) {
-            throw BackupFailure.refused("cannot create the directory " + location + (Files.exists(path)
-                    ? ": a file has that name" : ": its parent must exist and be writable"));
-        }
     }
 
     /// The ids of all complete backups, the oldest first.

@@ -11,8 +11,6 @@ import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.base.Printable;
-import moldau.broker.config.BrokerSettings;
-import moldau.broker.config.TopicSettings;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -31,7 +29,9 @@ import moldau.wire.mirror.TopicMirror;
 /// While a topic is filled, it has the setting [#MARK]. Producers are refused then, and the same restore can take the
 /// topic up again after an interruption.
 public final class Restore {
-    static final String MARK = TopicSettings.MOLDAU_RESTORE_FROM.key();
+    static final String MARK = "moldau.restore.from";
+    /// Only brokers that can restore know this setting.
+    private static final String BACKUP_TO = "moldau.backup.to";
     /// Begins the mark of an existing topic until its leaders have said that it is empty. Any record in a topic with
     /// such a mark is a producer's.
     private static final String UNCHECKED = "unchecked:";
@@ -78,7 +78,7 @@ public final class Restore {
     private int checkBrokers() {
         List<DescribeClusterResponse.Broker> brokers = admin.describeCluster().brokers();
         for (DescribeClusterResponse.Broker each : brokers) {
-            var keys = List.of(BrokerSettings.MOLDAU_BACKUP_TO.key());
+            var keys = List.of(BACKUP_TO);
             if (!admin.configs(Admin.BROKER, Integer.toString(each.brokerId()), keys).isEmpty()) continue;
             throw BackupFailure.refused("broker " + each.brokerId() + " runs Apache Kafka or an older release of"
                     + " Moldau, and cannot append records at their old offsets");

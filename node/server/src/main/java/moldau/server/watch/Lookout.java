@@ -49,7 +49,7 @@ final class Lookout {
     Lookout(NodeSettings settings, CallerClients cluster) {
         this.settings = settings;
         this.cluster = cluster;
-        this.survey = new GroupSurvey(cluster);
+        this.survey = new GroupSurvey(cluster::consumer);
         var all = new LinkedHashSet<>(settings.isBroker() ? settings.logDirs() : List.of());
         all.add(settings.metadataLogDir());
         this.directories = List.copyOf(all);
@@ -72,7 +72,7 @@ final class Lookout {
         if (offsets == null && brokers.size() <= 1) return new Answers(Fares.NONE, List.of());
         if (!asked.isDone()) return Answers.NONE;
         asked = CompletableFuture.supplyAsync(() -> {
-            Fares groups = offsets == null ? Fares.NONE : survey.look(brokers);
+            Fares groups = offsets == null ? Fares.NONE : survey.look(cluster.admin(), brokers);
             // Groups whose coordinator is away are in nobody's list.
             boolean isWhole = groups.isWhole();
             for (int i = 0; offsets != null && i < offsets.partitionCount(); i++) {
@@ -81,6 +81,8 @@ final class Lookout {
             return new Answers(new Fares(groups.all(), isWhole), disksOf(brokers));
         }, task -> Thread.ofVirtual().name("lookout").start(task)).exceptionally(fault -> {
             LOG.debug("The groups are not known", fault);
+            // Keys and passwords change while a node runs.
+            if (fault.getCause() instanceof Refused) cluster.forget();
             return Answers.NONE;
         });
         return asked.copy().completeOnTimeout(Answers.NONE, PATIENCE_MS, TimeUnit.MILLISECONDS).join();

@@ -21,6 +21,7 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.metrics.LastingFailure;
 import moldau.broker.metrics.QuorumFigures;
 import moldau.console.api.NodeMemory;
+import moldau.console.api.QuorumState;
 import moldau.console.api.Warning;
 import moldau.console.history.NodeHistory;
 import moldau.http.CallerClients;
@@ -202,7 +203,7 @@ public final class NodeWatch implements AutoCloseable {
     public NodeMemory memory() {
         return new NodeMemory(id, history, () -> recent() instanceof Seen last ? last.holding : List.of(),
                 () -> node.vitals().quorum() instanceof QuorumFigures quorum
-                        ? new NodeMemory.QuorumState(quorum.leader(), quorum.epoch(), quorum.voters()) : null,
+                        ? new QuorumState(quorum.leader(), quorum.epoch(), quorum.voters()) : null,
                 balancer::view);
     }
 

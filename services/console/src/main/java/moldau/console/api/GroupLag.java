@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import moldau.client.Admin;
+import moldau.client.Consumer;
 import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.http.CallerClients;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.MetadataResponse;
 
@@ -31,31 +32,19 @@ public final class GroupLag {
     /// Each group with members takes a question of its own.
     private static final long MEMBERS_NANOS = 1_000_000_000L;
 
-    private final CallerClients cluster;
     private final int broker;
     private final WrittenAt writtenAt;
     private final Retention retention = new Retention();
 
-    /// @param broker its number
-    public GroupLag(CallerClients cluster, int broker) {
-        this.cluster = cluster;
+    /// @param broker its id
+    /// @param consumers gives a new one each time
+    public GroupLag(int broker, Supplier<Consumer> consumers) {
         this.broker = broker;
-        this.writtenAt = new WrittenAt(cluster::consumer);
+        this.writtenAt = new WrittenAt(consumers);
     }
 
-    /// As of now. Blocks while brokers are asked. What nobody leads just now is left out.
-    public Lags lags() {
-        try {
-            return look();
-        } catch (Refused refused) {
-            // Keys and passwords change while a node runs.
-            cluster.forget();
-            throw refused;
-        }
-    }
-
-    private Lags look() {
-        Admin admin = cluster.admin();
+    /// Returns the lag as of now, without the partitions that have no leader. Blocks while brokers are asked.
+    public Lags lags(Admin admin) {
         List<Groups.Progress> groups = admin.groups().progressAt(broker);
         Map<TopicPartition, Long> ends = ends(admin, groups);
         var places = new HashMap<TopicPartition, TreeSet<Long>>();

@@ -6,12 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Function;
 import moldau.client.Admin;
+import moldau.client.Consumer;
 import moldau.client.Groups;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
-import moldau.http.CallerClients;
 
 /// How all groups of a cluster fare, for who asks every few seconds for ever. No record is read for a group that
 /// keeps up: when its next one was written follows from where the partition ended in the looks before. For one thread.
@@ -40,32 +40,21 @@ public final class GroupSurvey {
 
     private record Ends(long atMs, Map<TopicPartition, Long> all) {}
 
-    private final CallerClients cluster;
     private final WrittenAt writtenAt;
     private final Retention retention = new Retention();
     /// The oldest first.
     private final ArrayDeque<Ends> trail = new ArrayDeque<>();
     private Map<String, Groups.Progress> before = Map.of();
 
-    public GroupSurvey(CallerClients cluster) {
-        this.cluster = cluster;
-        this.writtenAt = new WrittenAt(() -> cluster.consumer(LITTLE));
+    /// @param consumers gives a new one each time, with these settings changed
+    public GroupSurvey(Function<Map<String, String>, Consumer> consumers) {
+        this.writtenAt = new WrittenAt(() -> consumers.apply(LITTLE));
     }
 
-    /// Blocks while they are asked.
+    /// Blocks while the brokers are asked.
     ///
     /// @param brokers that are up
-    public Fares look(List<Integer> brokers) {
-        try {
-            return look(cluster.admin(), brokers);
-        } catch (Refused refused) {
-            // Keys and passwords change while a node runs.
-            cluster.forget();
-            throw refused;
-        }
-    }
-
-    private Fares look(Admin admin, List<Integer> brokers) {
+    public Fares look(Admin admin, List<Integer> brokers) {
         var groups = new HashMap<String, Groups.Progress>();
         boolean isWhole = true;
         for (int broker : brokers) {

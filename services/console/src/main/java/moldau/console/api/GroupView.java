@@ -22,24 +22,24 @@ import moldau.wire.message.MetadataResponse;
 ///
 /// @param isWhole whether it is known by how much time they are behind
 /// @param isPartial whether a coordinator did not respond, so that there may be more groups
-record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean isPartial) {
+public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean isPartial) {
     /// Of so many groups the names are told before anything else is known.
     private static final int MANY = 100;
     /// A lag counts as rising after this many moments of growth, which is more than the usual commit interval.
     private static final int RISING_MOMENTS = 3;
     private static final int URGENT = 5;
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
-    static final Moments AXIS = new Moments(4_000);
+    public static final Moments AXIS = new Moments(4_000);
 
     /// @param records still to come; -1 if unknown
     /// @param behindMs how long ago the oldest of them was written; 0 if there is none, -1 if unknown
     /// @param leftMs how long until retention may delete the first of them; -1 if it does not
     /// @param trend `behindMs` at the last moments, the newest last; -1 where it is not known
-    record Row(
+    public record Row(
             String name, String kind, String state, List<String> topics, long records,
             long behindMs, long leftMs, long[] trend) {
         /// A group that commits seldom has a lag like a saw's teeth, so the lag must also be at its highest.
-        boolean isLagRising() {
+        public boolean isLagRising() {
             int last = trend.length - 1;
             for (int i = last - RISING_MOMENTS; i < last; i++) {
                 if (trend[i] < 0 || trend[i + 1] <= trend[i]) return false;
@@ -59,20 +59,20 @@ record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean isPartial
     /// Returns the groups of an earlier view without their figures.
     ///
     /// @param before null if there is none
-    static GroupView unknown(GroupView before) {
+    public static GroupView unknown(GroupView before) {
         long now = System.currentTimeMillis();
         return new GroupView(now, before == null ? List.of() : before.groups.stream()
                 .map(each -> each.unknown(AXIS.between(before.atMs, now))).toList(), false, true);
     }
 
     /// Returns the groups that are furthest behind, and then those that retention will overtake first.
-    List<Row> mostUrgent() {
+    public List<Row> mostUrgent() {
         Stream<Row> endangered = groups.stream().filter(each -> each.leftMs >= 0)
                 .sorted(Comparator.comparingLong(Row::leftMs)).limit(URGENT);
         return Stream.concat(groups.stream().limit(URGENT), endangered).distinct().toList();
     }
 
-    static GroupView next(
+    public static GroupView next(
             Admin admin, WrittenAt writtenAt, Retention retention, TopicView topics, Outage outage, GroupView before) {
         var known = new HashMap<String, Row>();
         if (before != null) for (Row each : before.groups) known.put(each.name, each);

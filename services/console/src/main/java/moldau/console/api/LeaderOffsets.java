@@ -8,7 +8,7 @@ import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 
 /// Offsets for a display, which is better off with gaps than with a minute's wait for a leader that is gone.
-final class LeaderOffsets {
+public final class LeaderOffsets {
     /// The leader of a new partition, or a new leader, is ready within this time.
     private static final long RETRY_MS = 2_000;
 
@@ -17,7 +17,7 @@ final class LeaderOffsets {
     /// Returns the offsets of those partitions whose leaders respond. Blocks.
     ///
     /// @param which [Admin#EARLIEST] or [Admin#LATEST]
-    static Map<TopicPartition, Long> of(Admin admin, Collection<TopicPartition> partitions, long which) {
+    public static Map<TopicPartition, Long> of(Admin admin, Collection<TopicPartition> partitions, long which) {
         var found = new HashMap<TopicPartition, Long>();
         var left = new HashMap<TopicPartition, Long>();
         for (TopicPartition each : partitions) left.put(each, which);

@@ -16,9 +16,6 @@ public record NodeMemory(
         Supplier<BalanceStatus> balancer) {
     public static final NodeMemory NONE = new NodeMemory(-1, null, List::of);
 
-    /// @param leader the active controller; -1 if the node knows of none
-    public record QuorumState(int leader, int epoch, List<Integer> voters) {}
-
     public NodeMemory(int node, NodeHistory history, Supplier<List<Warning>> warnings) {
         this(node, history, warnings, () -> null, () -> null);
     }

@@ -17,31 +17,32 @@ import moldau.base.Endpoint;
 /// @param late brokers whose first response is still outstanding
 /// @param fenced brokers that the controller knows to be down, which a view may learn only seconds later
 /// @param quorum as the console's own node knows it; null if the console has no node
-record Outage(SortedMap<Integer, Endpoint> silent, SortedSet<Integer> late, Set<Integer> fenced,
-        NodeMemory.QuorumState quorum) {
-    static final Outage NONE = new Outage(Collections.emptySortedMap(), Collections.emptySortedSet(), Set.of(), null);
-    static final String NO_CONTROLLER = "This is not available while the quorum has no active controller.";
-    static final String NO_RESPONSE = "This is not available while a part of the cluster does not respond.";
+public record Outage(SortedMap<Integer, Endpoint> silent, SortedSet<Integer> late, Set<Integer> fenced,
+        QuorumState quorum) {
+    public static final Outage NONE =
+            new Outage(Collections.emptySortedMap(), Collections.emptySortedSet(), Set.of(), null);
+    public static final String NO_CONTROLLER = "This is not available while the quorum has no active controller.";
+    public static final String NO_RESPONSE = "This is not available while a part of the cluster does not respond.";
 
-    boolean hasNoController() {
+    public boolean hasNoController() {
         return quorum != null && quorum.leader() < 0;
     }
 
-    boolean isAny() {
+    public boolean isAny() {
         return hasNoController() || !silent.isEmpty() || !late.isEmpty();
     }
 
-    boolean isDown(int broker) {
+    public boolean isDown(int broker) {
         return silent.containsKey(broker) || fenced.contains(broker);
     }
 
     /// Returns the brokers among these that are worth a request.
-    List<Integer> responding(List<Integer> brokers) {
+    public List<Integer> responding(List<Integer> brokers) {
         return brokers.stream().filter(each -> !silent.containsKey(each)).toList();
     }
 
     /// Returns sentences that name what is missing and what follows from that.
-    List<String> sentences() {
+    public List<String> sentences() {
         var all = new ArrayList<String>();
         if (hasNoController()) {
             all.add("The quorum has no active controller. A majority of the controllers"

@@ -16,25 +16,25 @@ import moldau.wire.message.DescribeLogDirsResponse;
 /// When retention overtakes a reader, which is when it may delete the first record that the reader has still to
 /// read. By age that is certain; by size it goes on as fast as since that record was written. Segments are deleted
 /// whole, so it may take longer, and never comes sooner.
-final class Retention {
+public final class Retention {
     /// Nothing is deleted, or it is not known what.
     static final long NEVER = -1;
     private static final long FRESH_NANOS = 30_000_000_000L;
 
-    static final List<String> KEYS = List.of("cleanup.policy", "retention.ms", "retention.bytes");
+    public static final List<String> KEYS = List.of("cleanup.policy", "retention.ms", "retention.bytes");
 
     /// @param ms how old records become; -1 for any age
     /// @param bytes how much of a partition is kept; -1 for all
-    record Rule(long ms, long bytes) {
+    public record Rule(long ms, long bytes) {
         static final Rule NONE = new Rule(-1, -1);
 
-        static Rule of(List<DescribeConfigsResponse.Config> configs) {
+        public static Rule of(List<DescribeConfigsResponse.Config> configs) {
             var texts = new HashMap<String, String>();
             for (DescribeConfigsResponse.Config each : configs) texts.put(each.name(), each.value());
             return of(texts);
         }
 
-        static Rule of(Map<String, String> texts) {
+        public static Rule of(Map<String, String> texts) {
             if (!texts.getOrDefault("cleanup.policy", "").contains("delete")) return NONE;
             return new Rule(Long.parseLong(texts.getOrDefault("retention.ms", "-1").strip()),
                     Long.parseLong(texts.getOrDefault("retention.bytes", "-1").strip()));

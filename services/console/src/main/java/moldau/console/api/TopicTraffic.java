@@ -11,7 +11,7 @@ import java.util.Set;
 ///
 /// @param rates by topic, the newest last; topics without any are left out
 /// @param isMeasured for each moment, whether anything is known of it
-record TopicTraffic(Map<String, float[]> rates, boolean[] isMeasured) {
+public record TopicTraffic(Map<String, float[]> rates, boolean[] isMeasured) {
     static final TopicTraffic NONE = new TopicTraffic(Map.of(), new boolean[Moments.COUNT]);
     /// Over more moments than this, a mean does not say what happened in one of them.
     private static final int SPREAD_MAX = 3;
@@ -39,7 +39,7 @@ record TopicTraffic(Map<String, float[]> rates, boolean[] isMeasured) {
     }
 
     /// Of these topics together; -1 at moments that were not measured.
-    float[] trend(Collection<String> topics) {
+    public float[] trend(Collection<String> topics) {
         float[] sum = new float[Moments.COUNT];
         for (String topic : topics) {
             float[] own = rates.get(topic);
@@ -50,7 +50,7 @@ record TopicTraffic(Map<String, float[]> rates, boolean[] isMeasured) {
     }
 
     /// -1 if none of the last moments was measured.
-    float rate(String topic) {
+    public float rate(String topic) {
         float[] own = rates.get(topic);
         float sum = 0;
         int count = 0;

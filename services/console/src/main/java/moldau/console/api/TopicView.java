@@ -20,11 +20,11 @@ import moldau.wire.message.MetadataResponse;
 /// @param cluster with the brokers that are up
 /// @param away brokers that belong to the cluster and are not up
 /// @param isWhole whether more is known than names and leaders
-record TopicView(
+public record TopicView(
         long atMs, DescribeClusterResponse cluster, List<DescribeClusterResponse.Broker> away,
         List<MetadataResponse.Topic> topics, Map<TopicPartition, Long> ends, Map<String, Size> sizes,
         TopicTraffic traffic, boolean isWhole) {
-    static final Moments AXIS = new Moments(2_000);
+    public static final Moments AXIS = new Moments(2_000);
     /// Of so many topics the names are told before anything else is known.
     private static final int MANY = 500;
     /// Nobody looked for so long: who comes back sees what was, until more is known.
@@ -35,12 +35,12 @@ record TopicView(
     /// The size of one replica of each partition.
     ///
     /// @param remoteBytes the part of `bytes` that is only in remote storage
-    record Size(long bytes, long remoteBytes) {
+    public record Size(long bytes, long remoteBytes) {
         static final Size UNKNOWN = new Size(-1, -1);
     }
 
     /// Returns what one broker's metadata says: names, leaders and replicas, but no offsets or sizes.
-    static TopicView outline(Admin admin) {
+    public static TopicView outline(Admin admin) {
         DescribeClusterResponse all = admin.describeCluster(true);
         var cluster = all.withBrokers(all.brokers().stream().filter(each -> !each.isFenced()).toList());
         var away = all.brokers().stream().filter(DescribeClusterResponse.Broker::isFenced).toList();
@@ -48,8 +48,8 @@ record TopicView(
                 TopicTraffic.NONE, false);
     }
 
-    /// @param quickAdmin see [CallerClients#quickAdmin]
-    static TopicView next(Admin admin, Admin quickAdmin, Outage outage, TopicView before) {
+    /// @param quickAdmin for the requests that a broker answers from its own metadata
+    public static TopicView next(Admin admin, Admin quickAdmin, Outage outage, TopicView before) {
         TopicView outline = outline(quickAdmin);
         DescribeClusterResponse cluster = outline.cluster;
         List<MetadataResponse.Topic> topics = outline.topics;
@@ -71,7 +71,7 @@ record TopicView(
     }
 
     /// Returns the partitions that have a leader which is not known to be silent.
-    static List<TopicPartition> led(List<MetadataResponse.Topic> topics, Outage outage) {
+    public static List<TopicPartition> led(List<MetadataResponse.Topic> topics, Outage outage) {
         var led = new ArrayList<TopicPartition>();
         for (MetadataResponse.Topic topic : topics) {
             for (MetadataResponse.Partition each : topic.partitions()) {
@@ -82,16 +82,16 @@ record TopicView(
         return led;
     }
 
-    boolean hasLeaderless() {
+    public boolean hasLeaderless() {
         return topics.stream().flatMap(each -> each.partitions().stream()).anyMatch(each -> each.leaderId() < 0);
     }
 
-    Size size(String topic) {
+    public Size size(String topic) {
         return sizes.getOrDefault(topic, Size.UNKNOWN);
     }
 
     /// Returns the records per second that are written to a topic, or -1 unless all its partitions are measured.
-    float rate(MetadataResponse.Topic topic) {
+    public float rate(MetadataResponse.Topic topic) {
         boolean isMeasured = topic.partitions().stream()
                 .allMatch(each -> ends.containsKey(new TopicPartition(topic.name(), each.partitionIndex())));
         return isMeasured ? traffic.rate(topic.name()) : Moments.UNKNOWN;
@@ -133,13 +133,13 @@ record TopicView(
         return sizes;
     }
 
-    List<Integer> brokers() {
+    public List<Integer> brokers() {
         return cluster.brokers().stream().map(DescribeClusterResponse.Broker::brokerId).toList();
     }
 
     /// None where one may not know: sizes are for who may describe the cluster. None either of a broker that does not
     /// respond.
-    static List<DescribeLogDirsResponse.LogDir> logDirs(Admin admin, int broker) {
+    public static List<DescribeLogDirsResponse.LogDir> logDirs(Admin admin, int broker) {
         try {
             return admin.replicas().logDirs(broker);
         } catch (Refused e) {
@@ -151,7 +151,7 @@ record TopicView(
         }
     }
 
-    MetadataResponse.Topic topic(String name) {
+    public MetadataResponse.Topic topic(String name) {
         for (MetadataResponse.Topic each : topics) if (each.name().equals(name)) return each;
         return null;
     }

@@ -13,7 +13,7 @@ import moldau.client.TopicPartition;
 
 /// When the record at an offset was written: the time by which a reader that stands there is behind.
 /// Records are read for it, one for each place, and what was read is remembered.
-final class WrittenAt {
+public final class WrittenAt {
     private record Place(TopicPartition partition, long offset) {}
 
     /// More places are looked up the next time.
@@ -24,19 +24,19 @@ final class WrittenAt {
     private Map<Place, Long> known = new HashMap<>();
 
     /// @param consumers gives a new one each time
-    WrittenAt(Supplier<Consumer> consumers) {
+    public WrittenAt(Supplier<Consumer> consumers) {
         this.consumers = consumers;
     }
 
     /// -1 if it is not known.
-    synchronized long of(TopicPartition partition, long offset) {
+    public synchronized long of(TopicPartition partition, long offset) {
         return known.getOrDefault(new Place(partition, offset), -1L);
     }
 
     /// Looks up what is not known yet, and forgets all other places.
     ///
     /// @param places offsets that are there, by partition
-    synchronized void learn(Map<TopicPartition, ? extends NavigableSet<Long>> places) {
+    public synchronized void learn(Map<TopicPartition, ? extends NavigableSet<Long>> places) {
         var kept = new HashMap<Place, Long>();
         var wanted = new ArrayList<Place>();
         places.forEach((partition, offsets) -> {
@@ -71,7 +71,9 @@ final class WrittenAt {
                     Place place = open.remove(partition);
                     if (place == null) continue;
                     known.put(place, each.timestampMs());
-                    ReadBudget.letGo(consumer, partition);
+                    // A paused partition keeps what was fetched, and seeking drops that.
+                    consumer.pause(List.of(partition));
+                    consumer.seek(partition, 0);
                 }
             }
         }

@@ -26,6 +26,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.server.backup.Backup;
 import moldau.server.backup.BackupFailure;
+import moldau.server.backup.BackupLocation;
 import moldau.server.backup.BackupStore;
 import moldau.server.backup.Manifest;
 import moldau.server.backup.Restore;
@@ -343,7 +344,7 @@ class BackupTest {
 
     private void withStore(Consumer<BackupStore> work) {
         try (var world = new OsWorld(OsWorld.Options.standard().withLoops(1));
-                BackupStore store = BackupStore.open(world, backups.toString(), Map.of(), Map.of(), false)) {
+                BackupStore store = BackupLocation.open(world, backups.toString(), Map.of(), Map.of(), false)) {
             work.accept(store);
         }
     }

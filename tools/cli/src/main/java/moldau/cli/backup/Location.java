@@ -17,6 +17,7 @@ import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Terminal;
 import moldau.log.tier.StoreFault;
 import moldau.server.backup.BackupFailure;
+import moldau.server.backup.BackupLocation;
 import moldau.server.backup.BackupStore;
 import moldau.server.backup.ClusterState;
 
@@ -36,7 +37,7 @@ final class Location {
         Map<String, String> settings =
                 given.has(STORE_CONFIG) ? SettingsFile.read(given.get(STORE_CONFIG, "")) : Map.of();
         try (var world = new OsWorld(OsWorld.Options.standard().withName("backup").withLoops(1));
-                BackupStore store = BackupStore.open(world, location, settings, terminal.environment(), creates)) {
+                BackupStore store = BackupLocation.open(world, location, settings, terminal.environment(), creates)) {
             return work.applyAsInt(store);
         } catch (BackupFailure e) {
             throw switch (e.kind()) {
