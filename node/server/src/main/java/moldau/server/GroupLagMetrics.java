@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.client.Refused;
-import moldau.console.api.GroupLag;
 import moldau.http.CallerClients;
+import moldau.status.GroupLag;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

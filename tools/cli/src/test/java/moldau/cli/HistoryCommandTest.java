@@ -11,10 +11,10 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.stream.Stream;
 import moldau.cli.terminal.Exit;
-import moldau.console.history.HistorySample;
-import moldau.console.history.Measure;
-import moldau.console.history.Measured;
-import moldau.console.history.NodeHistory;
+import moldau.history.HistorySample;
+import moldau.history.Measure;
+import moldau.history.Measured;
+import moldau.history.NodeHistory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
+import moldau.backup.BackupFailure;
+import moldau.backup.BackupStore;
 import moldau.base.LogDir;
 import moldau.base.World;
 import moldau.base.settings.Settings;

@@ -15,11 +15,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import moldau.broker.metrics.LastingFailure;
 import moldau.broker.share.QueueRoom.Shortage;
-import moldau.console.api.GroupSurvey;
-import moldau.console.api.Warning;
 import moldau.server.backup.BackupSchedule;
 import moldau.server.watch.Observation.DiskRoom;
 import moldau.server.watch.Observation.MissingReplicas;
+import moldau.status.GroupSurvey;
+import moldau.status.Warning;
 
 /// The conditions of the rules, and the little of the past that they need. Each is easier to stay in than to get
 /// into, so that a figure near a limit does not begin and end a warning by turns. No I/O.

@@ -3,7 +3,7 @@ package moldau.server.watch;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import moldau.console.api.Warning;
+import moldau.status.Warning;
 import moldau.wire.mirror.MirrorProgress;
 import moldau.wire.mirror.MirrorReport;
 

@@ -27,11 +27,11 @@ import moldau.broker.Node;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
-import moldau.console.api.Warning;
 import moldau.http.CallerClients;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
+import moldau.status.Warning;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

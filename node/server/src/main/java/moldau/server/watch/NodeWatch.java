@@ -21,11 +21,11 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.metrics.LastingFailure;
 import moldau.broker.metrics.QuorumFigures;
 import moldau.console.api.NodeMemory;
-import moldau.console.api.QuorumState;
-import moldau.console.api.Warning;
-import moldau.console.history.NodeHistory;
+import moldau.history.NodeHistory;
 import moldau.http.CallerClients;
 import moldau.server.backup.BackupSchedule;
+import moldau.status.QuorumState;
+import moldau.status.Warning;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -2,7 +2,7 @@ package moldau.server.watch;
 
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
-import moldau.console.api.Warning;
+import moldau.status.Warning;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;

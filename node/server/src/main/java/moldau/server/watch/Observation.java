@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import moldau.broker.share.QueueRoom;
-import moldau.console.api.GroupSurvey;
+import moldau.status.GroupSurvey;
 import moldau.wire.mirror.MirrorReport;
 
 /// What one look of a node found, as far as rules ask for it.

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import moldau.console.api.Warning;
+import moldau.status.Warning;
 
 /// When warnings begin and end, and which of that this node is to tell. Every broker keeps track of all; a node tells
 /// its own matters, and the [Speaker] those of the cluster. No I/O.

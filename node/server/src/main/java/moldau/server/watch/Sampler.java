@@ -8,11 +8,11 @@ import moldau.base.metrics.Readings;
 import moldau.base.metrics.Spread;
 import moldau.broker.Vitals;
 import moldau.broker.metrics.PartitionFigures;
-import moldau.console.api.GroupSurvey;
-import moldau.console.history.HistorySample;
-import moldau.console.history.Measure;
-import moldau.console.history.Measured;
-import moldau.console.history.NodeHistory;
+import moldau.history.HistorySample;
+import moldau.history.Measure;
+import moldau.history.Measured;
+import moldau.history.NodeHistory;
+import moldau.status.GroupSurvey;
 
 /// Makes the sample of what happened between two looks.
 final class Sampler {

@@ -11,8 +11,8 @@ import java.util.List;
 import moldau.base.settings.Secret;
 import moldau.base.settings.Settings;
 import moldau.broker.config.SettingsRefused;
-import moldau.console.api.Warning;
 import moldau.state.cluster.TopicNames;
+import moldau.status.Warning;
 
 /// What the settings `moldau.warnings.*` ask for.
 ///

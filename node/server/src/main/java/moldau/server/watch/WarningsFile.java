@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
-import moldau.console.api.Warning;
+import moldau.status.Warning;
 
 /// The warnings that are open, so that a node which starts again neither begins them twice nor forgets to end them.
 /// There is no file while there are none.

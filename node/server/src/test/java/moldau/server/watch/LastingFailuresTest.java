@@ -16,7 +16,7 @@ import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
 import moldau.client.Admin;
-import moldau.console.api.Warning;
+import moldau.status.Warning;
 import moldau.wire.message.FindCoordinatorRequest;
 import moldau.wire.message.FindCoordinatorResponse;
 import org.junit.jupiter.api.Test;

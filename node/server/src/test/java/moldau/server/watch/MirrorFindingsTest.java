@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.stream.IntStream;
-import moldau.console.api.Warning;
+import moldau.status.Warning;
 import moldau.wire.mirror.MirrorProgress;
 import moldau.wire.mirror.MirrorProgress.State;
 import moldau.wire.mirror.MirrorReport;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import moldau.console.api.Warning;
 import moldau.registry.json.JsonFields;
+import moldau.status.Warning;
 import org.junit.jupiter.api.Test;
 
 class NoticeTest {

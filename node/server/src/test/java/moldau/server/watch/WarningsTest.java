@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
 import moldau.broker.share.QueueRoom.Shortage;
-import moldau.console.api.GroupSurvey.Fare;
-import moldau.console.api.GroupSurvey.Fares;
-import moldau.console.api.Warning;
 import moldau.server.watch.Observation.DiskRoom;
 import moldau.server.watch.Observation.MissingReplicas;
 import moldau.state.share.QueueLimit;
+import moldau.status.GroupSurvey.Fare;
+import moldau.status.GroupSurvey.Fares;
+import moldau.status.Warning;
 import org.junit.jupiter.api.Test;
 
 /// Hours in the life of a cluster, and what its nodes tell.

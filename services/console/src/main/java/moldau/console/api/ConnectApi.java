@@ -14,6 +14,8 @@ import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.Routes;
+import moldau.status.GroupView;
+import moldau.status.TopicView;
 import moldau.wire.message.MetadataResponse;
 
 /// Shows Kafka Connect's connectors, the errors of their tasks and the lag of sinks. All of it is read from the

@@ -21,6 +21,9 @@ import moldau.http.CallerClients;
 import moldau.http.Given;
 import moldau.http.Refusal;
 import moldau.http.Routes;
+import moldau.status.GroupView;
+import moldau.status.TopicView;
+import moldau.status.WrittenAt;
 import moldau.wire.message.ShareGroupDescribeResponse;
 import tools.jackson.core.JsonGenerator;
 

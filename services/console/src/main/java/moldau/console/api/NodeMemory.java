@@ -3,7 +3,9 @@ package moldau.console.api;
 import java.util.List;
 import java.util.function.Supplier;
 import moldau.balance.BalanceStatus;
-import moldau.console.history.NodeHistory;
+import moldau.history.NodeHistory;
+import moldau.status.QuorumState;
+import moldau.status.Warning;
 
 /// What the node that has a console knows from watching all the time.
 ///

@@ -14,6 +14,7 @@ import moldau.base.metrics.Spread;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.Routes;
+import moldau.status.Moments;
 import tools.jackson.core.JsonGenerator;
 
 /// How busy this node is, for the first page of its console: `GET /api/pulse`. Rates are worked out between the

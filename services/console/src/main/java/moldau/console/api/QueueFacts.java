@@ -7,6 +7,7 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
+import moldau.status.LeaderOffsets;
 import moldau.wire.Errors;
 import tools.jackson.core.JsonGenerator;
 

@@ -10,7 +10,9 @@ import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.status.GroupView;
 import moldau.status.ReplicaCensus;
+import moldau.status.Retention;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse.Config;
 

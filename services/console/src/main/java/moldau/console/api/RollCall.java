@@ -11,6 +11,7 @@ import moldau.base.Endpoint;
 import moldau.client.Admin;
 import moldau.client.Unreachable;
 import moldau.http.CallerClients;
+import moldau.status.Outage;
 import moldau.wire.conversation.Link;
 import moldau.wire.message.DescribeClusterResponse;
 

@@ -13,6 +13,7 @@ import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.Given;
 import moldau.http.Routes;
+import moldau.status.Retention;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeConfigsResponse.Config;
 import moldau.wire.message.MetadataResponse;

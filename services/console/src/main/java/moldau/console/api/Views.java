@@ -16,6 +16,11 @@ import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.http.CallerClients;
 import moldau.http.Refusal;
+import moldau.status.GroupView;
+import moldau.status.Outage;
+import moldau.status.Retention;
+import moldau.status.TopicView;
+import moldau.status.WrittenAt;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 

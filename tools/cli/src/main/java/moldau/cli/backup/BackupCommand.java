@@ -2,6 +2,10 @@ package moldau.cli.backup;
 
 import java.util.HashMap;
 import java.util.List;
+import moldau.backup.Backup;
+import moldau.backup.BackupFailure;
+import moldau.backup.BackupStore;
+import moldau.backup.Manifest;
 import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
@@ -14,10 +18,6 @@ import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
-import moldau.server.backup.Backup;
-import moldau.server.backup.BackupFailure;
-import moldau.server.backup.BackupStore;
-import moldau.server.backup.Manifest;
 
 /// `moldau backup VERB LOCATION`. Without a verb, it creates a backup.
 public final class BackupCommand {

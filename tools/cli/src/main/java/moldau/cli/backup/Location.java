@@ -6,6 +6,9 @@ import java.util.function.LongConsumer;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import moldau.backup.BackupFailure;
+import moldau.backup.BackupStore;
+import moldau.backup.ClusterState;
 import moldau.base.Printable;
 import moldau.base.os.OsWorld;
 import moldau.cli.local.SettingsFile;
@@ -16,10 +19,7 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Terminal;
 import moldau.log.tier.StoreFault;
-import moldau.server.backup.BackupFailure;
 import moldau.server.backup.BackupLocation;
-import moldau.server.backup.BackupStore;
-import moldau.server.backup.ClusterState;
 
 /// What the commands share: where the backups are, which topics are meant, and how failures are shown.
 final class Location {

@@ -2,6 +2,9 @@ package moldau.cli.backup;
 
 import java.time.DateTimeException;
 import java.util.List;
+import moldau.backup.Manifest;
+import moldau.backup.Restore;
+import moldau.backup.RestorePlan;
 import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
@@ -10,9 +13,6 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.topic.Span;
-import moldau.server.backup.Manifest;
-import moldau.server.backup.Restore;
-import moldau.server.backup.RestorePlan;
 
 /// `moldau restore LOCATION`.
 public final class RestoreCommand {

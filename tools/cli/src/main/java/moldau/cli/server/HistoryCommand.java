@@ -29,10 +29,10 @@ import moldau.cli.terminal.Json;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.console.history.HistorySample;
-import moldau.console.history.Measure;
-import moldau.console.history.Measured;
-import moldau.console.history.NodeHistory;
+import moldau.history.HistorySample;
+import moldau.history.Measure;
+import moldau.history.Measured;
+import moldau.history.NodeHistory;
 
 /// `moldau history --at 03:00`: what a node remembers of a time. It reads the node's file, so it also answers
 /// when the node is down, which is when it is asked most.

@@ -20,7 +20,7 @@ import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Stopping;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
-import moldau.console.api.Outlook;
+import moldau.status.Outlook;
 
 /// `moldau top`: how much is written, which topics are hot and which groups are behind, anew every two seconds.
 /// Works with every cluster, and asks it what the console's lists ask. BEHIND is how long ago the first record was

@@ -1,2 +1,0 @@
-/// What a node remembers of itself, its topics and groups, in one file of a fixed size. Read [NodeHistory] first.
-package moldau.console.history;

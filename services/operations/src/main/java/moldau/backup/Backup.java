@@ -1,0 +1,295 @@
+package moldau.backup;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import moldau.backup.Manifest.Partition;
+import moldau.backup.Manifest.RecordFile;
+import moldau.backup.Manifest.Topic;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.log.tier.StoreFault;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.message.DescribeConfigsResponse;
+import moldau.wire.message.MetadataResponse;
+
+/// One backup of a running cluster.
+///
+/// The order of the steps makes it safe to restore. Group offsets are read first, so none is beyond the records. Then
+/// the transactions that are open end, so that each transaction that was committed before the backup is whole in all
+/// its partitions. Only then are the end offsets read. The schemas come last, so that no record names a missing one.
+public final class Backup {
+    /// A quota for this client id limits the rate of backups.
+    public static final String CLIENT_ID = "moldau-backup";
+
+    private static final DateTimeFormatter ID =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
+    private static final String SCHEMAS = "_schemas";
+    private static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
+    private static final long TRANSACTIONS_WAIT_MS = 10_000;
+    private static final byte READ_COMMITTED = 1;
+    /// A compacted partition is copied again when its files have doubled, and have grown by at least this much.
+    private static final long COMPACTED_GROWTH_BYTES = 16 << 20;
+
+    private final Admin admin;
+    private final BackupStore store;
+    private final Options options;
+    private final Consumer<String> notes;
+    private final long startedMs = System.currentTimeMillis();
+    private final String id = ID.format(Instant.ofEpochMilli(startedMs));
+    /// The record files that are still in the store, by the folder that an earlier backup wrote them to.
+    private final Map<String, Set<String>> stored = new ConcurrentHashMap<>();
+    private Manifest last;
+
+    /// @param topics which topics to copy. The schemas are always copied.
+    /// @param isFull whether to copy everything again, whatever earlier backups have
+    /// @param keep how many backups stay in the location; 0 for all
+    /// @param threads how many partitions are copied at a time
+    public record Options(Pattern topics, boolean isFull, int keep, int threads) {}
+
+    private record Source(MetadataResponse.Topic topic, int number, List<DescribeConfigsResponse.Config> configs) {
+        String config(String key) {
+            return configs.stream().filter(each -> each.name().equals(key) && each.value() != null)
+                    .map(DescribeConfigsResponse.Config::value).findFirst().orElse("");
+        }
+    }
+
+    /// @param notes gets a sentence for each thing that the operator should know; called on several threads
+    public Backup(Admin admin, BackupStore store, Options options, Consumer<String> notes) {
+        this.admin = admin;
+        this.store = store;
+        this.options = options;
+        this.notes = notes;
+    }
+
+    public Manifest run() {
+        String clusterId = admin.describeCluster().clusterId();
+        try (BackupLock lock = BackupLock.take(store, id)) {
+            List<MetadataResponse.Topic> before = admin.topics();
+            ClusterState state = new StateBackup(admin, notes).read();
+            List<MetadataResponse.Topic> all = admin.topics();
+            last = options.isFull() ? null : lastBackup(clusterId, all);
+            List<Topic> topics = copySchemasLast(sources(all));
+            long bytes = topics.stream().mapToLong(Topic::bytes).sum();
+            long newBytes = Manifest.files(topics).stream()
+                    .filter(each -> each.key().startsWith(BackupStore.recordFolder(id)))
+                    .mapToLong(RecordFile::bytes).sum();
+            var manifest = new Manifest(new Manifest.Summary(
+                    id, clusterId, startedMs, System.currentTimeMillis(), topics.size(), bytes, newBytes),
+                    topics, state.withoutOffsetsOf(createdAgain(before, all)));
+            lock.checkHeld();
+            store.put(manifest);
+            if (options.keep() > 0) prune();
+            return manifest;
+        }
+    }
+
+    /// Offsets that were read for such a topic may be those of the deleted one, and would skip records of the new one.
+    static Set<String> createdAgain(List<MetadataResponse.Topic> before, List<MetadataResponse.Topic> after) {
+        Map<String, Uuid> ids = before.stream()
+                .collect(Collectors.toMap(MetadataResponse.Topic::name, MetadataResponse.Topic::topicId));
+        return after.stream().filter(each -> !each.topicId().equals(ids.getOrDefault(each.name(), each.topicId())))
+                .map(MetadataResponse.Topic::name).collect(Collectors.toSet());
+    }
+
+    /// A cluster that was erased must not push the backups of its predecessor out of the location.
+    private Manifest lastBackup(String clusterId, List<MetadataResponse.Topic> live) {
+        List<String> ids = store.ids();
+        if (ids.isEmpty()) return null;
+        if (ids.getLast().compareTo(id) >= 0) {
+            throw BackupFailure.refused("backup " + ids.getLast() + " is newer than this machine's clock");
+        }
+        Manifest found = store.manifest(ids.getLast());
+        Set<String> liveIds = live.stream().map(each -> each.topicId().toString()).collect(Collectors.toSet());
+        boolean sharesTopics = found.topics().stream().anyMatch(each -> liveIds.contains(each.id()));
+        if (found.summary().clusterId().equals(clusterId) && (sharesTopics || found.topics().isEmpty())) return found;
+        throw BackupFailure.refused("the last backup in " + store + " is of another cluster, or none of its topics"
+                + " exists any more. Use another location, or run `moldau backup --full` once to go on here");
+    }
+
+    private List<Source> sources(List<MetadataResponse.Topic> all) {
+        List<MetadataResponse.Topic> chosen = all.stream()
+                .filter(each -> !each.isInternal() && !each.name().equals(REMOTE_LOG_METADATA))
+                .filter(each -> each.name().equals(SCHEMAS) || options.topics().matcher(each.name()).matches())
+                .sorted(Comparator.comparing(MetadataResponse.Topic::name)).toList();
+        var sources = new ArrayList<Source>();
+        if (chosen.isEmpty()) return sources;
+        var configs = admin.configs(Admin.TOPIC, chosen.stream().map(MetadataResponse.Topic::name).toList());
+        for (MetadataResponse.Topic each : chosen) {
+            if (!configs.containsKey(each.name()) && admin.topic(each.name()) == null) {
+                noteDeleted(each);
+                continue;
+            }
+            // The request for all topics leaves out those that are refused. The request for one throws the reason.
+            var source = new Source(each, sources.size(),
+                    configs.computeIfAbsent(each.name(), name -> admin.configs(Admin.TOPIC, name, null)));
+            if (source.config(Restore.MARK).isEmpty()) sources.add(source);
+            else notes.accept("Topic " + each.name() + " is left out, because it is being restored.");
+        }
+        return sources;
+    }
+
+    private void noteDeleted(MetadataResponse.Topic topic) {
+        notes.accept("Topic " + topic.name() + " is left out, because it was deleted during the backup.");
+    }
+
+    private List<Topic> copySchemasLast(List<Source> sources) {
+        Map<Boolean, List<Source>> isSchemas =
+                sources.stream().collect(Collectors.partitioningBy(each -> each.topic.name().equals(SCHEMAS)));
+        var topics = new ArrayList<>(copy(isSchemas.get(false)));
+        topics.addAll(copy(isSchemas.get(true)));
+        topics.sort(Comparator.comparing(Topic::name));
+        return topics;
+    }
+
+    /// A request for the offsets of many partitions fails as a whole if one of their topics is deleted.
+    private List<Topic> copy(List<Source> chosen) {
+        List<Source> sources = chosen;
+        while (!sources.isEmpty()) {
+            Map<TopicPartition, Source> owners = owners(sources);
+            Map<TopicPartition, Long> starts;
+            Map<TopicPartition, Long> ends;
+            try {
+                awaitTransactions(owners.keySet());
+                starts = admin.offsets(owners.keySet(), Admin.EARLIEST);
+                ends = admin.offsets(owners.keySet(), Admin.LATEST);
+            } catch (Refused e) {
+                List<Source> left = e.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION ? withoutDeleted(sources) : sources;
+                if (left.size() == sources.size()) throw e;
+                sources = left;
+                continue;
+            }
+            return topics(sources, copy(owners, starts, ends));
+        }
+        return List.of();
+    }
+
+    private List<Source> withoutDeleted(List<Source> sources) {
+        Set<Uuid> live = admin.topics().stream().map(MetadataResponse.Topic::topicId).collect(Collectors.toSet());
+        var left = new ArrayList<Source>();
+        for (Source each : sources) {
+            if (live.contains(each.topic.topicId())) left.add(each);
+            else noteDeleted(each.topic);
+        }
+        return left;
+    }
+
+    private static Map<TopicPartition, Source> owners(List<Source> sources) {
+        var owners = new LinkedHashMap<TopicPartition, Source>();
+        for (Source each : sources) {
+            for (int i = 0; i < each.topic.partitions().size(); i++) {
+                owners.put(new TopicPartition(each.topic.name(), i), each);
+            }
+        }
+        return owners;
+    }
+
+    private List<Partition> copy(
+            Map<TopicPartition, Source> owners, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+        Map<String, Topic> earlier = last == null ? Map.of()
+                : last.topics().stream().collect(Collectors.toMap(Topic::id, Function.identity(), (one, _) -> one));
+        return Workers.map(List.copyOf(owners.keySet()), options.threads(), each -> {
+            Source source = owners.get(each);
+            Partition before = toBuildOn(source, earlier.get(source.topic.topicId().toString()), each);
+            String stem = BackupStore.recordFolder(id) + source.number + "-" + each.partition() + "-";
+            try {
+                return new PartitionBackup(store, admin, each, source.topic.topicId(), notes)
+                        .copy(stem, before, starts.get(each), ends.get(each));
+            } catch (PartitionLeader.TopicGone _) {
+                return null;
+            }
+        });
+    }
+
+    /// @param copied in the order of `sources`, with null where a topic is gone
+    private List<Topic> topics(List<Source> sources, List<Partition> copied) {
+        var topics = new ArrayList<Topic>();
+        int at = 0;
+        for (Source each : sources) {
+            List<Partition> own = copied.subList(at, at += each.topic.partitions().size());
+            if (own.contains(null)) {
+                noteDeleted(each.topic);
+                own.stream().filter(Objects::nonNull).flatMap(it -> it.files().stream()).map(RecordFile::key)
+                        .filter(key -> key.startsWith(BackupStore.recordFolder(id))).forEach(store::delete);
+                continue;
+            }
+            int replicas = each.topic.partitions().stream().mapToInt(it -> it.replicaNodes().size()).min().orElse(1);
+            topics.add(new Topic(each.topic.name(), each.topic.topicId().toString(), replicas,
+                    StateBackup.own(each.configs, StateBackup.OF_TOPIC), StateBackup.inherited(each.configs),
+                    List.copyOf(own)));
+        }
+        return topics;
+    }
+
+    private void awaitTransactions(Set<TopicPartition> partitions) {
+        Map<TopicPartition, Long> open = new TreeMap<>(admin.offsets(partitions, Admin.LATEST));
+        long deadlineMs = admin.links().nowMs() + TRANSACTIONS_WAIT_MS;
+        do {
+            var wanted = new TreeMap<TopicPartition, Long>();
+            open.keySet().forEach(each -> wanted.put(each, Admin.LATEST));
+            admin.offsets(wanted, READ_COMMITTED).forEach((partition, stable) -> {
+                if (stable.offset() >= open.get(partition)) open.remove(partition);
+            });
+        } while (!open.isEmpty() && admin.links().nowMs() < deadlineMs && admin.links().pause());
+        if (open.isEmpty()) return;
+        notes.accept("A transaction is still open in " + open.keySet().iterator().next() + (open.size() == 1 ? ""
+                : " and " + (open.size() - 1) + " more") + ". A restore of this backup aborts it.");
+    }
+
+    /// @return null if the partition has to be copied from its start
+    private Partition toBuildOn(Source source, Topic earlier, TopicPartition partition) {
+        if (earlier == null || partition.partition() >= earlier.partitions().size()) return null;
+        Partition before = earlier.partitions().get(partition.partition());
+        if (source.config("cleanup.policy").contains("compact")) {
+            // Compaction may have removed tombstones and markers that no backup has seen. Deleted keys would live on.
+            long sinceMs = System.currentTimeMillis() - last.summary().startedMs();
+            if (sinceMs >= Long.parseLong(source.config("delete.retention.ms")) / 2) return null;
+            if (before.bytes() > 2 * before.fullBytes() + COMPACTED_GROWTH_BYTES) return null;
+        }
+        for (RecordFile each : before.files()) {
+            int slash = each.key().lastIndexOf('/') + 1;
+            Set<String> names =
+                    stored.computeIfAbsent(each.key().substring(0, slash), it -> Set.copyOf(store.list(it)));
+            if (names.contains(each.key().substring(slash))) continue;
+            notes.accept(partition + " is copied again, because " + store.nameOf(each.key()) + " is missing.");
+            return null;
+        }
+        return before;
+    }
+
+    /// Files go before their manifest, so that the next backup finishes what a crash interrupts.
+    private void prune() {
+        List<String> ids = store.ids();
+        int oldCount = ids.size() - options.keep();
+        if (oldCount <= 0) return;
+        try {
+            var needed = new HashSet<String>();
+            for (String each : ids.subList(oldCount, ids.size())) {
+                store.manifest(each).files().forEach(file -> needed.add(file.key()));
+            }
+            for (String each : ids.subList(0, oldCount)) {
+                store.manifest(each).files().stream().map(RecordFile::key).filter(key -> !needed.contains(key))
+                        .forEach(store::delete);
+                store.delete(BackupStore.manifestKey(each));
+            }
+        } catch (BackupFailure | StoreFault e) {
+            notes.accept("Old backups were not removed, because " + e.getMessage() + ".");
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package moldau.backup;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import moldau.log.tier.StoreFault;
+
+/// Lets one backup at a time write to a location, so that pruning never deletes what another backup builds on.
+///
+/// A running backup keeps writing the time into `running/<id>`. It then looks for others, so of two that start
+/// together at least one gives up. A marker that has grown old shows what a killed backup left behind.
+final class BackupLock implements AutoCloseable {
+    private static final String FOLDER = "running/";
+    private static final Duration RENEW = Duration.ofSeconds(20);
+    private static final long STALE_MS = 120_000;
+
+    private final BackupStore store;
+    private final String id;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final Thread renewer = Thread.ofVirtual().name("backup-lock").unstarted(this::keepRenewing);
+    private volatile long renewedMs;
+    private volatile boolean hasLapsed;
+
+    private BackupLock(BackupStore store, String id) {
+        this.store = store;
+        this.id = id;
+    }
+
+    static BackupLock take(BackupStore store, String id) {
+        var lock = new BackupLock(store, id);
+        lock.renew();
+        lock.renewer.start();
+        try {
+            for (String other : store.list(FOLDER)) {
+                if (!other.equals(id) && other.matches(BackupStore.ID)) lock.clearAway(other);
+            }
+            // A backup that is only now writing its first marker would find this one's, and give up anyway.
+            for (String other : store.listUnfinished(FOLDER)) {
+                if (!other.equals(id) && other.matches(BackupStore.ID)) store.delete(FOLDER + other);
+            }
+            return lock;
+        } catch (RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    private void clearAway(String other) {
+        String text = new String(store.readWhole(FOLDER + other), StandardCharsets.UTF_8).strip();
+        if (text.matches("\\d{1,18}") && System.currentTimeMillis() - Long.parseLong(text) < STALE_MS) {
+            throw BackupFailure.busy("backup " + other + " is writing to " + store + ". If it was killed, try again"
+                    + " in two minutes");
+        }
+        release(other);
+    }
+
+    /// Removes the marker of a backup, and all its files unless its manifest is complete.
+    private void release(String backup) {
+        if (!store.ids().contains(backup)) {
+            String folder = BackupStore.recordFolder(backup);
+            for (String each : store.list(folder)) store.delete(folder + each);
+            for (String each : store.listUnfinished(folder)) store.delete(folder + each);
+            store.deleteUnfinishedManifest(backup);
+        }
+        store.delete(FOLDER + backup);
+    }
+
+    private void renew() {
+        long nowMs = System.currentTimeMillis();
+        store.put(FOLDER + id, (nowMs + "\n").getBytes(StandardCharsets.UTF_8));
+        hasLapsed |= renewedMs > 0 && System.currentTimeMillis() - renewedMs >= STALE_MS;
+        renewedMs = nowMs;
+    }
+
+    private void keepRenewing() {
+        try {
+            while (!closed.await(RENEW.toMillis(), TimeUnit.MILLISECONDS)) {
+                try {
+                    renew();
+                } catch (StoreFault _) {
+                    // The next attempt may succeed, and checkHeld notices if none does.
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /// Throws if another backup may have taken this one for dead and removed its files.
+    void checkHeld() {
+        if (hasLapsed || System.currentTimeMillis() - renewedMs >= STALE_MS - RENEW.toMillis()) {
+            throw BackupFailure.refused("the backup could not write to " + store + " for two minutes. Run it again");
+        }
+    }
+
+    @Override
+    public void close() {
+        closed.countDown();
+        try {
+            renewer.join();
+            release(id);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (StoreFault _) {
+            // The next backup finds the marker and cleans up.
+        }
+    }
+}

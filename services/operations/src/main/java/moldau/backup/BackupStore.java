@@ -1,0 +1,203 @@
+package moldau.backup;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
+import moldau.backup.Manifest.RecordFile;
+import moldau.log.tier.ObjectStore;
+import moldau.log.tier.StoreFault;
+
+/// The directory or bucket that holds the backups of one cluster. Every method blocks, and may throw [StoreFault].
+///
+/// ```text
+///   backups/<id>.jsonl      a manifest. It is written last, so a backup exists only when it is complete.
+///   records/<id>/...        the record files that backup <id> wrote
+///   running/<id>            see BackupLock
+/// ```
+public final class BackupStore implements AutoCloseable {
+    static final String ID = "\\d{8}T\\d{6}\\.\\d{3}Z";
+
+    private static final String MANIFESTS = "backups/";
+    private static final String SUFFIX = ".jsonl";
+    private static final int READ_BYTES = 4 << 20;
+    private static final int SUMMARY_BYTES = 4096;
+    private static final int MANIFEST_BYTES_MAX = 512 << 20;
+
+    private final ObjectStore objects;
+    private final String prefix;
+    private final String location;
+
+    /// @param objects is closed with this store
+    /// @param prefix of all keys: empty, or ending with a slash
+    /// @param location as messages name it
+    public BackupStore(ObjectStore objects, String prefix, String location) {
+        this.objects = objects;
+        this.prefix = prefix;
+        this.location = location;
+    }
+
+    /// The ids of all complete backups, the oldest first.
+    public List<String> ids() {
+        return list(MANIFESTS).stream().filter(each -> each.matches(ID + Pattern.quote(SUFFIX)))
+                .map(each -> each.substring(0, each.length() - SUFFIX.length())).sorted().toList();
+    }
+
+    /// @param id null for the newest
+    public Manifest manifest(String id) {
+        List<String> ids = ids();
+        if (id == null ? ids.isEmpty() : !ids.contains(id)) {
+            throw BackupFailure.notFound("there is no backup " + (id == null ? "" : id + " ") + "in " + location);
+        }
+        String key = manifestKey(id == null ? ids.getLast() : id);
+        return ManifestText.read(readWhole(key), nameOf(key));
+    }
+
+    /// Reads only the beginning of the manifest.
+    public Manifest.Summary summary(String id) {
+        return ManifestText.summary(bytes(objects.read(prefix + manifestKey(id), 0, SUMMARY_BYTES)),
+                nameOf(manifestKey(id)));
+    }
+
+    void put(Manifest manifest) {
+        byte[] text = ManifestText.write(manifest);
+        if (text.length > MANIFEST_BYTES_MAX) {
+            throw BackupFailure.refused("the manifest would be larger than " + MANIFEST_BYTES_MAX + " bytes. Divide the"
+                    + " topics among several locations with --topics");
+        }
+        put(manifestKey(manifest.summary().id()), text);
+    }
+
+    void deleteUnfinishedManifest(String id) {
+        if (listUnfinished(MANIFESTS).contains(id + SUFFIX)) delete(manifestKey(id));
+    }
+
+    static String manifestKey(String id) {
+        return MANIFESTS + id + SUFFIX;
+    }
+
+    static String recordFolder(String id) {
+        return "records/" + id + "/";
+    }
+
+    /// Passes a record file on in pieces, and throws after the last one if the file is not what the manifest says.
+    void read(RecordFile file, Consumer<ByteBuffer> to) {
+        MessageDigest digest = sha256();
+        long size;
+        try {
+            size = read(file.key(), file.bytes(), piece -> {
+                digest.update(piece.duplicate());
+                to.accept(piece);
+            });
+        } catch (StoreFault e) {
+            throw BackupFailure.damaged(nameOf(file.key()), "is missing or cannot be read: " + e.getMessage());
+        }
+        if (size != file.bytes()) {
+            throw BackupFailure.damaged(nameOf(file.key()), size > file.bytes() ? "is longer than it was written"
+                    : "is cut short: it has " + size + " of " + file.bytes() + " bytes");
+        }
+        if (!hex(digest).equals(file.sha256())) {
+            throw BackupFailure.damaged(nameOf(file.key()), "is corrupt: its checksum is wrong");
+        }
+    }
+
+    /// Reads all files and compares their checksums.
+    ///
+    /// @param progress gets the size of each file that is intact
+    public void verify(List<RecordFile> files, LongConsumer progress) {
+        Workers.map(files, Workers.COMMAND_THREADS, each -> {
+            read(each, _ -> {});
+            progress.accept(each.bytes());
+            return each;
+        });
+    }
+
+    byte[] readWhole(String key) {
+        var all = new ByteArrayOutputStream();
+        if (read(key, MANIFEST_BYTES_MAX, piece -> all.writeBytes(bytes(piece))) > MANIFEST_BYTES_MAX) {
+            throw BackupFailure.damaged(nameOf(key), "is too large");
+        }
+        return all.toByteArray();
+    }
+
+    /// @return the size of the object, or more than `bytesMax`
+    private long read(String key, long bytesMax, Consumer<ByteBuffer> to) {
+        long position = 0;
+        boolean hasMore = true;
+        while (hasMore && position <= bytesMax) {
+            // One byte more shows whether the object goes on. S3 refuses a read that begins at the end.
+            ByteBuffer piece = objects.read(prefix + key, position, READ_BYTES + 1);
+            hasMore = piece.remaining() > READ_BYTES;
+            if (hasMore) piece.limit(READ_BYTES);
+            position += piece.remaining();
+            to.accept(piece);
+        }
+        return position;
+    }
+
+    private static byte[] bytes(ByteBuffer buffer) {
+        var bytes = new byte[buffer.remaining()];
+        buffer.get(bytes);
+        return bytes;
+    }
+
+    ObjectStore.Upload upload(String key) {
+        return objects.upload(prefix + key);
+    }
+
+    void put(String key, byte[] bytes) {
+        try (ObjectStore.Upload upload = upload(key)) {
+            upload.write(ByteBuffer.wrap(bytes));
+            upload.finish();
+        }
+    }
+
+    void delete(String key) {
+        objects.delete(prefix + key);
+    }
+
+    /// The names of the files in a folder.
+    List<String> list(String folder) {
+        return names(objects.list(prefix + folder));
+    }
+
+    /// The names of the files in a folder that are being written, or were when their backup was killed.
+    List<String> listUnfinished(String folder) {
+        return names(objects.listUnfinished(prefix + folder));
+    }
+
+    private static List<String> names(List<String> keys) {
+        return keys.stream().map(key -> key.substring(key.lastIndexOf('/') + 1)).toList();
+    }
+
+    String nameOf(String key) {
+        return location + "/" + key;
+    }
+
+    static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-256", e);
+        }
+    }
+
+    static String hex(MessageDigest digest) {
+        return HexFormat.of().formatHex(digest.digest());
+    }
+
+    @Override
+    public void close() {
+        objects.close();
+    }
+
+    @Override
+    public String toString() {
+        return location;
+    }
+}

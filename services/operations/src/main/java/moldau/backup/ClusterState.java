@@ -1,0 +1,43 @@
+package moldau.backup;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// What a backup holds besides topics and their records.
+public record ClusterState(
+        List<GroupOffsets> groups, List<Settings> settings, List<Acl> acls, List<User> users, List<Quota> quotas) {
+    ClusterState withoutOffsetsOf(Set<String> topics) {
+        List<GroupOffsets> left = groups.stream().map(group -> new GroupOffsets(group.group, group.isShare,
+                group.offsets.stream().filter(each -> !topics.contains(each.topic)).toList()))
+                .filter(group -> !group.offsets.isEmpty()).toList();
+        return new ClusterState(left, settings, acls, users, quotas);
+    }
+
+
+    /// @param isShare whether the offsets are the start offsets of a share group
+    public record GroupOffsets(String group, boolean isShare, List<Offset> offsets) {}
+
+    /// It has no leader epoch, because a restored partition has epochs of its own. A consumer whose committed epoch is
+    /// higher than the partition's would wait forever.
+    public record Offset(String topic, int partition, long offset, String metadata) {}
+
+    /// @param group null for the defaults of all brokers
+    public record Settings(String group, Map<String, String> configs) {}
+
+    /// The numbers are those of the protocol.
+    public record Acl(
+            int resourceType, String resourceName, int patternType, String principal, String host, int operation,
+            int permission) {}
+
+    /// A SCRAM credential, with its bytes in Base64.
+    public record User(String name, int mechanism, int iterations, String salt, String storedKey, String serverKey) {
+        @Override
+        public String toString() {
+            return name;
+        }
+    }
+
+    /// @param entity names by entity type; a null name is the default entity
+    public record Quota(Map<String, String> entity, Map<String, Double> limits) {}
+}

@@ -1,0 +1,50 @@
+package moldau.backup;
+
+import java.util.List;
+import java.util.Map;
+
+/// All that one backup holds. Records are in files that later backups share, and everything else is in the manifest.
+/// A manifest lists every file that it needs, so it depends on no other manifest.
+public record Manifest(Summary summary, List<Topic> topics, ClusterState state) {
+
+    /// @param id the time of the start in UTC, such as `20260131T020000.000Z`, so ids sort by age
+    /// @param bytes of all record files
+    /// @param newBytes of the record files that this backup wrote
+    public record Summary(
+            String id, String clusterId, long startedMs, long finishedMs, int topicCount, long bytes, long newBytes) {}
+
+    /// @param configs the settings that are set on the topic itself
+    /// @param inherited the settings that decide which records the topic keeps, where they are defaults of the brokers
+    public record Topic(String name, String id, int replicas, Map<String, String> configs,
+            Map<String, String> inherited, List<Partition> partitions) {
+        public long bytes() {
+            return partitions.stream().mapToLong(Partition::bytes).sum();
+        }
+
+        Topic with(List<Partition> others) {
+            return new Topic(name, id, replicas, configs, inherited, others);
+        }
+    }
+
+    /// @param lastEpoch the leader epoch of the last batch, or -1. The next backup detects a log truncation by it.
+    /// @param fullBytes the size when the partition was last copied from its start
+    public record Partition(long start, long end, int lastEpoch, long fullBytes, List<RecordFile> files) {
+        long bytes() {
+            return files.stream().mapToLong(RecordFile::bytes).sum();
+        }
+    }
+
+    /// A file of whole batches, as the brokers stored them.
+    ///
+    /// @param end the offset after its last batch
+    public record RecordFile(String key, long end, long bytes, String sha256) {}
+
+    public List<RecordFile> files() {
+        return files(topics);
+    }
+
+    static List<RecordFile> files(List<Topic> topics) {
+        return topics.stream().flatMap(topic -> topic.partitions.stream())
+                .flatMap(each -> each.files.stream()).toList();
+    }
+}

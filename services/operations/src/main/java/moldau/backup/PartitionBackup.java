@@ -1,0 +1,204 @@
+package moldau.backup;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import moldau.backup.Manifest.Partition;
+import moldau.backup.Manifest.RecordFile;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.Batches;
+import moldau.wire.message.FetchRequest;
+import moldau.wire.message.FetchResponse;
+import moldau.wire.message.OffsetForLeaderEpochRequest;
+import moldau.wire.message.OffsetForLeaderEpochResponse;
+
+/// Copies the batches of one partition that the last backup does not have. It fetches as a consumer does, so batches
+/// stay compressed, records in remote storage come the same way, and quotas apply.
+final class PartitionBackup {
+    private static final int FETCH_BYTES = 2 << 20;
+    private static final int FETCH_WAIT_MS = 500;
+    /// A last file below this size is written again with the new batches, so that slow partitions have few files.
+    private static final int SMALL_FILE_BYTES = 1 << 20;
+    /// A backup that is slower than the compaction must end all the same.
+    private static final int EXTENSIONS_MAX = 10;
+
+    private final BackupStore store;
+    private final Links links;
+    private final PartitionLeader leader;
+    private final TopicPartition name;
+    private final Uuid topicId;
+    private final Consumer<String> notes;
+    private final List<RecordFile> files = new ArrayList<>();
+    private long start;
+    private long position;
+    private int lastEpoch = -1;
+    /// The high watermark of the last fetch that showed compaction. What replaced the removed records lies below it.
+    private long replacedBelow;
+
+    PartitionBackup(BackupStore store, Admin admin, TopicPartition name, Uuid topicId, Consumer<String> notes) {
+        this.store = store;
+        this.links = admin.links();
+        this.leader = new PartitionLeader(admin, name, topicId);
+        this.name = name;
+        this.topicId = topicId;
+        this.notes = notes;
+    }
+
+    /// @param stem the beginning of the keys of new files
+    /// @param before what the last backup has; null to copy everything
+    /// @param leastEnd where the log ended when the backup began
+    Partition copy(String stem, Partition before, long first, long leastEnd) {
+        long end = leastEnd;
+        start = first;
+        position = first;
+        boolean continues = before != null && continues(before, end);
+        if (continues) {
+            before.files().stream().filter(each -> each.end() > first).forEach(files::add);
+            position = before.end();
+            lastEpoch = before.lastEpoch();
+        }
+        try (var writer = new RecordFileWriter(store, stem)) {
+            if (position < end && !takeOverSmallFile(writer)) return copy(stem, null, first, end);
+            end = fetchAllKeys(end, writer);
+            files.addAll(writer.finish());
+        }
+        long bytes = files.stream().mapToLong(RecordFile::bytes).sum();
+        return new Partition(Math.min(start, end), end, lastEpoch, continues ? before.fullBytes() : bytes,
+                List.copyOf(files));
+    }
+
+    /// Whether the log still goes on from what the last backup has.
+    private boolean continues(Partition before, long end) {
+        if (before.end() < start) {
+            notes.accept("Offsets " + before.end() + " to " + (start - 1) + " of " + name
+                    + " were deleted before any backup had them.");
+        }
+        if (before.end() <= start || before.start() > start) return false;
+        if (before.end() <= end && (before.lastEpoch() < 0 || endOf(before.lastEpoch()) >= before.end())) return true;
+        notes.accept(name + " was truncated since the last backup, so it is copied again.");
+        return false;
+    }
+
+    private long endOf(int epoch) {
+        var request = OffsetForLeaderEpochRequest.DEFAULT.withReplicaId(-1).withTopics(List.of(
+                new OffsetForLeaderEpochRequest.Topic(name.topic(),
+                        List.of(new OffsetForLeaderEpochRequest.Partition(name.partition(), -1, epoch)))));
+        var answer = leader.ask(request,
+                it -> ((OffsetForLeaderEpochResponse) it).topics().getFirst().partitions().getFirst(),
+                OffsetForLeaderEpochResponse.Partition::errorCode);
+        Refused.check(answer.errorCode(), "partition " + name, null);
+        return answer.endOffset();
+    }
+
+    /// @return false if the file is damaged
+    private boolean takeOverSmallFile(RecordFileWriter writer) {
+        if (files.isEmpty() || files.getLast().bytes() >= SMALL_FILE_BYTES) return true;
+        RecordFile last = files.removeLast();
+        var pieces = new ArrayList<ByteBuffer>();
+        try {
+            store.read(last, pieces::add);
+        } catch (BackupFailure damaged) {
+            notes.accept(name + " is copied again, because " + damaged.getMessage() + ".");
+            files.clear();
+            return false;
+        }
+        pieces.forEach(each -> writer.write(each, last.end()));
+        return true;
+    }
+
+    /// Compaction may remove a record during the backup because of one that came after `leastEnd`. A copy that ended
+    /// there would lack the key altogether, so it goes on until it has the newer record.
+    ///
+    /// @return where the copy ends
+    private long fetchAllKeys(long leastEnd, RecordFileWriter writer) {
+        long end = leastEnd;
+        fetchUpTo(end, writer);
+        for (int i = 0; i < EXTENSIONS_MAX && replacedBelow > end; i++) {
+            end = replacedBelow;
+            fetchUpTo(end, writer);
+        }
+        if (replacedBelow > end) {
+            notes.accept("The backup of " + name + " may lack keys, because compaction kept overtaking it.");
+        }
+        return end;
+    }
+
+    private void fetchUpTo(long end, RecordFileWriter writer) {
+        long progressMs = links.nowMs();
+        while (position < end) {
+            long before = position;
+            FetchResponse.Partition answer = fetch();
+            if (answer.errorCode() == Errors.OFFSET_OUT_OF_RANGE) {
+                skipDeleted();
+            } else {
+                Refused.check(answer.errorCode(), "partition " + name, null);
+                if (answer.records() != null) take(answer, end, writer);
+            }
+            if (position > before) progressMs = links.nowMs();
+            if (links.nowMs() - progressMs > links.timeoutMs()) {
+                throw BackupFailure.refused("the leader of " + name + " returns no records at offset " + position);
+            }
+        }
+    }
+
+    private FetchResponse.Partition fetch() {
+        var wanted = FetchRequest.Partition.DEFAULT.withPartition(name.partition()).withFetchOffset(position)
+                .withPartitionMaxBytes(FETCH_BYTES);
+        var request = FetchRequest.DEFAULT.withMaxWaitMs(FETCH_WAIT_MS).withMinBytes(1).withMaxBytes(FETCH_BYTES)
+                .withTopics(List.of(new FetchRequest.Topic(name.topic(), topicId, List.of(wanted))));
+        return leader.ask(request, response -> {
+            var it = (FetchResponse) response;
+            // A client that is over its quota gets no topics at all.
+            return it.responses().isEmpty() ? FetchResponse.Partition.DEFAULT.withErrorCode(it.errorCode())
+                    : it.responses().getFirst().partitions().getFirst();
+        }, FetchResponse.Partition::errorCode);
+    }
+
+    /// Retention has overtaken the copy. The backup then begins where the log begins now.
+    private void skipDeleted() {
+        long first = new Admin(links).offsets(List.of(name), Admin.EARLIEST).get(name);
+        if (first <= position) {
+            throw BackupFailure.refused(name + " was truncated during the backup. Run the backup again");
+        }
+        notes.accept("Offsets " + position + " to " + (first - 1) + " of " + name + " were deleted during the backup.");
+        start = first;
+        position = first;
+    }
+
+    private void take(FetchResponse.Partition answer, long end, RecordFileWriter writer) {
+        ByteBuffer records = answer.records();
+        Batches batches = new Batches().over(records);
+        int from = -1;
+        int to = 0;
+        long written = position;
+        while (position < end && batches.next()) {
+            Batch batch = batches.batch();
+            if (batch.lastOffset() < position) continue;
+            if (batch.baseOffset() > position || batch.recordCount() <= batch.lastOffsetDelta()) {
+                replacedBelow = Math.max(replacedBelow, answer.highWatermark());
+            }
+            if (batch.lastOffset() >= end) {
+                // Compaction has removed all between here and the end.
+                position = end;
+                break;
+            }
+            if (!batch.isIntact()) {
+                throw BackupFailure.refused("the batch at offset " + batch.baseOffset() + " of " + name
+                        + " is corrupt on its leader");
+            }
+            if (from < 0) from = batch.position();
+            to = batch.position() + batch.size();
+            position = batch.nextOffset();
+            written = position;
+            lastEpoch = batch.leaderEpoch();
+        }
+        if (from >= 0) writer.write(records.slice(from, to - from), written);
+    }
+}

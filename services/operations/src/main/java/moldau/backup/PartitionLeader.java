@@ -1,0 +1,80 @@
+package moldau.backup;
+
+import java.util.Set;
+import java.util.function.Function;
+import moldau.base.Endpoint;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.client.net.Links;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.message.MetadataResponse;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+
+/// Sends requests to the leader of one partition, and follows the leadership when it moves.
+final class PartitionLeader {
+    private static final Set<Short> PASSING = Set.of(Errors.NOT_LEADER_OR_FOLLOWER, Errors.LEADER_NOT_AVAILABLE,
+            Errors.UNKNOWN_TOPIC_OR_PARTITION, Errors.UNKNOWN_TOPIC_ID, Errors.INCONSISTENT_TOPIC_ID,
+            Errors.FENCED_LEADER_EPOCH, Errors.UNKNOWN_LEADER_EPOCH, Errors.OFFSET_NOT_AVAILABLE,
+            Errors.NOT_ENOUGH_REPLICAS, Errors.REQUEST_TIMED_OUT, Errors.KAFKA_STORAGE_ERROR);
+    /// A broker may not have heard of a new topic yet, so a topic counts as deleted only after this time.
+    private static final long MISSING_MS = 5_000;
+
+    private final Admin admin;
+    private final Links links;
+    private final TopicPartition partition;
+    private final Uuid topicId;
+    private Endpoint leader;
+
+    /// The topic was deleted, or another topic has its name now.
+    static final class TopicGone extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    PartitionLeader(Admin admin, TopicPartition partition, Uuid topicId) {
+        this.admin = admin;
+        this.links = admin.links();
+        this.partition = partition;
+        this.topicId = topicId;
+    }
+
+    /// Asks until the answer has no error that passes by itself, or the time for a call is over.
+    ///
+    /// @param read finds the partition's part of a response
+    <A> A ask(Request request, Function<Response, A> read, Function<A, Short> error) {
+        long beganMs = links.nowMs();
+        while (true) {
+            RuntimeException why;
+            try {
+                if (leader == null) leader = find(beganMs);
+                A answer = read.apply(links.await(links.ask(leader, request)));
+                if (!PASSING.contains(error.apply(answer))) return answer;
+                why = new Refused(error.apply(answer), "partition " + partition, null);
+            } catch (Unreachable e) {
+                why = e;
+            } catch (Refused e) {
+                if (!PASSING.contains(e.code())) throw e;
+                why = e;
+            }
+            leader = null;
+            if (links.nowMs() - beganMs >= links.timeoutMs() || !links.pause()) throw why;
+        }
+    }
+
+    private Endpoint find(long beganMs) {
+        MetadataResponse.Topic topic = admin.topic(partition.topic());
+        if (topic != null && topic.topicId().equals(topicId)) {
+            for (MetadataResponse.Partition each : topic.partitions()) {
+                if (each.partitionIndex() == partition.partition() && each.leaderId() >= 0) {
+                    return links.broker(each.leaderId());
+                }
+            }
+        } else if (links.nowMs() - beganMs >= MISSING_MS) {
+            throw new TopicGone();
+        }
+        throw new Refused(Errors.LEADER_NOT_AVAILABLE, "partition " + partition, null);
+    }
+}

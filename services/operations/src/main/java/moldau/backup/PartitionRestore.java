@@ -1,0 +1,163 @@
+package moldau.backup;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.LongConsumer;
+import moldau.backup.Manifest.Partition;
+import moldau.backup.Manifest.RecordFile;
+import moldau.base.fault.Malformed;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.wire.Uuid;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.BatchBuilder;
+import moldau.wire.batch.Batches;
+import moldau.wire.batch.Compression;
+import moldau.wire.batch.Head;
+import moldau.wire.batch.Record;
+import moldau.wire.batch.Records;
+import moldau.wire.message.WriteTxnMarkersRequest;
+import moldau.wire.message.WriteTxnMarkersResponse;
+
+/// Sends the batches of one partition to its leader, which appends them at their offsets. Sending a batch twice
+/// changes nothing, so an interrupted restore can be run again.
+final class PartitionRestore {
+    private static final int REQUEST_BYTES = 2 << 20;
+    /// Every cluster gives out producer ids from 0, and a new producer with the id of a restored one would have its
+    /// first batches dropped as duplicates. So restored ids move to a range that no cluster reaches. Ids that an
+    /// earlier restore has moved move again, and stay apart from the others.
+    private static final long PRODUCER_ID_SHIFT = 1L << 48;
+
+    private final BackupStore store;
+    private final PartitionLeader leader;
+    private final TopicPartition name;
+    private final Uuid topicId;
+    private final Partition partition;
+    private final long untilMs;
+    private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
+    /// The bytes of a batch that the last piece of a file ended in.
+    private ByteBuffer rest = ByteBuffer.allocate(0);
+    /// The offset after the last batch that was read, and the end that the leader has confirmed.
+    private long position;
+    private long confirmed;
+    private long end;
+    private long oldestMs = Long.MAX_VALUE;
+
+    /// @param end without the markers of the aborted transactions
+    /// @param oldestMs the timestamp of the oldest batch
+    record Result(long end, int abortedTransactions, long oldestMs) {}
+
+    PartitionRestore(
+            BackupStore store, Admin admin, TopicPartition name, Uuid topicId, Partition partition, long untilMs) {
+        this.store = store;
+        this.leader = new PartitionLeader(admin, name, topicId);
+        this.name = name;
+        this.topicId = topicId;
+        this.partition = partition;
+        this.untilMs = untilMs;
+        this.position = partition.start();
+        this.end = partition.end();
+    }
+
+    /// Asks the leader, which answers only when it refuses producers.
+    boolean isEmpty() {
+        return ask(new WriteTxnMarkersRequest.Restore(topicId, name.partition(), 0, 0, false, new byte[0]))
+                .endOffset() == 0;
+    }
+
+    /// @param progress gets the number of bytes that were read
+    Result run(LongConsumer progress) {
+        send(false);
+        for (RecordFile file : partition.files()) {
+            if (position < end) store.read(file, piece -> take(file, piece));
+            progress.accept(file.bytes());
+        }
+        // An empty batch holds the end where the last offsets have no records.
+        if (end > 0 && (position < end || end == partition.start())) add(empty(end - 1));
+        return new Result(end, send(true).abortedTransactions(), oldestMs);
+    }
+
+    private void take(RecordFile file, ByteBuffer piece) {
+        if (position >= end) return;
+        ByteBuffer bytes = !rest.hasRemaining() ? piece
+                : ByteBuffer.allocate(rest.remaining() + piece.remaining()).put(rest).put(piece).flip();
+        try {
+            Batches batches = new Batches().over(bytes);
+            while (position < end && batches.next()) take(batches.batch());
+            rest = bytes.slice(batches.position(), bytes.limit() - batches.position());
+        } catch (Malformed e) {
+            throw BackupFailure.damaged(store.nameOf(file.key()), "is corrupt: " + e.getMessage());
+        }
+    }
+
+    private void take(Batch batch) {
+        if (batch.lastOffset() < position) return;
+        if (!batch.isIntact()) throw new Malformed("the batch at offset " + batch.baseOffset() + " fails its checksum");
+        if (batch.maxTimestamp() > untilMs && cut(batch)) return;
+        if (batch.maxTimestamp() >= 0) oldestMs = Math.min(oldestMs, batch.maxTimestamp());
+        position = batch.nextOffset();
+        add(batch);
+    }
+
+    /// Ends the partition before the first record that is too late, and keeps the records of the batch before it.
+    ///
+    /// @return false if the batch has no such record
+    private boolean cut(Batch batch) {
+        try (var records = new Records(); var builder = new BatchBuilder()) {
+            builder.begin(batch.isLegacy() ? position : batch.baseOffset());
+            records.over(batch);
+            while (records.next()) {
+                if (records.offset() < position) continue;
+                if (records.timestamp() <= untilMs) {
+                    Record it = records.record();
+                    builder.appendAt(it.offset(), it.timestamp(), it.key(), it.value(), it.headers());
+                    continue;
+                }
+                end = records.offset();
+                if (builder.count() > 0) {
+                    add(new Batch().wrap(builder.build(Head.of(batch, Compression.NONE), end - 1)));
+                    position = end;
+                }
+                return true;
+            }
+            return false;
+        }
+    }
+
+    private static Batch empty(long offset) {
+        try (var builder = new BatchBuilder()) {
+            return new Batch().wrap(builder.begin(offset).build(Head.DEFAULT.withBaseOffset(offset), offset));
+        }
+    }
+
+    private void add(Batch batch) {
+        if (batch.lastOffset() < confirmed) return;
+        if (!batch.isLegacy() && batch.hasProducerId()) {
+            batch.patchProducer(batch.producerId() + PRODUCER_ID_SHIFT, batch.producerEpoch(), batch.baseSequence());
+        }
+        if (unsent.size() > 0 && unsent.size() + batch.size() > REQUEST_BYTES) send(false);
+        unsent.write(batch.buffer().array(), batch.buffer().arrayOffset() + batch.position(), batch.size());
+    }
+
+    private WriteTxnMarkersResponse.Restored send(boolean isLast) {
+        var restore = new WriteTxnMarkersRequest.Restore(
+                topicId, name.partition(), confirmed, partition.start(), isLast, unsent.toByteArray());
+        unsent.reset();
+        WriteTxnMarkersResponse.Restored answer = ask(restore);
+        confirmed = answer.endOffset();
+        return answer;
+    }
+
+    private WriteTxnMarkersResponse.Restored ask(WriteTxnMarkersRequest.Restore restore) {
+        var request = WriteTxnMarkersRequest.DEFAULT.withRestores(List.of(restore));
+        WriteTxnMarkersResponse.Restored answer = leader.ask(request, response -> {
+            List<WriteTxnMarkersResponse.Restored> all = ((WriteTxnMarkersResponse) response).restored();
+            if (all.isEmpty()) throw BackupFailure.refused("the leader of " + name + " cannot restore records");
+            return all.getFirst();
+        }, WriteTxnMarkersResponse.Restored::errorCode);
+        Refused.check(answer.errorCode(), "partition " + name, answer.errorMessage());
+        return answer;
+    }
+}

@@ -1,0 +1,272 @@
+package moldau.backup;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import moldau.backup.Manifest.Topic;
+import moldau.base.Printable;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.status.MirrorStatus;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.message.DescribeClusterResponse;
+import moldau.wire.message.DescribeConfigsResponse;
+import moldau.wire.message.MetadataResponse;
+import moldau.wire.mirror.TopicMirror;
+
+/// One restore into a running cluster. It changes nothing before the cluster has accepted every topic in a dry run
+/// and every file has passed its checksum.
+///
+/// While a topic is filled, it has the setting [#MARK]. Producers are refused then, and the same restore can take the
+/// topic up again after an interruption.
+public final class Restore {
+    static final String MARK = "moldau.restore.from";
+    /// Only brokers that can restore know this setting.
+    private static final String BACKUP_TO = "moldau.backup.to";
+    /// Begins the mark of an existing topic until its leaders have said that it is empty. Any record in a topic with
+    /// such a mark is a producer's.
+    private static final String UNCHECKED = "unchecked:";
+
+    private final Admin admin;
+    private final BackupStore store;
+    private final RestorePlan plan;
+    private final Options options;
+    private final Consumer<String> notes;
+    private final List<Target> targets = new ArrayList<>();
+
+    /// @param newName for the only topic; null to keep the names
+    /// @param replicas -1 for those of the backup, as far as there are brokers
+    /// @param configs topic settings that replace those of the backup
+    /// @param skipsExisting whether topics that have records are left alone, instead of stopping the restore
+    public record Options(String newName, int replicas, Map<String, String> configs, boolean skipsExisting) {}
+
+    /// @param failures a sentence for each thing that the cluster refused after the records were restored
+    public record Report(int groups, List<String> failures) {}
+
+    private enum Found { NOTHING, EMPTY_TOPIC, INTERRUPTED_RESTORE }
+
+    private record Target(Topic topic, Admin.NewTopic wanted, Found found) {}
+
+    private record Job(Target target, Uuid topicId, TopicPartition name) {}
+
+    /// Finds out what has to be done, and changes nothing.
+    ///
+    /// @param notes gets a sentence for each thing that the operator should know
+    public Restore(Admin admin, BackupStore store, RestorePlan plan, Options options, Consumer<String> notes) {
+        this.admin = admin;
+        this.store = store;
+        this.plan = plan;
+        this.options = options;
+        this.notes = notes;
+        if (options.newName() != null && plan.topics().size() != 1) {
+            throw BackupFailure.refused("a new name needs exactly one topic, and " + plan.topics().size() + " match");
+        }
+        plan.gaps().forEach(each -> notes.accept(each.note()));
+        int brokers = checkBrokers();
+        for (Topic each : plan.topics()) consider(each, brokers);
+    }
+
+    private int checkBrokers() {
+        List<DescribeClusterResponse.Broker> brokers = admin.describeCluster().brokers();
+        for (DescribeClusterResponse.Broker each : brokers) {
+            var keys = List.of(BACKUP_TO);
+            if (!admin.configs(Admin.BROKER, Integer.toString(each.brokerId()), keys).isEmpty()) continue;
+            throw BackupFailure.refused("broker " + each.brokerId() + " runs Apache Kafka or an older release of"
+                    + " Moldau, and cannot append records at their old offsets");
+        }
+        return brokers.size();
+    }
+
+    private void consider(Topic topic, int brokers) {
+        String name = options.newName() == null ? topic.name() : options.newName();
+        var configs = new TreeMap<>(topic.configs());
+        configs.putAll(options.configs());
+        configs.put(MARK, topic.id() + " of " + plan.source());
+        int replicas = options.replicas() > 0 ? options.replicas() : Math.min(topic.replicas(), brokers);
+        var wanted = new Admin.NewTopic(name, topic.partitions().size(), (short) replicas, configs);
+        String mirror = mirrorOf(name);
+        if (mirror != null && !options.skipsExisting()) {
+            throw BackupFailure.refused("topic " + name + " is copied by mirror " + Printable.escape(mirror)
+                    + ". Restore under another name with --as, or leave it alone with --skip-existing");
+        }
+        Found found = mirror == null ? find(wanted) : null;
+        if (found == null && !options.skipsExisting()) {
+            throw BackupFailure.refused("topic " + name + " exists, and a restore never overwrites a topic. Delete it,"
+                    + " restore under another name with --as, or leave it alone with --skip-existing");
+        }
+        if (found == null) {
+            notes.accept("Topic " + name + " exists and is left alone.");
+            return;
+        }
+        if (found == Found.NOTHING) admin.createTopic(wanted, true);
+        else admin.alterConfigs(Admin.TOPIC, name, changes(wanted.configs()), true);
+        if (found == Found.NOTHING && options.replicas() < 0 && replicas < topic.replicas()) {
+            notes.accept("Topic " + name + " gets " + replicas + " of its " + topic.replicas() + " replicas, because"
+                    + " there are no more brokers.");
+        }
+        targets.add(new Target(topic, wanted, found));
+    }
+
+    /// @return null unless the topic exists and is mirrored
+    private String mirrorOf(String topic) {
+        MetadataResponse.Topic existing = admin.topic(topic);
+        return existing == null ? null
+                : MirrorStatus.topicSetting(admin, List.of(existing), TopicMirror.NAME).get(topic);
+    }
+
+    /// @return null if another topic is in the way
+    private Found find(Admin.NewTopic wanted) {
+        MetadataResponse.Topic existing = admin.topic(wanted.name());
+        if (existing == null) return Found.NOTHING;
+        String mark = StateBackup.own(admin.configs(Admin.TOPIC, wanted.name(), null), StateBackup.OF_TOPIC).get(MARK);
+        boolean isUnchecked = uncheckedMark(wanted).equals(mark);
+        if (mark != null && !isUnchecked && !mark.equals(wanted.configs().get(MARK))) {
+            // Even --skip-existing must not pass over it, because it is incomplete and refuses producers.
+            throw BackupFailure.refused("topic " + wanted.name() + " is partly restored from "
+                    + Printable.escape(mark.replaceFirst("^\\S+ of ", ""))
+                    + ". Finish that restore with the same --backup or --until, or delete the topic");
+        }
+        if (existing.partitions().size() != wanted.partitions()) return null;
+        if (mark != null) return isUnchecked ? Found.EMPTY_TOPIC : Found.INTERRUPTED_RESTORE;
+        boolean isEmpty = admin.offsets(admin.partitions(wanted.name()), Admin.LATEST).values().stream()
+                .allMatch(end -> end == 0);
+        return isEmpty ? Found.EMPTY_TOPIC : null;
+    }
+
+    private static String uncheckedMark(Admin.NewTopic wanted) {
+        return UNCHECKED + wanted.configs().get(MARK);
+    }
+
+    private static List<Admin.ConfigOp> changes(Map<String, String> configs) {
+        return configs.entrySet().stream()
+                .map(it -> new Admin.ConfigOp(it.getKey(), Admin.ConfigOp.SET, it.getValue())).toList();
+    }
+
+    /// The topics that will be restored, under their names in the backup.
+    public List<Topic> topics() {
+        return targets.stream().map(Target::topic).toList();
+    }
+
+    /// Reads every file that is needed and compares its checksum.
+    ///
+    /// @param progress gets numbers of bytes that were read, on several threads
+    public void verify(LongConsumer progress) {
+        store.verify(Manifest.files(topics()), progress);
+    }
+
+    /// @param progress as for [#verify]. Each file is read twice.
+    public Report run(LongConsumer progress) {
+        verify(progress);
+        var state = new StateRestore(admin, notes);
+        if (plan.isWhole()) state.settings(plan.state());
+        var jobs = new ArrayList<Job>();
+        for (Target each : targets) jobs.addAll(prepare(each));
+        targets.forEach(this::keepInherited);
+        List<PartitionRestore.Result> results =
+                Workers.map(jobs, Workers.COMMAND_THREADS, job -> atLeader(job, it -> it.run(progress)));
+        var ends = new HashMap<TopicPartition, Long>();
+        var oldestMs = new TreeMap<String, Long>();
+        for (int i = 0; i < jobs.size(); i++) {
+            TopicPartition name = jobs.get(i).name;
+            ends.put(name, results.get(i).end());
+            oldestMs.merge(name.topic(), results.get(i).oldestMs(), Math::min);
+            int aborted = results.get(i).abortedTransactions();
+            if (aborted > 0) notes.accept("Open transactions that were aborted at the end of " + name + ": " + aborted);
+        }
+        oldestMs.forEach(this::warnOfRetention);
+        int groups = state.groups(plan.state().groups(),
+                targets.stream().collect(Collectors.toMap(it -> it.topic.name(), it -> it.wanted.name())), ends);
+        targets.forEach(this::unmark);
+        if (plan.isWhole()) state.access(plan.state());
+        return new Report(groups, state.failures());
+    }
+
+    private List<Job> prepare(Target target) {
+        if (target.found == Found.NOTHING) return jobs(target, admin.createTopic(target.wanted, false).topicId());
+        String name = target.wanted.name();
+        if (target.found == Found.EMPTY_TOPIC) {
+            admin.alterConfigs(Admin.TOPIC, name, changes(Map.of(MARK, uncheckedMark(target.wanted))));
+        }
+        MetadataResponse.Topic existing = admin.topic(name);
+        if (existing == null) throw deleted(name);
+        List<Job> jobs = jobs(target, existing.topicId());
+        if (target.found == Found.EMPTY_TOPIC
+                && !jobs.stream().allMatch(it -> atLeader(it, PartitionRestore::isEmpty))) {
+            unmark(target);
+            throw BackupFailure.refused("a producer wrote to topic " + name + " as the restore began. Stop the"
+                    + " producer and delete the topic, or restore under another name with --as");
+        }
+        admin.alterConfigs(Admin.TOPIC, name, changes(target.wanted.configs()));
+        return jobs;
+    }
+
+    private static List<Job> jobs(Target target, Uuid topicId) {
+        return IntStream.range(0, target.wanted.partitions())
+                .mapToObj(i -> new Job(target, topicId, new TopicPartition(target.wanted.name(), i))).toList();
+    }
+
+    private void unmark(Target target) {
+        admin.alterConfigs(Admin.TOPIC, target.wanted.name(),
+                List.of(new Admin.ConfigOp(MARK, Admin.ConfigOp.DELETE, null)));
+    }
+
+    /// With other defaults, this cluster would delete or compact records that the old one kept.
+    private void keepInherited(Target target) {
+        var kept = new TreeMap<String, String>();
+        StateBackup.inherited(configsOf(target.wanted.name())).forEach((key, here) -> {
+            String there = target.topic.inherited().getOrDefault(key, here);
+            if (!there.equals(here) && !target.wanted.configs().containsKey(key)) kept.put(key, there);
+        });
+        if (kept.isEmpty()) return;
+        admin.alterConfigs(Admin.TOPIC, target.wanted.name(), changes(kept));
+        notes.accept("Topic " + target.wanted.name() + " gets the settings " + kept
+                + ", because this cluster has other defaults than the one that was backed up.");
+    }
+
+    /// The broker that answers may not have heard of a new topic yet.
+    private List<DescribeConfigsResponse.Config> configsOf(String topic) {
+        long deadlineMs = admin.links().nowMs() + admin.links().timeoutMs();
+        while (true) {
+            try {
+                return admin.configs(Admin.TOPIC, topic, null);
+            } catch (Refused e) {
+                boolean mayPass = e.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION;
+                if (!mayPass || admin.links().nowMs() >= deadlineMs || !admin.links().pause()) throw e;
+            }
+        }
+    }
+
+    private <A> A atLeader(Job job, Function<PartitionRestore, A> work) {
+        try {
+            return work.apply(new PartitionRestore(store, admin, job.name, job.topicId,
+                    job.target.topic.partitions().get(job.name.partition()), plan.untilMs()));
+        } catch (PartitionLeader.TopicGone _) {
+            throw deleted(job.name.topic());
+        }
+    }
+
+    private static BackupFailure deleted(String topic) {
+        return BackupFailure.refused("topic " + topic + " was deleted during the restore");
+    }
+
+    /// Records keep their timestamps, so retention may delete them minutes after they are back.
+    private void warnOfRetention(String topic, long oldestMs) {
+        var configs = new HashMap<String, String>();
+        admin.configs(Admin.TOPIC, topic, List.of("retention.ms", "cleanup.policy"))
+                .forEach(each -> configs.put(each.name(), each.value()));
+        long retentionMs = Long.parseLong(configs.get("retention.ms"));
+        boolean deletes = configs.get("cleanup.policy").contains("delete") && retentionMs >= 0;
+        if (!deletes || System.currentTimeMillis() - oldestMs <= retentionMs) return;
+        notes.accept("Topic " + topic + " has records that are older than its retention, and brokers will delete them."
+                + " To keep them, restore it with -c retention.ms=-1.");
+    }
+}

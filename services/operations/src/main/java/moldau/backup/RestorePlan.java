@@ -1,0 +1,119 @@
+package moldau.backup;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import moldau.backup.Manifest.Partition;
+import moldau.backup.Manifest.RecordFile;
+import moldau.backup.Manifest.Topic;
+
+/// What a restore takes from which backups.
+///
+/// @param source the backups and the point in time, in words
+/// @param untilMs each partition ends before its first record with a later timestamp
+/// @param isWhole whether settings, ACLs, users and quotas are restored as well
+/// @param gaps where the backups do not reach the point in time
+public record RestorePlan(
+        String source, List<Topic> topics, ClusterState state, long untilMs, boolean isWhole, List<Gap> gaps) {
+
+    /// @param topic null for all topics
+    /// @param note a sentence for the operator
+    public record Gap(String topic, String note) {}
+
+    /// @param id null for the newest backup
+    public static RestorePlan of(BackupStore store, String id) {
+        Manifest manifest = store.manifest(id);
+        return new RestorePlan(manifest.summary().id(), manifest.topics(), manifest.state(), Long.MAX_VALUE, true,
+                List.of());
+    }
+
+    /// The last backup before a point in time gives the state, with group offsets that skip nothing. The first backup
+    /// after it adds the records in between. That one alone would not do: the accident may have deleted records.
+    public static RestorePlan until(BackupStore store, long untilMs) {
+        Manifest before = null;
+        Manifest after = null;
+        String beforeId = null;
+        for (String each : store.ids()) {
+            if (store.summary(each).startedMs() > untilMs) {
+                after = store.manifest(each);
+                break;
+            }
+            beforeId = each;
+        }
+        if (beforeId != null || after == null) before = store.manifest(beforeId);
+        return between(before, after, untilMs);
+    }
+
+    /// @param before null if no backup began before the point in time
+    /// @param after null if none began after it
+    static RestorePlan between(Manifest before, Manifest after, long untilMs) {
+        String source = Stream.of(before, after).filter(Objects::nonNull).map(each -> each.summary().id())
+                .collect(Collectors.joining(" and ")) + " until " + Instant.ofEpochMilli(untilMs);
+        if (before == null) return new RestorePlan(source, after.topics(), after.state(), untilMs, true, List.of());
+        if (after == null) {
+            var gap = new Gap(null, "No backup began after " + Instant.ofEpochMilli(untilMs)
+                    + ", so all topics end as in backup " + before.summary().id() + ".");
+            return new RestorePlan(source, before.topics(), before.state(), untilMs, true, List.of(gap));
+        }
+        var topics = new TreeMap<String, Topic>();
+        before.topics().forEach(each -> topics.put(each.name(), each));
+        after.topics().forEach(each -> topics.merge(each.name(), each, RestorePlan::continued));
+        return new RestorePlan(source, List.copyOf(topics.values()), before.state(), untilMs, true,
+                gaps(before, after));
+    }
+
+    private static List<Gap> gaps(Manifest before, Manifest after) {
+        var later = new TreeMap<String, Topic>();
+        after.topics().forEach(each -> later.put(each.name(), each));
+        var gaps = new ArrayList<Gap>();
+        for (Topic each : before.topics()) {
+            String why = whyNotContinued(each, later.get(each.name()));
+            if (why == null) continue;
+            gaps.add(new Gap(each.name(), "Topic " + each.name() + " may lack records that came after backup "
+                    + before.summary().id() + ", because backup " + after.summary().id() + " " + why + "."));
+        }
+        return gaps;
+    }
+
+    /// @return null if the later backup goes on where the earlier one ends
+    private static String whyNotContinued(Topic before, Topic after) {
+        if (after == null) return "does not have the topic";
+        if (!before.id().equals(after.id())) return "has another topic of that name, which is not restored";
+        for (int i = 0; i < Math.min(before.partitions().size(), after.partitions().size()); i++) {
+            long end = before.partitions().get(i).end();
+            Partition next = after.partitions().get(i);
+            if (next.start() > end || next.end() < end) return "does not continue partition " + i + " at offset " + end;
+        }
+        return null;
+    }
+
+    private static Topic continued(Topic before, Topic after) {
+        if (!before.id().equals(after.id())) return before;
+        var partitions = new ArrayList<>(after.partitions());
+        for (int i = 0; i < Math.min(partitions.size(), before.partitions().size()); i++) {
+            partitions.set(i, continued(before.partitions().get(i), partitions.get(i)));
+        }
+        return before.with(partitions);
+    }
+
+    /// The files may overlap, and a restore passes over the batches that it already has.
+    private static Partition continued(Partition before, Partition after) {
+        if (after.end() <= before.end() || after.start() > before.end()) return before;
+        var files = new ArrayList<RecordFile>(before.files());
+        after.files().stream().filter(each -> each.end() > before.end()).forEach(files::add);
+        return new Partition(before.start(), after.end(), after.lastEpoch(), after.fullBytes(), files);
+    }
+
+    /// Only these topics, and the offsets that groups have in them.
+    public RestorePlan only(Pattern names) {
+        List<Topic> chosen = topics.stream().filter(each -> names.matcher(each.name()).matches()).toList();
+        if (chosen.isEmpty()) throw BackupFailure.notFound("backup " + source + " has no topic that matches " + names);
+        return new RestorePlan(source, chosen, state, untilMs, false, gaps.stream()
+                .filter(each -> each.topic == null || names.matcher(each.topic).matches()).toList());
+    }
+}

@@ -1,0 +1,46 @@
+package moldau.backup;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/// Works on a few partitions or files at a time. Each thread holds some megabytes, so their number bounds the memory.
+final class Workers {
+    static final int COMMAND_THREADS = 4;
+
+    private Workers() {}
+
+    /// Returns when no thread works any more. After the first failure nothing new begins, and that failure is thrown.
+    static <A, B> List<B> map(List<A> all, int threads, Function<A, B> work) {
+        var results = new AtomicReferenceArray<B>(all.size());
+        var next = new AtomicInteger();
+        var failure = new AtomicReference<Throwable>();
+        Runnable loop = () -> {
+            try {
+                for (int i; failure.get() == null && (i = next.getAndIncrement()) < all.size();) {
+                    results.set(i, work.apply(all.get(i)));
+                }
+            } catch (RuntimeException | Error e) {
+                failure.compareAndSet(null, e);
+            }
+        };
+        List<Thread> started = IntStream.range(0, Math.min(threads, all.size()))
+                .mapToObj(i -> Thread.ofPlatform().name("backup-" + i).daemon().start(loop)).toList();
+        for (Thread each : started) {
+            while (each.isAlive()) {
+                try {
+                    each.join();
+                } catch (InterruptedException _) {
+                    failure.compareAndSet(null, BackupFailure.refused("the work was interrupted"));
+                    started.forEach(Thread::interrupt);
+                }
+            }
+        }
+        if (failure.get() instanceof Error error) throw error;
+        if (failure.get() instanceof RuntimeException exception) throw exception;
+        return IntStream.range(0, all.size()).mapToObj(results::get).toList();
+    }
+}

@@ -1,0 +1,91 @@
+package moldau.history;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// What was measured in one stretch of time. What is not in it is not known.
+public final class HistorySample {
+    private final long atMs;
+    private final Map<Measured, double[]> values = new HashMap<>();
+
+    /// @param atMs when the stretch began
+    public HistorySample(long atMs) {
+        this.atMs = atMs;
+    }
+
+    public long atMs() {
+        return atMs;
+    }
+
+    /// @param value negative or not a number if it is not known
+    public HistorySample put(Measured of, Measure measure, double value) {
+        double[] own = values.computeIfAbsent(of, _ -> unknown(of.kind()));
+        own[of.kind().measures().indexOf(measure)] = value >= 0 ? value : Double.NaN;
+        return this;
+    }
+
+    private static double[] unknown(Measured.Kind kind) {
+        double[] none = new double[kind.measures().size()];
+        Arrays.fill(none, Double.NaN);
+        return none;
+    }
+
+    /// Not a number if it is not known.
+    public double get(Measured of, Measure measure) {
+        double[] own = values.get(of);
+        return own == null ? Double.NaN : own[of.kind().measures().indexOf(measure)];
+    }
+
+    public boolean isEmpty() {
+        return values.isEmpty();
+    }
+
+    /// In the order of [Measured.Kind#measures].
+    Map<Measured, double[]> values() {
+        return values;
+    }
+
+    /// The busiest topics first, or the groups that are furthest behind.
+    public List<Measured> all(Measured.Kind kind) {
+        Measure then = kind == Measured.Kind.GROUP ? Measure.RECORDS_READ : Measure.SIZE;
+        return values.keySet().stream().filter(each -> each.kind() == kind)
+                .sorted(Comparator.comparingDouble(this::weight).thenComparingDouble(each -> known(each, then))
+                        .reversed().thenComparing(Measured::name))
+                .toList();
+    }
+
+    /// What is most worth its room first: the node, then topics and groups by turns.
+    List<Measured> byWorth() {
+        var all = new ArrayList<>(all(Measured.Kind.NODE));
+        List<Measured> topics = all(Measured.Kind.TOPIC);
+        List<Measured> groups = all(Measured.Kind.GROUP);
+        for (int i = 0; i < Math.max(topics.size(), groups.size()); i++) {
+            if (i < topics.size()) all.add(topics.get(i));
+            if (i < groups.size()) all.add(groups.get(i));
+        }
+        return all;
+    }
+
+    /// Whether nothing happened to it.
+    boolean isQuiet(Measured of) {
+        return weight(of) == 0;
+    }
+
+    private double weight(Measured of) {
+        return switch (of.kind()) {
+            case NODE -> 1;
+            case TOPIC -> known(of, Measure.BYTES_IN) + known(of, Measure.BYTES_OUT);
+            case GROUP -> known(of, Measure.BEHIND_MS) + Math.signum(known(of, Measure.LAG))
+                    + Math.signum(known(of, Measure.RECORDS_READ));
+        };
+    }
+
+    private double known(Measured of, Measure measure) {
+        double value = get(of, measure);
+        return Double.isNaN(value) ? 0 : value;
+    }
+}

@@ -1,0 +1,107 @@
+package moldau.history;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+
+/// What a node remembers: a sample of every ten seconds for a day, and of every five minutes for a month. The node
+/// adds to it from one thread; anybody may read, other processes too, and also while the node is down.
+///
+/// It is a plain file at the top of a data directory, where Apache Kafka looks at directories only.
+public final class NodeHistory {
+    public static final String FILE = "moldau.history";
+    public static final long STEP_MS = 10_000;
+    public static final long KEPT_MS = Duration.ofDays(31).toMillis();
+    private static final long FINE_KEPT_MS = Duration.ofDays(1).toMillis();
+    private static final long COARSE_STEP_MS = 300_000;
+    /// Steps that people read easily; from five minutes on they are made of coarse samples.
+    private static final long[] STEPS_MS = LongStream.of(10, 20, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200,
+            10_800, 21_600, 43_200, 86_400).map(seconds -> seconds * 1_000).toArray();
+    /// The sums of a span take no more samples than this.
+    private static final int SUMMED_MAX = 720;
+
+    /// Samples of equal steps without one left out; where nothing was measured, they are empty.
+    public record Course(long fromMs, long stepMs, List<HistorySample> samples) {}
+
+    private final HistoryRing fine;
+    private final HistoryRing coarse;
+    /// Of the last sample; -1 until it was looked for.
+    private long lastMs = -1;
+
+    /// Touches nothing yet.
+    public NodeHistory(Path directory) {
+        Path file = directory.resolve(FILE);
+        fine = new HistoryRing(file, 0, STEP_MS, FINE_KEPT_MS);
+        coarse = new HistoryRing(file, fine.end(), COARSE_STEP_MS, KEPT_MS);
+    }
+
+    /// @param sample of the [#STEP_MS] from its time on
+    /// @throws IOException if the disk does not take it; the next one may be added all the same
+    public void add(HistorySample sample) throws IOException {
+        assert sample.atMs() % STEP_MS == 0 : "samples are of the clock's slots";
+        if (lastMs < 0) {
+            // The five minutes in which the node ended have no coarse sample yet.
+            lastMs = sample.atMs();
+            fine.read(sample.atMs() - FINE_KEPT_MS, sample.atMs(), _ -> false, each -> lastMs = each.atMs());
+        }
+        long periodMs = lastMs - lastMs % COARSE_STEP_MS;
+        lastMs = sample.atMs();
+        try {
+            if (sample.atMs() >= periodMs + COARSE_STEP_MS) {
+                var fold = new SampleFold();
+                fine.read(periodMs, periodMs + COARSE_STEP_MS, _ -> true, each -> fold.add(each, STEP_MS));
+                coarse.add(fold.result(periodMs));
+            }
+        } finally {
+            fine.add(sample);
+        }
+    }
+
+    /// How it went with one of them, in about `points` steps or fewer.
+    public Course course(Measured of, long fromMs, long toMs, int points, long nowMs) {
+        long stepMs = step(fromMs, toMs, points, nowMs);
+        long firstMs = fromMs - fromMs % stepMs;
+        var folds = new ArrayList<SampleFold>();
+        for (long at = firstMs; at < toMs; at += stepMs) folds.add(new SampleFold());
+        read(firstMs, firstMs + folds.size() * stepMs, stepMs, of::equals,
+                (each, weight) -> folds.get((int) ((each.atMs() - firstMs) / stepMs)).add(each, weight));
+        var samples = new ArrayList<HistorySample>();
+        for (SampleFold each : folds) samples.add(each.result(firstMs + samples.size() * stepMs));
+        return new Course(firstMs, stepMs, samples);
+    }
+
+    /// All of a span as one step, which is widened to the samples that there are.
+    public Course all(long fromMs, long toMs, long nowMs) {
+        long stepMs = step(fromMs, toMs, SUMMED_MAX, nowMs) < COARSE_STEP_MS ? STEP_MS : COARSE_STEP_MS;
+        long firstMs = fromMs - fromMs % stepMs;
+        long endMs = Math.ceilDiv(toMs, stepMs) * stepMs;
+        var fold = new SampleFold();
+        read(firstMs, endMs, stepMs, _ -> true, fold::add);
+        return new Course(firstMs, endMs - firstMs, List.of(fold.result(firstMs)));
+    }
+
+    private static long step(long fromMs, long toMs, int points, long nowMs) {
+        assert 0 <= fromMs && fromMs < toMs && toMs - fromMs <= 2 * KEPT_MS : "who asks has bounded the span";
+        long leastMs = Math.max((toMs - fromMs) / points, fromMs < nowMs - FINE_KEPT_MS ? COARSE_STEP_MS : STEP_MS);
+        for (long each : STEPS_MS) if (each >= leastMs) return each;
+        return STEPS_MS[STEPS_MS.length - 1];
+    }
+
+    /// Coarse samples where the step allows it, and fine ones for the minutes after the last of those.
+    private void read(
+            long fromMs, long toMs, long stepMs, Predicate<Measured> wanted, ObjLongConsumer<HistorySample> to) {
+        long[] restMs = {fromMs};
+        if (stepMs >= COARSE_STEP_MS) {
+            coarse.read(fromMs, toMs, wanted, each -> {
+                to.accept(each, COARSE_STEP_MS);
+                restMs[0] = each.atMs() + COARSE_STEP_MS;
+            });
+        }
+        if (restMs[0] < toMs) fine.read(restMs[0], toMs, wanted, each -> to.accept(each, STEP_MS));
+    }
+}

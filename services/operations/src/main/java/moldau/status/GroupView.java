@@ -1,0 +1,157 @@
+package moldau.status;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import moldau.client.Admin;
+import moldau.client.Groups;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.wire.Errors;
+import moldau.wire.message.ListGroupsResponse;
+import moldau.wire.message.MetadataResponse;
+
+/// All groups at a moment, the one that is furthest behind first.
+///
+/// @param isWhole whether it is known by how much time they are behind
+/// @param isPartial whether a coordinator did not respond, so that there may be more groups
+public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean isPartial) {
+    /// Of so many groups the names are told before anything else is known.
+    private static final int MANY = 100;
+    /// A lag counts as rising after this many moments of growth, which is more than the usual commit interval.
+    private static final int RISING_MOMENTS = 3;
+    private static final int URGENT = 5;
+    private static final String OFFSETS_TOPIC = "__consumer_offsets";
+    public static final Moments AXIS = new Moments(4_000);
+
+    /// @param records still to come; -1 if unknown
+    /// @param behindMs how long ago the oldest of them was written; 0 if there is none, -1 if unknown
+    /// @param leftMs how long until retention may delete the first of them; -1 if it does not
+    /// @param trend `behindMs` at the last moments, the newest last; -1 where it is not known
+    public record Row(
+            String name, String kind, String state, List<String> topics, long records,
+            long behindMs, long leftMs, long[] trend) {
+        /// A group that commits seldom has a lag like a saw's teeth, so the lag must also be at its highest.
+        public boolean isLagRising() {
+            int last = trend.length - 1;
+            for (int i = last - RISING_MOMENTS; i < last; i++) {
+                if (trend[i] < 0 || trend[i + 1] <= trend[i]) return false;
+            }
+            return trend[last] - trend[last - RISING_MOMENTS] >= AXIS.stepMs()
+                    && trend[last] == Arrays.stream(trend).max().orElseThrow();
+        }
+
+        /// The same group while its coordinator does not respond.
+        private Row unknown(int passed) {
+            long[] moved = movedOn(this, passed);
+            moved[Moments.COUNT - 1] = Moments.UNKNOWN;
+            return new Row(name, kind, "Unknown", topics, Moments.UNKNOWN, Moments.UNKNOWN, Retention.NEVER, moved);
+        }
+    }
+
+    /// Returns the groups of an earlier view without their figures.
+    ///
+    /// @param before null if there is none
+    public static GroupView unknown(GroupView before) {
+        long now = System.currentTimeMillis();
+        return new GroupView(now, before == null ? List.of() : before.groups.stream()
+                .map(each -> each.unknown(AXIS.between(before.atMs, now))).toList(), false, true);
+    }
+
+    /// Returns the groups that are furthest behind, and then those that retention will overtake first.
+    public List<Row> mostUrgent() {
+        Stream<Row> endangered = groups.stream().filter(each -> each.leftMs >= 0)
+                .sorted(Comparator.comparingLong(Row::leftMs)).limit(URGENT);
+        return Stream.concat(groups.stream().limit(URGENT), endangered).distinct().toList();
+    }
+
+    public static GroupView next(
+            Admin admin, WrittenAt writtenAt, Retention retention, TopicView topics, Outage outage, GroupView before) {
+        var known = new HashMap<String, Row>();
+        if (before != null) for (Row each : before.groups) known.put(each.name, each);
+        long now = System.currentTimeMillis();
+        var groups = new TreeMap<String, Groups.Progress>();
+        List<Integer> brokers = outage.responding(topics.brokers());
+        MetadataResponse.Topic offsets = topics.topic(OFFSETS_TOPIC);
+        boolean isPartial = offsets == null ? !outage.silent().isEmpty()
+                : TopicView.led(List.of(offsets), outage).size() < offsets.partitions().size();
+        for (int broker : brokers) {
+            try {
+                for (Groups.Progress each : admin.groups().progressAt(broker)) groups.put(each.group().groupId(), each);
+            } catch (Unreachable e) {
+                if (e.isInterruption()) throw e;
+                isPartial = true;
+            } catch (Refused e) {
+                if (!Errors.retriable(e.code())) throw e;
+                isPartial = true;
+            }
+        }
+        boolean isWhole = before != null || groups.size() <= MANY;
+        Map<TopicPartition, Long> ends = topics.isWhole() ? topics.ends() : GroupLag.ends(admin, groups.values());
+        var oldest = new HashMap<TopicPartition, TreeSet<Long>>();
+        for (Groups.Progress each : groups.values()) {
+            each.committed().forEach((at, offset) -> {
+                if (ends.getOrDefault(at, -1L) > offset.offset()) {
+                    oldest.computeIfAbsent(at, _ -> new TreeSet<>()).add(offset.offset());
+                }
+            });
+        }
+        if (isWhole) {
+            writtenAt.learn(oldest);
+            retention.learn(admin, oldest.keySet(), brokers);
+        }
+        var rows = new ArrayList<Row>();
+        int passed = before == null ? Moments.COUNT : AXIS.between(before.atMs, now);
+        groups.forEach((name, each) -> rows.add(
+                row(each, ends, new Knowledge(writtenAt, retention), now, movedOn(known.get(name), passed))));
+        for (Row each : known.values()) {
+            if (isPartial && !groups.containsKey(each.name)) rows.add(each.unknown(passed));
+        }
+        rows.sort(Comparator.comparingLong(Row::behindMs).reversed().thenComparing(Row::name));
+        return new GroupView(now, rows, isWhole, isPartial);
+    }
+
+    private record Knowledge(WrittenAt writtenAt, Retention retention) {}
+
+    /// @param before null for a group that is new
+    private static long[] movedOn(Row before, int moments) {
+        long[] trend = new long[Moments.COUNT];
+        Arrays.fill(trend, Moments.UNKNOWN);
+        if (before != null) System.arraycopy(before.trend, moments, trend, 0, Moments.COUNT - moments);
+        return trend;
+    }
+
+    private static Row row(
+            Groups.Progress progress, Map<TopicPartition, Long> ends, Knowledge knowledge, long now, long[] trend) {
+        ListGroupsResponse.Group group = progress.group();
+        long leftMs = Retention.NEVER;
+        long records = 0;
+        long behindMs = 0;
+        boolean hasUnknownEnd = false;
+        var topics = new TreeSet<String>();
+        for (var each : progress.committed().entrySet()) {
+            topics.add(each.getKey().topic());
+            long end = ends.getOrDefault(each.getKey(), -1L);
+            hasUnknownEnd |= end < 0;
+            if (end <= each.getValue().offset()) continue;
+            records += end - each.getValue().offset();
+            long written = knowledge.writtenAt.of(each.getKey(), each.getValue().offset());
+            if (written < 0) continue;
+            long age = Math.max(0, now - written);
+            behindMs = Math.max(behindMs, age);
+            long left = knowledge.retention.leftMs(each.getKey(), each.getValue().offset(), end, age);
+            if (left >= 0) leftMs = leftMs < 0 ? left : Math.min(leftMs, left);
+        }
+        if ((records > 0 || hasUnknownEnd) && behindMs == 0) behindMs = Moments.UNKNOWN;
+        trend[Moments.COUNT - 1] = behindMs;
+        return new Row(group.groupId(), group.groupType(), group.groupState(), List.copyOf(topics),
+                hasUnknownEnd && records == 0 ? Moments.UNKNOWN : records, behindMs, leftMs, trend);
+    }
+}

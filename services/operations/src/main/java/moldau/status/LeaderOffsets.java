@@ -1,0 +1,38 @@
+package moldau.status;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import moldau.client.Admin;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+
+/// Offsets for a display, which is better off with gaps than with a minute's wait for a leader that is gone.
+public final class LeaderOffsets {
+    /// The leader of a new partition, or a new leader, is ready within this time.
+    private static final long RETRY_MS = 2_000;
+
+    private LeaderOffsets() {}
+
+    /// Returns the offsets of those partitions whose leaders respond. Blocks.
+    ///
+    /// @param which [Admin#EARLIEST] or [Admin#LATEST]
+    public static Map<TopicPartition, Long> of(Admin admin, Collection<TopicPartition> partitions, long which) {
+        var found = new HashMap<TopicPartition, Long>();
+        var left = new HashMap<TopicPartition, Long>();
+        for (TopicPartition each : partitions) left.put(each, which);
+        long deadlineMs = admin.links().nowMs() + RETRY_MS;
+        while (!left.isEmpty()) {
+            try {
+                admin.offsetsAtOnce(left, (byte) 0).forEach((each, at) -> found.put(each, at.offset()));
+            } catch (Unreachable e) {
+                // A leader has left the cluster since the metadata was read.
+                if (e.isInterruption()) throw e;
+            }
+            left.keySet().removeAll(found.keySet());
+            if (left.isEmpty() || admin.links().nowMs() >= deadlineMs) break;
+            if (!admin.links().pause()) throw Unreachable.interrupted();
+        }
+        return found;
+    }
+}

@@ -1,0 +1,110 @@
+package moldau.status;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.wire.Errors;
+import moldau.wire.message.DescribeConfigsResponse;
+import moldau.wire.message.DescribeLogDirsResponse;
+
+/// When retention overtakes a reader, which is when it may delete the first record that the reader has still to
+/// read. By age that is certain; by size it goes on as fast as since that record was written. Segments are deleted
+/// whole, so it may take longer, and never comes sooner.
+public final class Retention {
+    /// Nothing is deleted, or it is not known what.
+    static final long NEVER = -1;
+    private static final long FRESH_NANOS = 30_000_000_000L;
+
+    public static final List<String> KEYS = List.of("cleanup.policy", "retention.ms", "retention.bytes");
+
+    /// @param ms how old records become; -1 for any age
+    /// @param bytes how much of a partition is kept; -1 for all
+    public record Rule(long ms, long bytes) {
+        static final Rule NONE = new Rule(-1, -1);
+
+        public static Rule of(List<DescribeConfigsResponse.Config> configs) {
+            var texts = new HashMap<String, String>();
+            for (DescribeConfigsResponse.Config each : configs) texts.put(each.name(), each.value());
+            return of(texts);
+        }
+
+        public static Rule of(Map<String, String> texts) {
+            if (!texts.getOrDefault("cleanup.policy", "").contains("delete")) return NONE;
+            return new Rule(Long.parseLong(texts.getOrDefault("retention.ms", "-1").strip()),
+                    Long.parseLong(texts.getOrDefault("retention.bytes", "-1").strip()));
+        }
+    }
+
+    private Map<String, Rule> rules = Map.of();
+    private final Map<TopicPartition, Long> sizes = new HashMap<>();
+    private final Map<TopicPartition, Long> starts = new HashMap<>();
+    private long readNanos;
+
+    /// Finds out what is kept of partitions where somebody is behind. Blocks, if it is not known from just before.
+    ///
+    /// @param brokers their ids
+    synchronized void learn(Admin admin, Set<TopicPartition> behind, List<Integer> brokers) {
+        var topics = new TreeSet<String>();
+        for (TopicPartition each : behind) topics.add(each.topic());
+        if (rules.keySet().containsAll(topics) && System.nanoTime() - readNanos < FRESH_NANOS) return;
+        readNanos = System.nanoTime();
+        var found = new HashMap<String, Rule>();
+        for (String each : topics) found.put(each, Rule.NONE);
+        if (!topics.isEmpty()) {
+            configs(admin, List.copyOf(topics)).forEach((name, configs) -> found.put(name, Rule.of(configs)));
+        }
+        rules = found;
+        sizes.clear();
+        starts.clear();
+        var bounded = new ArrayList<TopicPartition>();
+        for (TopicPartition each : behind) if (found.get(each.topic()).bytes >= 0) bounded.add(each);
+        if (bounded.isEmpty()) return;
+        starts.putAll(LeaderOffsets.of(admin, bounded, Admin.EARLIEST));
+        for (int broker : brokers) {
+            for (DescribeLogDirsResponse.LogDir dir : TopicView.logDirs(admin, broker)) {
+                for (DescribeLogDirsResponse.Topic topic : dir.topics()) {
+                    for (DescribeLogDirsResponse.Partition each : topic.partitions()) {
+                        sizes.merge(new TopicPartition(topic.name(), each.partitionIndex()),
+                                each.partitionSize() + Math.max(0, each.remoteBytes()), Math::max);
+                    }
+                }
+            }
+        }
+    }
+
+    /// What one may not know is not told.
+    private static Map<String, List<DescribeConfigsResponse.Config>> configs(Admin admin, List<String> topics) {
+        try {
+            return admin.configs(Admin.TOPIC, topics, KEYS);
+        } catch (Refused e) {
+            if (e.code() == Errors.TOPIC_AUTHORIZATION_FAILED || e.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION) {
+                return Map.of();
+            }
+            throw e;
+        }
+    }
+
+    /// How long the record at `offset` stays at least; [#NEVER] if it always does.
+    ///
+    /// @param end of the partition
+    /// @param behindMs how long ago the record was written; -1 if unknown
+    synchronized long leftMs(TopicPartition partition, long offset, long end, long behindMs) {
+        Rule rule = rules.getOrDefault(partition.topic(), Rule.NONE);
+        if (behindMs < 0 || offset >= end) return NEVER;
+        long left = rule.ms < 0 ? Long.MAX_VALUE : Math.max(0, rule.ms - behindMs);
+        Long start = starts.get(partition);
+        Long size = sizes.get(partition);
+        if (rule.bytes >= 0 && start != null && size != null && end > start) {
+            double since = size * (double) (end - Math.max(offset, start)) / (end - start);
+            if (since >= rule.bytes) left = 0;
+            else if (since > 0) left = Math.min(left, (long) (behindMs * (rule.bytes / since - 1)));
+        }
+        return left == Long.MAX_VALUE ? NEVER : left;
+    }
+}

@@ -1,0 +1,158 @@
+package moldau.status;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.Unreachable;
+import moldau.wire.Errors;
+import moldau.wire.message.DescribeClusterResponse;
+import moldau.wire.message.DescribeLogDirsResponse;
+import moldau.wire.message.MetadataResponse;
+
+/// All topics at a moment, with how much came since the moment before.
+///
+/// @param ends first offset that is not there yet, of each partition that has a leader
+/// @param sizes by topic, without the topics of which any partition's size is not known
+/// @param cluster with the brokers that are up
+/// @param away brokers that belong to the cluster and are not up
+/// @param isWhole whether more is known than names and leaders
+public record TopicView(
+        long atMs, DescribeClusterResponse cluster, List<DescribeClusterResponse.Broker> away,
+        List<MetadataResponse.Topic> topics, Map<TopicPartition, Long> ends, Map<String, Size> sizes,
+        TopicTraffic traffic, boolean isWhole) {
+    public static final Moments AXIS = new Moments(2_000);
+    /// Of so many topics the names are told before anything else is known.
+    private static final int MANY = 500;
+    /// Nobody looked for so long: who comes back sees what was, until more is known.
+    private static final long PAUSE_MS = 15_000;
+    /// Sizes cost a walk over all logs of a broker.
+    private static final long BYTES_EVERY_MS = 10_000;
+
+    /// The size of one replica of each partition.
+    ///
+    /// @param remoteBytes the part of `bytes` that is only in remote storage
+    public record Size(long bytes, long remoteBytes) {
+        static final Size UNKNOWN = new Size(-1, -1);
+    }
+
+    /// Returns what one broker's metadata says: names, leaders and replicas, but no offsets or sizes.
+    public static TopicView outline(Admin admin) {
+        DescribeClusterResponse all = admin.describeCluster(true);
+        var cluster = all.withBrokers(all.brokers().stream().filter(each -> !each.isFenced()).toList());
+        var away = all.brokers().stream().filter(DescribeClusterResponse.Broker::isFenced).toList();
+        return new TopicView(System.currentTimeMillis(), cluster, away, admin.topics(), Map.of(), Map.of(),
+                TopicTraffic.NONE, false);
+    }
+
+    /// @param quickAdmin for the requests that a broker answers from its own metadata
+    public static TopicView next(Admin admin, Admin quickAdmin, Outage outage, TopicView before) {
+        TopicView outline = outline(quickAdmin);
+        DescribeClusterResponse cluster = outline.cluster;
+        List<MetadataResponse.Topic> topics = outline.topics;
+        if (before == null && topics.size() > MANY) return outline;
+        boolean isLongAgo = before != null && System.currentTimeMillis() - before.atMs > PAUSE_MS;
+        if (isLongAgo && before.isWhole && topics.size() > MANY) {
+            return new TopicView(
+                    before.atMs, cluster, outline.away, topics, before.ends, before.sizes, before.traffic, false);
+        }
+        List<TopicPartition> led = led(topics, outage);
+        Map<TopicPartition, Long> ends = LeaderOffsets.of(admin, led, Admin.LATEST);
+        long now = System.currentTimeMillis();
+        boolean isOld = before == null || !before.isWhole() || now / BYTES_EVERY_MS != before.atMs / BYTES_EVERY_MS;
+        Map<String, Size> sizes =
+                isOld ? sizes(admin, outage.responding(outline.brokers()), topics) : before.sizes;
+        TopicTraffic traffic = before == null || before.ends.isEmpty() && !led.isEmpty()
+                ? TopicTraffic.NONE : before.traffic(ends, now);
+        return new TopicView(now, cluster, outline.away, topics, ends, sizes, traffic, true);
+    }
+
+    /// Returns the partitions that have a leader which is not known to be silent.
+    public static List<TopicPartition> led(List<MetadataResponse.Topic> topics, Outage outage) {
+        var led = new ArrayList<TopicPartition>();
+        for (MetadataResponse.Topic topic : topics) {
+            for (MetadataResponse.Partition each : topic.partitions()) {
+                if (each.leaderId() < 0 || outage.silent().containsKey(each.leaderId())) continue;
+                led.add(new TopicPartition(topic.name(), each.partitionIndex()));
+            }
+        }
+        return led;
+    }
+
+    public boolean hasLeaderless() {
+        return topics.stream().flatMap(each -> each.partitions().stream()).anyMatch(each -> each.leaderId() < 0);
+    }
+
+    public Size size(String topic) {
+        return sizes.getOrDefault(topic, Size.UNKNOWN);
+    }
+
+    /// Returns the records per second that are written to a topic, or -1 unless all its partitions are measured.
+    public float rate(MetadataResponse.Topic topic) {
+        boolean isMeasured = topic.partitions().stream()
+                .allMatch(each -> ends.containsKey(new TopicPartition(topic.name(), each.partitionIndex())));
+        return isMeasured ? traffic.rate(topic.name()) : Moments.UNKNOWN;
+    }
+
+    private TopicTraffic traffic(Map<TopicPartition, Long> later, long nowMs) {
+        var written = new HashMap<String, Long>();
+        later.forEach((each, end) -> {
+            Long was = ends.get(each);
+            // A topic that was made again begins anew.
+            if (was != null && end > was) written.merge(each.topic(), end - was, Long::sum);
+        });
+        return traffic.next(written, nowMs - atMs, AXIS.between(atMs, nowMs));
+    }
+
+    /// Of the leaders' logs, so that copies do not count.
+    private static Map<String, Size> sizes(Admin admin, List<Integer> brokers, List<MetadataResponse.Topic> topics) {
+        var leaders = new HashMap<TopicPartition, Integer>();
+        for (MetadataResponse.Topic topic : topics) {
+            for (MetadataResponse.Partition each : topic.partitions()) {
+                leaders.put(new TopicPartition(topic.name(), each.partitionIndex()), each.leaderId());
+            }
+        }
+        var sizes = new HashMap<String, Size>();
+        for (int broker : brokers) {
+            for (DescribeLogDirsResponse.LogDir dir : logDirs(admin, broker)) {
+                for (DescribeLogDirsResponse.Topic topic : dir.topics()) {
+                    for (DescribeLogDirsResponse.Partition each : topic.partitions()) {
+                        var at = new TopicPartition(topic.name(), each.partitionIndex());
+                        if (each.isFutureKey() || each.remoteBytes() < 0 || !leaders.remove(at, broker)) continue;
+                        sizes.merge(topic.name(),
+                                new Size(each.partitionSize() + each.remoteBytes(), each.remoteBytes()),
+                                (a, b) -> new Size(a.bytes + b.bytes, a.remoteBytes + b.remoteBytes));
+                    }
+                }
+            }
+        }
+        for (TopicPartition unmeasured : leaders.keySet()) sizes.remove(unmeasured.topic());
+        return sizes;
+    }
+
+    public List<Integer> brokers() {
+        return cluster.brokers().stream().map(DescribeClusterResponse.Broker::brokerId).toList();
+    }
+
+    /// None where one may not know: sizes are for who may describe the cluster. None either of a broker that does not
+    /// respond.
+    public static List<DescribeLogDirsResponse.LogDir> logDirs(Admin admin, int broker) {
+        try {
+            return admin.replicas().logDirs(broker);
+        } catch (Refused e) {
+            if (e.code() == Errors.CLUSTER_AUTHORIZATION_FAILED) return List.of();
+            throw e;
+        } catch (Unreachable e) {
+            if (e.isInterruption()) throw e;
+            return List.of();
+        }
+    }
+
+    public MetadataResponse.Topic topic(String name) {
+        for (MetadataResponse.Topic each : topics) if (each.name().equals(name)) return each;
+        return null;
+    }
+}
