@@ -1,5 +1,5 @@
-/// The web console of a node, its metrics and health, over HTTP.
+/// The web console: its pages, and the API behind them.
 ///
-/// [Console] is what a node starts. Pages are in `resources/moldau/console/web`; `http` brings
-/// requests to routes and knows nothing of Kafka; `api` answers them, as a client of the node.
+/// [Console] is what a node starts. The pages are in `resources/moldau/console/web`, and `api` answers their requests
+/// as a client of the cluster.
 package moldau.console;

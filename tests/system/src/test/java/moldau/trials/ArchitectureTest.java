@@ -34,6 +34,10 @@ class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> MACHINERY =
             resideInAnyPackage("moldau.client.engine..", "moldau.client.net..", "moldau.streams.engine..");
 
+    private static final DescribedPredicate<JavaClass> SERVICES = resideInAnyPackage("moldau.http..",
+            "moldau.registry..", "moldau.balance..", "moldau.status..", "moldau.history..", "moldau.backup..",
+            "moldau.console..", "moldau.proxy..");
+
     /// Module to the modules it may see.
     private static final Map<String, Set<String>> MAY_SEE = new TreeMap<>(Map.ofEntries(
             entry("base", Set.of()),
@@ -49,14 +53,16 @@ class ArchitectureTest {
             entry("http", Set.of("base", "wire", "client", "registry")),
             entry("balance", Set.of("base", "wire", "client")),
             entry("status", Set.of("base", "wire", "client")),
-            entry("console", Set.of("base", "wire", "client", "registry", "http", "balance", "status")),
+            entry("history", Set.of()),
+            entry("backup", Set.of("base", "wire", "log", "client", "registry", "status")),
+            entry("console", Set.of("base", "wire", "client", "registry", "http", "balance", "status", "history")),
             entry("proxy", Set.of("base", "wire", "client", "registry", "http")),
             entry("server", Set.of("base", "wire", "log", "replication", "state", "broker", "client", "registry",
-                    "http", "balance", "status", "console", "proxy")),
+                    "http", "balance", "status", "history", "backup", "console", "proxy")),
             entry("test", Set.of("base", "wire", "replication", "state", "broker")),
             entry("analytics", Set.of("base", "wire", "client", "streams", "http", "console")),
             entry("cli", Set.of("base", "wire", "log", "replication", "state", "client", "streams",
-                    "registry", "http", "balance", "status", "console", "server", "analytics", "broker"))));
+                    "registry", "http", "balance", "status", "history", "backup", "server", "analytics", "broker"))));
 
     /// The field is not static, because it would fill the heap of all tests that run later in this process.
     private final JavaClasses classes = ArchConfiguration.withThreadLocalScope(configuration -> {
@@ -69,6 +75,24 @@ class ArchitectureTest {
     Stream<DynamicTest> aModuleSeesOnlyWhatIsBelowIt() {
         return MAY_SEE.entrySet().stream().map(entry -> DynamicTest.dynamicTest(
                 entry.getKey(), () -> seesOnly(entry.getKey(), entry.getValue()).check(classes)));
+    }
+
+    /// A service is a client of the cluster. That is why ACLs and quotas apply to it without further code.
+    @Test
+    void aServiceSeesNothingOfTheBroker() {
+        noClasses().that(SERVICES).should().dependOnClassesThat()
+                .resideInAnyPackage("moldau.broker..", "moldau.state..", "moldau.replication..").check(classes);
+        noClasses().that(SERVICES).should()
+                .dependOnClassesThat(resideInAPackage("moldau.log..").and(not(resideInAPackage("moldau.log.tier"))))
+                .because("backups share the object stores with remote storage, and nothing else of the log")
+                .check(classes);
+    }
+
+    @Test
+    void inTheNodeOnlyServerSeesTheServices() {
+        noClasses().that().resideInAnyPackage("moldau.log..", "moldau.s3..", "moldau.replication..", "moldau.state..",
+                        "moldau.broker..", "moldau.plugins..")
+                .should().dependOnClassesThat(SERVICES).check(classes);
     }
 
     private static ArchRule seesOnly(String module, Set<String> below) {
@@ -185,13 +209,10 @@ class ArchitectureTest {
 
     /// Everything the simulator runs: all but the real machine and what faces people.
     private static DescribedPredicate<JavaClass> inTheSimulatedPart() {
-        return resideInAPackage("moldau..")
-                .and(not(resideInAnyPackage(
-                        "moldau.base.os..", "moldau.base.sim..", "moldau.s3..", "moldau.client..", "moldau.cli..",
-                                "moldau.streams..", "moldau.http..", "moldau.balance..", "moldau.status..",
-                        "moldau.proxy..", "moldau.console..", "moldau.server..", "moldau.analytics..",
-                                "moldau.trials.command..",
-                                "moldau.registry..", "moldau.schema..", "moldau.test..", "moldau.base.backport..")));
+        return resideInAPackage("moldau..").and(not(SERVICES)).and(not(resideInAnyPackage(
+                "moldau.base.os..", "moldau.base.sim..", "moldau.base.backport..", "moldau.s3..", "moldau.client..",
+                "moldau.cli..", "moldau.streams..", "moldau.server..", "moldau.analytics..", "moldau.trials.command..",
+                "moldau.schema..", "moldau.test..")));
     }
 
     private static DescribedPredicate<JavaCall<?>> callTo(String owner, String... names) {
