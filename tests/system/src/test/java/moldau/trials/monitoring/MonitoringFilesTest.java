@@ -18,6 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MonitoringFilesTest {
     static final Path FILES = Path.of("../../docs/monitoring");
     private static final Path MANUAL = Path.of("../../docs/reference/metrics.md");
+    /// The generated tables end at this hand-written section.
+    private static final String MISSING = "\n## Kafka's metrics that Moldau does not report";
     private static final boolean WRITES = Boolean.getBoolean("docs.write");
     private static final String REMEDY = "out of date: run .ci/write-docs";
 
@@ -28,7 +30,7 @@ class MonitoringFilesTest {
             try (var node = new WatchedNode(data)) {
                 String old = Files.readString(MANUAL);
                 Files.writeString(MANUAL, old.substring(0, old.indexOf("\n### ", old.indexOf("\n## Metrics")))
-                        + list.with(node.metrics()).tables(old));
+                        + list.with(node.metrics()).tables(old) + old.substring(old.indexOf(MISSING)));
             }
             list = MetricList.ofTheCode();
         }
@@ -36,7 +38,8 @@ class MonitoringFilesTest {
 
         for (String each : list.names()) assertTrue(manual.contains(list.row(each, manual)), each + " is " + REMEDY);
         assertEquals(List.of(), Pattern.compile("(?m)^\\| `(\\w+)` \\|")
-                .matcher(manual.substring(manual.indexOf("\n## Metrics"))).results().map(each -> each.group(1))
+                .matcher(manual.substring(manual.indexOf("\n## Metrics"), manual.indexOf(MISSING)))
+                .results().map(each -> each.group(1))
                 .filter(Predicate.not(list.names()::contains)).toList(), REMEDY);
     }
 

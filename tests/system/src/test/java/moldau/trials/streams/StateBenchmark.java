@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// How long large state keeps an application waiting, under load: after a crash, on a new machine, in a deployment.
-/// No build runs it; docs/reference/benchmarks.md has the commands. The state is made by writing its changelog.
+/// No build runs it; docs/internals/profiles.md has the commands. The state is made by writing its changelog.
 class StateBenchmark {
     private static final long KEYS = Long.getLong("keys", 200_000);
     private static final int VALUE_BYTES = Integer.getInteger("value.bytes", 16);

@@ -13,7 +13,7 @@ record Heat(String id, Rival rival, String name, Unit unit, int count, List<Stri
         /// Apache's client works against either broker.
         BROKER("Broker", "Apache Kafka"),
         /// Each broker has the client that its users have.
-        RABBIT("Broker beside RabbitMQ", "RabbitMQ"),
+        RABBIT("Queues", "RabbitMQ"),
         /// Either library works against our broker.
         CLIENT("Client", "kafka-clients"),
         STREAMS("Streams", "Kafka Streams");
@@ -28,11 +28,11 @@ record Heat(String id, Rival rival, String name, Unit unit, int count, List<Stri
     }
 
     enum Unit {
-        RECORD("µs of CPU a record", 1e3),
-        REQUEST("µs of CPU a request", 1e3),
-        JOB("µs of CPU a job", 1e3),
-        TRANSACTION("ms of CPU a transaction", 1e6),
-        PARTITION("ms of CPU a partition", 1e6),
+        RECORD("µs of CPU per record", 1e3),
+        REQUEST("µs of CPU per request", 1e3),
+        JOB("µs of CPU per job", 1e3),
+        TRANSACTION("ms of CPU per transaction", 1e6),
+        PARTITION("ms of CPU per partition", 1e6),
         /// The load measures this itself.
         P99("ms, 99th percentile", Double.NaN);
 
@@ -57,7 +57,7 @@ record Heat(String id, Rival rival, String name, Unit unit, int count, List<Stri
                     "produce " + KB),
             of("broker-produce-256k", Rival.BROKER, "produce in batches of 256 KB", Unit.RECORD, 200_000,
                     "produce batch.size=262144 linger.ms=20 " + KB),
-            of("broker-fetch", Rival.BROKER, "fetch 1 KB records, 1 MB a partition", Unit.RECORD, 600_000,
+            of("broker-fetch", Rival.BROKER, "fetch 1 KB records, 1 MB per partition", Unit.RECORD, 600_000,
                     "consume stored=100000 " + KB),
             of("broker-ping-pong", Rival.BROKER, "ping-pong of 100 B, 16 producers", Unit.REQUEST, 10_000,
                     "ping-pong bytes=100 producers=16"),
@@ -70,7 +70,7 @@ record Heat(String id, Rival rival, String name, Unit unit, int count, List<Stri
             of("broker-queue", Rival.BROKER, "a queue of 1 KB jobs, as a share group", Unit.JOB, 50_000,
                     "queue " + JOBS),
             of("broker-latency", Rival.BROKER, "producer to consumer, 1,000 records/s", Unit.P99, 1000, "latency"),
-            of("rabbit-queue", Rival.RABBIT, "a queue of 1 KB jobs, beside a quorum queue", Unit.JOB, 20_000,
+            of("rabbit-queue", Rival.RABBIT, "a queue of 1 KB jobs, against a quorum queue", Unit.JOB, 20_000,
                     "queue " + JOBS),
             of("client-produce-100", Rival.CLIENT, "producer, keyed strings of 100 B", Unit.RECORD, 1_000_000,
                     "produce " + SMALL),
@@ -86,7 +86,7 @@ record Heat(String id, Rival rival, String name, Unit unit, int count, List<Stri
             of("streams-latency", Rival.STREAMS, "input to output, 1,000 records/s", Unit.P99, 1000,
                     "latency program=filter"),
             // Last, since a broker is busy for long after so many partitions are deleted.
-            of("broker-partitions", Rival.BROKER, "make a partition and write to it", Unit.PARTITION, 200,
+            of("broker-partitions", Rival.BROKER, "create a partition and write to it", Unit.PARTITION, 200,
                     "partitions"));
 
     private static Heat of(String id, Rival rival, String name, Unit unit, int count, String load) {

@@ -152,12 +152,12 @@ final class Race {
     private void nodes() throws IOException, InterruptedException {
         ours.stop();
         theirs.stop();
-        starts("from no data to the first record", true);
-        starts("the same at a restart", false);
+        starts("from an empty directory to the first record", true);
+        starts("from a restart to the first record", false);
         ours.secondsToFirstRecord(false);
         theirs.secondsToFirstRecord(false);
         Thread.sleep(IDLE_MS);
-        ofNodes("memory at rest", MEGABYTES, ours.meter().residentMb(), theirs.meter().residentMb());
+        ofNodes("idle memory", MEGABYTES, ours.meter().residentMb(), theirs.meter().residentMb());
     }
 
     /// Each node starts while the other is stopped, since a JVM that has just started keeps compiling for a while.
@@ -184,7 +184,7 @@ final class Race {
                 var their = new LoadProcess(folder, "kafka-" + rival.section, theirLoads, LoadClasses.KAFKA_MAIN)) {
             if (!runAll(heats, each -> run(each, List.of(new Side(our, words(each, ours), our.meter())),
                     new Side(their, words(each, ours), their.meter())))) return;
-            add(new RaceLine(rival.section, rival.peer, "the most memory in all these", MEGABYTES,
+            add(new RaceLine(rival.section, rival.peer, "peak memory", MEGABYTES,
                     List.of(our.meter().peakMb()), List.of(their.meter().peakMb()), ""));
         }
     }

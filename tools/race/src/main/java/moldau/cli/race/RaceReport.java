@@ -22,8 +22,8 @@ record RaceReport(List<String> method, List<RaceLine> lines, List<String> leftOu
     String markdown() {
         var text = new StringBuilder("# Performance\n\n").append(String.join("\n", method)).append('\n');
         sections().forEach((section, rows) -> {
-            text.append("\n## ").append(section).append("\n\n| | ratio | Moldau | ").append(rows.getFirst().peer())
-                    .append(" | |\n|---|---|---|---|---|\n");
+            text.append("\n## ").append(section).append("\n\n| measurement | ratio | Moldau | ")
+                    .append(rows.getFirst().peer()).append(" | unit |\n|---|---|---|---|---|\n");
             for (RaceLine each : rows) {
                 text.append(String.join(" | ", "| " + each.name(), "**" + each.ratioText() + "**",
                         RaceLine.figures(each.ours()), RaceLine.figures(each.theirs()), each.unit())).append(" |\n");
