@@ -6,7 +6,7 @@ package moldau.base;
 /// to completion, and never block.
 public interface Loop {
     /// Runs `task` on this loop at `deadlineNanos` (see [Clock#nowNanos]) or later, never early.
-    /// Called on this loop only.
+    /// A timer for [Saturating#NEVER] does not run. Called on this loop only.
     Timer at(long deadlineNanos, Task task);
 
     /// Runs `task` on this loop, after all that was posted before it. Callable from any thread.

@@ -121,6 +121,21 @@ public abstract class LoopContract {
     }
 
     @Test
+    void aTimerAtEitherEndOfTimeDisturbsNoOther() {
+        stage.on(loop, () -> {
+            loop.at(clock.nanosIn(Long.MAX_VALUE), () -> heard.add("never"));
+            loop.at(clock.nanosIn(Long.MAX_VALUE / 2), () -> heard.add("never")).cancel();
+            loop.at(clock.nanosIn(Long.MIN_VALUE), () -> heard.add("at once"));
+            loop.at(clock.nanosIn(5), () -> heard.add("soon"));
+        });
+        untilHeard(2);
+        stage.on(loop, () -> loop.at(clock.nanosIn(5), () -> heard.add("end")));
+        untilHeard(3);
+
+        assertEquals(List.of("at once", "soon", "end"), heard);
+    }
+
+    @Test
     void aTimerMayCancelAndSetOthers() {
         stage.on(loop, () -> {
             long now = clock.nowNanos();

@@ -9,6 +9,7 @@ import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
 import moldau.base.Loop;
 import moldau.base.Network;
+import moldau.base.Saturating;
 import moldau.base.Task;
 import moldau.base.World;
 import moldau.base.settings.Settings;
@@ -58,7 +59,6 @@ public final class Node {
     private static final int HAND_OVER_MS_MAX = 5_000;
 
     /// A start that may take longer has no limit.
-    private static final long DAY_MS = 86_400_000;
 
     private final World world;
     private final NodeSettings settings;
@@ -224,9 +224,8 @@ public final class Node {
         return new ControllerLimits(settings.nodeId(), home.clusterId(),
                 all.get(QuorumSettings.BROKER_SESSION_TIMEOUT_MS),
                 all.get(QuorumSettings.METADATA_MAX_IDLE_INTERVAL_MS),
-                rebalance ? (int) Math.min(Integer.MAX_VALUE, rebalanceSeconds * 1_000) : 0,
-                (int) Math.min(Integer.MAX_VALUE,
-                        all.get(QuorumSettings.UNCLEAN_LEADER_ELECTION_INTERVAL_MS)),
+                rebalance ? Saturating.times(rebalanceSeconds, 1_000) : 0,
+                all.get(QuorumSettings.UNCLEAN_LEADER_ELECTION_INTERVAL_MS),
                 all.get(BrokerSettings.UNSTABLE_FEATURE_VERSIONS_ENABLE),
                 home.bootstrap(), TokenSettings.of(all));
     }
@@ -254,8 +253,7 @@ public final class Node {
 
     private void limitStart() {
         long startMsMax = settings.settings().get(BrokerSettings.SERVER_MAX_STARTUP_TIME_MS);
-        if (startMsMax > DAY_MS) return;
-        long latestNanos = world.clock().nowNanos() + startMsMax * 1_000_000;
+        long latestNanos = world.clock().nanosIn(startMsMax);
         loop.insist(() -> loop.at(latestNanos, () -> ready.completeExceptionally(new IllegalStateException(
                 "The node did not start within server.max.startup.time.ms, which is " + startMsMax))));
     }

@@ -1,6 +1,7 @@
 package moldau.log;
 
 import java.nio.ByteBuffer;
+import moldau.base.Saturating;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Compression;
@@ -48,7 +49,7 @@ final class BatchCleaner implements AutoCloseable {
             keptBytes += Math.max(0, records.keySize()) + (long) Math.max(0, records.valueSize());
             if (!records.hasValue()) tombstones++;
         }
-        boolean needsHorizon = tombstones > 0 && !batch.hasDeleteHorizon();
+        boolean needsHorizon = tombstones > 0 && !isDated(batch) && horizon(batch) != Batch.NO_TIMESTAMP;
         if (kept == records.count() && kept > 0 && !needsHorizon) return whole(batch);
         if (kept == 0) return keepEmpty ? bareHeader(batch) : null;
         if (keptBytes > REPACKED_BYTES_MAX) return whole(batch);
@@ -56,8 +57,8 @@ final class BatchCleaner implements AutoCloseable {
     }
 
     private ByteBuffer control(Batch batch, boolean discard, boolean keepEmpty) {
-        if (!discard) return whole(batch);
-        if (!batch.hasDeleteHorizon()) return rebuilt(batch, null, horizon(batch));
+        if (!discard || horizon(batch) == Batch.NO_TIMESTAMP) return whole(batch);
+        if (!isDated(batch)) return rebuilt(batch, null, horizon(batch));
         if (batch.deleteHorizonMs() > nowMs) return whole(batch);
         return keepEmpty ? bareHeader(batch) : null;
     }
@@ -65,11 +66,19 @@ final class BatchCleaner implements AutoCloseable {
     private boolean stays(Batch batch, KeyOffsets newest) {
         if (newest == null) return true;
         if (!records.hasKey() || records.offset() < newest.get(records.key())) return false;
-        return records.hasValue() || !batch.hasDeleteHorizon() || batch.deleteHorizonMs() > nowMs;
+        return records.hasValue() || !isDated(batch) || batch.deleteHorizonMs() > nowMs;
     }
 
+    /// What is kept for ever gets no date, so that a shorter `delete.retention.ms` can still apply to it later.
     private long horizon(Batch batch) {
-        return batch.hasDeleteHorizon() ? batch.deleteHorizonMs() : nowMs + deleteRetentionMs;
+        if (isDated(batch)) return batch.deleteHorizonMs();
+        long horizonMs = Saturating.plus(nowMs, deleteRetentionMs);
+        return horizonMs == Saturating.NEVER ? Batch.NO_TIMESTAMP : horizonMs;
+    }
+
+    /// A negative date is no date: releases up to 0.4.0 wrote one for tombstones that were to stay for ever.
+    private static boolean isDated(Batch batch) {
+        return batch.deleteHorizonMs() >= 0;
     }
 
     private ByteBuffer rebuilt(Batch batch, KeyOffsets newest, long horizonMs) {

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Path;
+import moldau.base.Saturating;
 import moldau.base.fault.DiskFault;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
@@ -257,10 +258,11 @@ final class Tip {
     private boolean isAged(long timestampMs, long nowMs) {
         Segment active = segments.active();
         LogSettings settings = log.settings();
-        long jitterMs = settings.segmentJitterMs() == 0
+        // More jitter than the age at which segments roll would give every batch a segment of its own.
+        long spreadMs = Math.min(settings.segmentJitterMs(), settings.rollMs());
+        long jitterMs = spreadMs == 0 || settings.rollMs() == Saturating.NEVER
             ? 0
-            : Math.floorMod(log.partition().hashCode() * 31L + active.baseOffset,
-                settings.segmentJitterMs());
+            : Math.floorMod(log.partition().hashCode() * 31L + active.baseOffset, spreadMs);
         long first = active.firstTimestamp(log.bench());
         long ageMs = first >= 0 ? timestampMs - first : nowMs - active.createdMs;
         return ageMs > settings.rollMs() - jitterMs;

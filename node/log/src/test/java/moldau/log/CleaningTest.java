@@ -193,6 +193,38 @@ final class CleaningTest {
     }
 
     @Test
+    void aTombstoneThatIsKeptForEverStaysUntilTheRetentionIsShortened() {
+        log.settings(COMPACTED.withCompaction(new LogSettings.Compaction(0.01, 0, Long.MAX_VALUE, Long.MAX_VALUE)));
+        put("a=1");
+        put("a");
+        for (int round = 0; round < 3; round++) writeAndClean("b=" + round, NOW + round * DELAY);
+        assertEquals(List.of("1:a", "4:b=2"), content(log));
+
+        log.settings(COMPACTED);
+        writeAndClean("b=3", NOW + 3 * DELAY);
+        assertEquals(List.of("1:a^", "5:b=3"), content(log));
+        writeAndClean("b=4", NOW + 4 * DELAY);
+        assertEquals(List.of("6:b=4"), content(log));
+    }
+
+    @Test
+    void aDeleteHorizonThatOverflowedIsNotTakenForThePast() {
+        BatchBuilder builder = new BatchBuilder().begin(0, NOW + Long.MAX_VALUE);
+        builder.append(1000, new byte[] {'a'}, null);
+        Batch batch = new Batch().wrap(builder.build(Head.DEFAULT));
+
+        try (var cleaner = new BatchCleaner(NOW, Long.MAX_VALUE, 1 << 20)) {
+            assertEquals(batch.size(), cleaner.clean(batch, new KeyOffsets(10, 0.9), false, false).remaining());
+        }
+    }
+
+    private void writeAndClean(String pair, long nowMs) {
+        put(pair);
+        roll();
+        clean(nowMs);
+    }
+
+    @Test
     void abortedRecordsGoAndTheirMarkerAfterItsDelay() {
         append(log, batch(Head.DEFAULT.withProducer(7, (short) 0, 0).withTransactional(true),
             "a=aborted"));

@@ -141,6 +141,19 @@ final class LogTest {
     }
 
     @Test
+    void theJitterIsLimitedToTheAgeAtWhichSegmentsRoll() {
+        for (long jitterMs : new long[] {3_600_000, Long.MAX_VALUE}) {
+            Log log = Written.create(Written.disk(), SMALL.withSegmentBytes(1 << 20).withSegmentMs(5000, jitterMs));
+            for (int i = 0; i < 20; i++) append(log, batchAt(1000, Head.DEFAULT, "a"));
+            assertEquals(1, log.segmentCount());
+
+            append(log, batchAt(6001, Head.DEFAULT, "b"));
+
+            assertEquals(2, log.segmentCount());
+        }
+    }
+
+    @Test
     void aSegmentRollsWhenItsIndexIsFull() {
         Log log = Written.create(Written.disk(), SMALL.withSegmentBytes(1 << 20).withIndex(24, 0));
         for (int i = 0; i < 10; i++) append(log, "v" + i);

@@ -1,5 +1,7 @@
 package moldau.state;
 
+import moldau.base.Saturating;
+
 /// Something that decides and whose memory is a log of records `R`.
 ///
 /// Two kinds of methods, never mixed:
@@ -16,7 +18,7 @@ package moldau.state;
 /// clock that never goes back; where records carry wall time, the machine is told it separately.
 public interface Machine<R> {
     /// No deadline: the machine does not ask to be ticked.
-    long NEVER = Long.MAX_VALUE;
+    long NEVER = Saturating.NEVER;
 
     /// Folds one record of the log into the state.
     void apply(R record, long offset);

@@ -39,13 +39,18 @@ public record Given(Map<String, Object> fields) {
         throw new Refusal(400, name + " must be a number");
     }
 
-    /// A number from 0 that has to be there, such as that of a partition.
-    public int count(String name) {
-        long number = number(name, -1);
-        if (number < 0 || number > Integer.MAX_VALUE) {
-            throw new Refusal(400, name + " must be a number from 0 to " + Integer.MAX_VALUE);
+    /// A number that is refused outside `[least, most]`, so that no narrowing can turn it into another.
+    public int number(String name, int otherwise, int least, int most) {
+        long number = number(name, otherwise);
+        if (number < least || number > most) {
+            throw new Refusal(400, name + " must be a number from " + least + " to " + most);
         }
         return (int) number;
+    }
+
+    /// A number from 0 that has to be there, such as that of a partition.
+    public int count(String name) {
+        return number(name, -1, 0, Integer.MAX_VALUE);
     }
 
     public List<Integer> counts(String name) {

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import moldau.base.Buffers;
 import moldau.base.Clock;
 import moldau.base.Loop;
+import moldau.base.Saturating;
 import moldau.base.Task;
 
 /// A loop on a platform thread with a selector. One turn:
@@ -286,8 +287,8 @@ final class OsLoop implements Loop {
     private long waitMs() {
         if (!unsent.isEmpty() || !turnEnd.isEmpty() || hasMail()) return 0;
         if (timers.isEmpty()) return -1;
-        long nanos = timers.firstNanos() - clock.nowNanos();
-        return nanos <= 0 ? 0 : (nanos + 999_999) / 1_000_000;
+        long nanos = Saturating.minus(timers.firstNanos(), clock.nowNanos());
+        return nanos <= 0 ? 0 : Math.ceilDiv(nanos, 1_000_000);
     }
 
     private void dispatch(SelectionKey key) {

@@ -29,8 +29,7 @@ final class Timers {
         }
 
         private boolean isBefore(Pending other) {
-            return deadlineNanos != other.deadlineNanos
-                    ? deadlineNanos - other.deadlineNanos < 0 : order < other.order;
+            return deadlineNanos != other.deadlineNanos ? deadlineNanos < other.deadlineNanos : order < other.order;
         }
     }
 
@@ -58,7 +57,7 @@ final class Timers {
     ///
     /// @return its task, or null
     Task takeDue(long nowNanos) {
-        if (count == 0 || heap[0].deadlineNanos - nowNanos > 0) return null;
+        if (count == 0 || heap[0].deadlineNanos > nowNanos) return null;
         Pending first = heap[0];
         remove(first);
         return first.task;

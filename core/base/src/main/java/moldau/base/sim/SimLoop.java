@@ -3,6 +3,7 @@ package moldau.base.sim;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.concurrent.TimeUnit;
 import moldau.base.Buffers;
 import moldau.base.Loop;
 import moldau.base.Task;
@@ -11,6 +12,7 @@ import moldau.base.Task;
 ///
 /// The mailbox keeps its order; each post arrives after a random delay.
 final class SimLoop implements Loop {
+    private static final long CENTURY_NANOS = TimeUnit.DAYS.toNanos(36_500);
     /// After which that arrives which did not fit.
     private static final long LATE_NANOS = 1_000_000;
     static final int SHARED_BYTES = 64 * 1024;
@@ -73,6 +75,8 @@ final class SimLoop implements Loop {
         }
 
         private void set() {
+            // No run lasts a century, and a slow clock could not convert what lies far beyond.
+            if (deadlineNanos > CENTURY_NANOS) return;
             happening = happen(world.host().clock().universeNanos(deadlineNanos), this::wake);
         }
 
@@ -86,7 +90,7 @@ final class SimLoop implements Loop {
 
         @Override
         public void cancel() {
-            happening.cancel();
+            if (happening != null) happening.cancel();
         }
     }
 

@@ -13,6 +13,7 @@ import moldau.base.Loop;
 import moldau.base.MoldauVersion;
 import moldau.base.Network;
 import moldau.base.Network.Connection;
+import moldau.base.Saturating;
 import moldau.base.fault.Malformed;
 import moldau.wire.Errors;
 import moldau.wire.Inexpressible;
@@ -129,7 +130,7 @@ public final class Link {
 
     /// Whether it is not too early to connect again. Callable from any thread.
     public boolean mayConnect() {
-        return way.clock().nowNanos() - againNanos >= 0;
+        return way.clock().nowNanos() >= againNanos;
     }
 
     /// The versions the node speaks; null while there is no connection.
@@ -147,7 +148,7 @@ public final class Link {
 
     private void watch(long deadlineNanos) {
         if (timer != null) {
-            if (deadlineNanos - timerNanos >= 0) return;
+            if (deadlineNanos >= timerNanos) return;
             timer.cancel();
         }
         timerNanos = deadlineNanos;
@@ -157,7 +158,7 @@ public final class Link {
     private void tick() {
         timer = null;
         Asked first = soonest();
-        if (first != null && deadline(first) - way.clock().nowNanos() <= 0) {
+        if (first != null && deadline(first) <= way.clock().nowNanos()) {
             String what = first == session.leaving ? " did not read a request within " : " did not answer within ";
             session.fail(Silence.unreachable(to + what + first.answerMs + " ms"));
             // Who was told may have asked again.
@@ -178,12 +179,12 @@ public final class Link {
     }
 
     private Asked sooner(Asked one, Asked other) {
-        return one == null || deadline(other) - deadline(one) < 0 ? other : one;
+        return one == null || deadline(other) < deadline(one) ? other : one;
     }
 
     private long deadline(Asked asked) {
         long from = heldUntilNanos - asked.fromNanos > 0 ? heldUntilNanos : asked.fromNanos;
-        return from + asked.answerMs * 1_000_000;
+        return Saturating.plus(from, Saturating.nanos(asked.answerMs));
     }
 
     /// Whether the node has told us to wait, and that time is not over. Callable from any thread.
@@ -193,7 +194,7 @@ public final class Link {
 
     private void hold(int ms) {
         if (ms <= 0) return;
-        long untilNanos = way.clock().nowNanos() + ms * 1_000_000L;
+        long untilNanos = way.clock().nanosIn(ms);
         if (untilNanos - heldUntilNanos <= 0) return;
         heldUntilNanos = untilNanos;
         loop.at(untilNanos, () -> {
@@ -227,7 +228,7 @@ public final class Link {
             if (over) return;
             connection = way.network().connect(to, loop, this);
             long setupNanos = manner.setupNanos(failures + 1);
-            setup = loop.at(way.clock().nowNanos() + setupNanos, () -> fail(Silence.unreachable(
+            setup = loop.at(Saturating.plus(way.clock().nowNanos(), setupNanos), () -> fail(Silence.unreachable(
                     "no connection to " + to + " within " + setupNanos / 1_000_000 + " ms")));
         }
 
@@ -414,7 +415,7 @@ public final class Link {
             if (over) return;
             over = true;
             if (versions != null) manner.parted();
-            againNanos = way.clock().nowNanos() + pauseNanos;
+            againNanos = Saturating.plus(way.clock().nowNanos(), pauseNanos);
             if (setup != null) setup.cancel();
             if (connection != null) connection.close();
             frames.close();

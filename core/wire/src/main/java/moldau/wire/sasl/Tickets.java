@@ -2,6 +2,7 @@ package moldau.wire.sasl;
 
 import java.util.Map;
 import moldau.base.Kerberos;
+import moldau.base.Saturating;
 import moldau.base.World;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.SecuritySettings;
@@ -64,7 +65,7 @@ public final class Tickets {
 
     private void renew(long now, boolean isNeeded) {
         // While the old one is good, a KDC that does not answer is not asked for each connection.
-        renewMs = now + pauseMs;
+        renewMs = Saturating.plus(now, pauseMs);
         try {
             ticket = world.kerberos().logIn(options);
         } catch (Malformed none) {

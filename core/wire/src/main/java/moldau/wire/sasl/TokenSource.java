@@ -3,6 +3,7 @@ package moldau.wire.sasl;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import moldau.base.Saturating;
 import moldau.base.World;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.Secret;
@@ -74,7 +75,7 @@ public final class TokenSource implements Bearer.Supplier {
         if (!(answer.get("access_token") instanceof String issued)) throw new Malformed(url + " issued no token");
         long lifetimeMs = answer.get("expires_in") instanceof Double seconds ? (long) (seconds * 1_000) : 0;
         token = issued;
-        goodUntilMs = world.clock().nowMs() + lifetimeMs - SPARE_MS;
+        goodUntilMs = Saturating.plus(world.clock().nowMs() - SPARE_MS, lifetimeMs);
         return token;
     }
 

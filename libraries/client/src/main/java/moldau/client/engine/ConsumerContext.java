@@ -21,7 +21,7 @@ public record ConsumerContext(
 
     /// Runs `task` on the loop, not before so many milliseconds have passed. Callable from any thread.
     public void after(long ms, Runnable task) {
-        long atNanos = links.nowNanos() + ms * 1_000_000;
+        long atNanos = links.nanosIn(ms);
         links.loop().insist(() -> links.loop().at(atNanos, task::run));
     }
 }

@@ -1,6 +1,7 @@
 package moldau.client.net;
 
 import moldau.base.Random;
+import moldau.base.Saturating;
 
 /// How long to wait before something that failed is tried again: twice as long each time, up to a
 /// bound, and a fifth more or less, so that clients that failed together do not come back together
@@ -21,13 +22,13 @@ public record Backoff(long firstMs, long mostMs) {
     /// @param failures in a row, the last one included; at least 1
     public long nanos(int failures, Random random) {
         assert failures >= 1 : failures;
-        if (firstMs >= mostMs) return mostMs * 1_000_000;
+        if (firstMs >= mostMs) return Saturating.nanos(mostMs);
         long doubledMs = firstMs << Math.min(failures - 1, DOUBLED_MAX);
         // Doubled beyond what a long holds it is small or negative.
         long plainMs = doubledMs >>> Math.min(failures - 1, DOUBLED_MAX) == firstMs
                 ? Math.min(doubledMs, mostMs) : mostMs;
         int permille = PERMILLE_LEAST + random.below(PERMILLE_MOST - PERMILLE_LEAST + 1);
-        return Math.min(mostMs * 1_000_000, plainMs * permille * 1_000);
+        return Math.min(Saturating.nanos(mostMs), Saturating.times(plainMs, permille * 1_000L));
     }
 
     /// As above in milliseconds, at least 1.

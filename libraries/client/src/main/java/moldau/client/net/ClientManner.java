@@ -2,6 +2,7 @@ package moldau.client.net;
 
 import java.util.function.Consumer;
 import moldau.base.Random;
+import moldau.base.Saturating;
 import moldau.wire.conversation.Manner;
 import moldau.wire.message.ApiVersionsResponse;
 
@@ -15,7 +16,7 @@ record ClientManner(Patience patience, Random random, LinkTally tally, SpareArra
 
     @Override
     public long setupNanos(int failures) {
-        return patience.setup().ms(failures, random) * 1_000_000;
+        return Saturating.nanos(patience.setup().ms(failures, random));
     }
 
     @Override
@@ -25,7 +26,7 @@ record ClientManner(Patience patience, Random random, LinkTally tally, SpareArra
 
     @Override
     public long idleNanos() {
-        return patience.idleMs() < 0 ? Long.MAX_VALUE : patience.idleMs() * 1_000_000;
+        return patience.idleMs() < 0 ? Long.MAX_VALUE : Saturating.nanos(patience.idleMs());
     }
 
     @Override

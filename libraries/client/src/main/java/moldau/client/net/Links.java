@@ -199,6 +199,11 @@ public final class Links implements AutoCloseable {
         return world.clock().nowNanos();
     }
 
+    /// What [#nowNanos] shows `ms` from now.
+    public long nanosIn(long ms) {
+        return world.clock().nanosIn(ms);
+    }
+
     public long wallMs() {
         return world.clock().wallMs();
     }

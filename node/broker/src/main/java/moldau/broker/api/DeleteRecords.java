@@ -111,7 +111,7 @@ public final class DeleteRecords implements Handler {
 
         private void after(int delayMs, Task task) {
             Shard shard = partition.shard();
-            timer = shard.loop().at(shard.clock().nowNanos() + delayMs * 1_000_000L, task);
+            timer = shard.loop().at(shard.clock().nanosIn(delayMs), task);
         }
 
         private void timeOut() {

@@ -271,7 +271,7 @@ public final class ClientConnection implements Connection.Events {
         this.principal = principal;
         all.counts().authenticated(this, true);
         isIn = true;
-        inUntilNanos = clock.nowNanos() + lifetimeMs * 1_000_000;
+        inUntilNanos = clock.nanosIn(lifetimeMs);
         if (lifetimeMs == 0) login = null;
         frames.frameBytesMax(all.limits().frameBytesMax());
     }
@@ -280,7 +280,7 @@ public final class ClientConnection implements Connection.Events {
     public void turnAway(Responder responder, Responder.Body answer, long delayMs, String why) {
         all.counts().authenticated(this, false);
         closing = true;
-        loop().at(clock.nowNanos() + delayMs * 1_000_000, () -> {
+        loop().at(clock.nanosIn(delayMs), () -> {
             if (closed) return;
             all.refused(this, why);
             responder.send(answer);
@@ -292,7 +292,7 @@ public final class ClientConnection implements Connection.Events {
     public void turnAway(long delayMs, String why) {
         all.counts().authenticated(this, false);
         closing = true;
-        loop().at(clock.nowNanos() + delayMs * 1_000_000, () -> {
+        loop().at(clock.nanosIn(delayMs), () -> {
             if (closed) return;
             all.refused(this, why);
             connection.close();
@@ -364,7 +364,7 @@ public final class ClientConnection implements Connection.Events {
 
     /// Starts no request for a while.
     void mute(int ms, Bill why) {
-        mute.until(clock.nowNanos() + ms * 1_000_000L, why, loop());
+        mute.until(clock.nanosIn(ms), why, loop());
     }
 
     private void unmuted() {
@@ -526,7 +526,7 @@ public final class ClientConnection implements Connection.Events {
         boolean isOfLogin = request.api() == Api.SASL_HANDSHAKE || request.api() == Api.SASL_AUTHENTICATE;
         if (isOfLogin || !isIn && (request.api() != Api.API_VERSIONS || login.awaitsProof())) {
             login.handle(request, responder);
-        } else if (isIn && clock.nowNanos() - inUntilNanos > 0) {
+        } else if (isIn && clock.nowNanos() > inUntilNanos) {
             all.counts().expired(this);
             responder.close("the SASL session expired, and the client did not re-authenticate");
         } else {

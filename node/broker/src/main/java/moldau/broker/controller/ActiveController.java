@@ -86,7 +86,7 @@ public final class ActiveController {
         timer = null;
         timerMs = wantedMs;
         if (wantedMs == Machine.NEVER) return;
-        timer = loop.at((wantedMs + 1) * 1_000_000L, this::tick);
+        timer = loop.at(Clock.nanosPast(wantedMs), this::tick);
     }
 
     private void tick() {

@@ -117,7 +117,7 @@ public final class Membership {
     public void join(Task active, Refused refused) {
         onActive = active;
         onRefused = refused;
-        loop.at(clock.nowNanos() + pace.registrationMsMax() * 1_000_000L, this::giveUp);
+        loop.at(clock.nanosIn(pace.registrationMsMax()), this::giveUp);
         register();
     }
 
@@ -235,7 +235,7 @@ public final class Membership {
     public void offline(List<Uuid> directories, long tellMsMax, Task untold) {
         offlineDirectories = List.copyOf(directories);
         List<Uuid> telling = offlineDirectories;
-        loop.at(clock.nowNanos() + tellMsMax * 1_000_000L, () -> {
+        loop.at(clock.nanosIn(tellMsMax), () -> {
             if (state != State.GONE && !toldOffline.containsAll(telling)) untold.run();
         });
         beatNow();
@@ -264,7 +264,7 @@ public final class Membership {
             return;
         }
         state = State.LEAVING;
-        loop.at(clock.nowNanos() + patienceMs * 1_000_000, this::leave);
+        loop.at(clock.nanosIn(patienceMs), this::leave);
         beat();
     }
 

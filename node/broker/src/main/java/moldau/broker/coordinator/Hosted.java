@@ -2,6 +2,7 @@ package moldau.broker.coordinator;
 
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import moldau.base.Clock;
 import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.broker.partition.Partition;
@@ -131,8 +132,7 @@ final class Hosted<R, M extends Machine<R>> {
         timer = null;
         timerMs = wantedMs;
         if (wantedMs == Machine.NEVER) return;
-        // The clock's milliseconds are rounded down, so one more is never early.
-        timer = shard.loop().at((wantedMs + 1) * 1_000_000L, this::tick);
+        timer = shard.loop().at(Clock.nanosPast(wantedMs), this::tick);
     }
 
     private void tick() {

@@ -126,7 +126,7 @@ public final class ShareCoordinators implements Component {
     /// @param neededFrom as of the log's `end`
     private void pruneLater(
             Partition partition, Hosted<ShareStateRecord, ShareCoordinator> hosted, long neededFrom, long end) {
-        shard.loop().at(shard.clock().nowNanos() + pruneMs * 1_000_000L, () -> {
+        shard.loop().at(shard.clock().nanosIn(pruneMs), () -> {
             if (isStopped || hosted.isEnded()) return;
             measure();
             Log log = partition.log();

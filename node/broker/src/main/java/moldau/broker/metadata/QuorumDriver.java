@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import moldau.base.Clock;
 import moldau.base.Disk;
 import moldau.base.Loop;
 import moldau.base.Task;
@@ -196,7 +197,7 @@ final class QuorumDriver {
         if (deadlineMs == timerMs) return;
         if (timer != null) timer.cancel();
         timerMs = deadlineMs;
-        timer = deadlineMs == Long.MAX_VALUE ? null : loop.at((deadlineMs + 1) * 1_000_000, () -> {
+        timer = loop.at(Clock.nanosPast(deadlineMs), () -> {
             timer = null;
             timerMs = Long.MAX_VALUE;
             tell(new Event.Ticked());
@@ -457,7 +458,7 @@ final class QuorumDriver {
     }
 
     private void deleteLater(Removal removal) {
-        loop.at(world.clock().nowNanos() + removal.delayMs() * 1_000_000,
+        loop.at(world.clock().nanosIn(removal.delayMs()),
                 () -> world.work().run(removal, removal::run, loop, _ -> { }));
     }
 }

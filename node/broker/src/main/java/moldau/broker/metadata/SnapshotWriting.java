@@ -115,7 +115,7 @@ final class SnapshotWriting {
 
     private void remove(Removal removal) {
         Loop loop = world.loops().controller();
-        loop.at(world.clock().nowNanos() + removal.delayMs() * 1_000_000,
+        loop.at(world.clock().nanosIn(removal.delayMs()),
                 () -> world.work().run(removal, removal::run, loop, _ -> { }));
     }
 }

@@ -3,6 +3,7 @@ package moldau.broker.partition;
 import java.util.Arrays;
 import moldau.base.Allowance;
 import moldau.base.Clock;
+import moldau.base.Saturating;
 
 /// How many bytes a second may pass, measured over the last samples (KIP-73). Bytes that were moved
 /// are recorded after the fact, so one answer may go over; then nothing more moves until the rate
@@ -124,7 +125,7 @@ public final class Throttle {
             long sum = 0;
             for (long each : bytes) sum += each;
             // What was not measured yet counts as time from the first record on, one sample at least.
-            long spanNanos = Math.min(clock.nowNanos() - firstNanos, bytes.length * sampleNanos);
+            long spanNanos = Math.min(clock.nowNanos() - firstNanos, Saturating.times(bytes.length, sampleNanos));
             return sum / (Math.max(spanNanos, sampleNanos) / 1e9);
         }
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import moldau.base.Clock;
+import moldau.base.Saturating;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.base.metrics.RecentSum;
@@ -55,7 +56,7 @@ public final class ClientQuotas implements Bill.Source {
         this.plugin = plugin;
         this.rules = plugin;
         int windowSeconds = settings.get(BrokerSettings.QUOTA_WINDOW_SIZE_SECONDS);
-        this.windowMs = (int) Math.min(Integer.MAX_VALUE, windowSeconds * 1_000L);
+        this.windowMs = Saturating.toInt(windowSeconds * 1_000L);
         // Kafka measures over all samples but the one that has just begun: so much passes at once there, too.
         this.burstSeconds = (double) Math.max(1, settings.get(BrokerSettings.QUOTA_WINDOW_NUM) - 1) * windowSeconds;
         double mutationSeconds = (double) settings.get(QuorumSettings.CONTROLLER_QUOTA_WINDOW_NUM)

@@ -1,6 +1,7 @@
 package moldau.broker.quota;
 
 import moldau.base.Allowance;
+import moldau.base.Saturating;
 import moldau.base.metrics.RecentSum;
 
 /// What those who share one quota have left of it. It is an [Allowance] that loops share, with the figures
@@ -61,7 +62,7 @@ public final class QuotaBucket {
 
     /// How long it takes to pay the debt; 0 without one.
     synchronized int debtMs(long nowNanos) {
-        return (int) Math.min(Integer.MAX_VALUE, Math.round(allowance.debtSeconds(nowNanos) * 1_000));
+        return Saturating.toInt(Math.round(allowance.debtSeconds(nowNanos) * 1_000));
     }
 
     /// Somebody was told to wait so long, which may be 0.

@@ -110,7 +110,7 @@ final class Fetcher {
         if (lane != null) resumesMs = Math.min(resumesMs, ask(lane, ready, isOneSyncing, nowMs));
         if (mayCopy && !throttled.isEmpty()) resumesMs = Math.min(resumesMs, askThrottled(throttled, nowMs));
         if (resumesMs != Long.MAX_VALUE) {
-            timer = loop.at((resumesMs + 1) * 1_000_000L, this::wake);
+            timer = loop.at(Clock.nanosPast(resumesMs), this::wake);
         }
     }
 

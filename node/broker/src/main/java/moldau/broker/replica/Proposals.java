@@ -58,8 +58,7 @@ public final class Proposals implements Shard.Joins, Component {
     /// Begins to look for followers that lag.
     @Override
     public void start() {
-        long everyNanos = Math.max(1, lagMsMax / 2) * 1_000_000L;
-        shard.loop().at(shard.clock().nowNanos() + everyNanos, () -> {
+        shard.loop().at(shard.clock().nanosIn(Math.max(1, lagMsMax / 2)), () -> {
             if (stopped) return;
             leaveBehind();
             start();

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import moldau.base.Clock;
 import moldau.base.Loop;
 import moldau.base.Printable;
 import moldau.base.Task;
@@ -355,7 +356,7 @@ final class HostedShare {
         if (timer != null) timer.cancel();
         timerMs = wantedMs;
         // The clock's milliseconds are rounded down, so one more is never early.
-        timer = shard.loop().at((wantedMs + 1) * 1_000_000L, this::tick);
+        timer = shard.loop().at(Clock.nanosPast(wantedMs), this::tick);
     }
 
     private void tick() {

@@ -63,7 +63,7 @@ public final class ShareStates implements Component {
                 answer.accept(it);
                 return;
             }
-            shard.loop().at(shard.clock().nowNanos() + pauseMs * 1_000_000, () -> {
+            shard.loop().at(shard.clock().nanosIn(pauseMs), () -> {
                 if (!isStopped) ask(question, answer, untilMs, Math.min(PAUSE_MS_MAX, 2 * pauseMs));
             });
         });

@@ -330,7 +330,7 @@ public final class AssignedPartitions {
     /// Deletes files when their time has come; until then a restart would do it.
     public void later(Removal removal) {
         if (removal == null) return;
-        long atNanos = shard.clock().nowNanos() + removal.delayMs() * 1_000_000L;
+        long atNanos = shard.clock().nanosIn(removal.delayMs());
         shard.loop().at(atNanos, () -> shard.work().run(removal.disk(), removal::run, shard.loop(), _ -> {}));
     }
 

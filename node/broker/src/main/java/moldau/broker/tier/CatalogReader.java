@@ -131,7 +131,7 @@ final class CatalogReader {
         isCreating = true;
         ways.controller.ask(CreateTopicsRequest.DEFAULT.withTopics(List.of(topic)).withTimeoutMs(CREATE_MS),
                 CREATE_VERSION, shard.loop(), response -> {
-                    shard.loop().at(shard.clock().nowNanos() + WAIT_MS * 1_000_000L, () -> isCreating = false);
+                    shard.loop().at(shard.clock().nanosIn(WAIT_MS), () -> isCreating = false);
                     if (!(response instanceof CreateTopicsResponse it) || it.topics().isEmpty()) return;
                     short error = it.topics().getFirst().errorCode();
                     if (error != Errors.NONE && error != Errors.TOPIC_ALREADY_EXISTS) {

@@ -2,6 +2,7 @@ package moldau.broker.tier;
 
 import java.util.LinkedHashSet;
 import java.util.Set;
+import moldau.base.Saturating;
 import moldau.broker.controller.ControllerChannel;
 import moldau.log.tier.TierCatalog;
 import moldau.log.tier.TierExpiry;
@@ -52,7 +53,7 @@ final class DeletedTopics {
         if (all.shard.image().nextProducerId() > barrierId) endDoubts();
         long nowMs = all.shard.clock().nowMs();
         if (isBusy || nowMs < nextMs) return;
-        nextMs = nowMs + all.tier.intervalMs();
+        nextMs = Saturating.plus(nowMs, all.tier.intervalMs());
         var unknown = new LinkedHashSet<Uuid>();
         for (TierCatalog catalog : all.topic.led()) {
             for (TieredId each : catalog.partitions()) {
@@ -102,6 +103,7 @@ final class DeletedTopics {
     private void ended(boolean isWell) {
         isBusy = false;
         failures = isWell ? 0 : failures + 1;
-        nextMs = isWell ? Long.MIN_VALUE : all.shard.clock().nowMs() + all.tier.backoffMs(failures);
+        nextMs = isWell ? Long.MIN_VALUE
+                : Saturating.plus(all.shard.clock().nowMs(), all.tier.backoffMs(failures));
     }
 }

@@ -82,7 +82,7 @@ public final class ShardTier implements Component {
 
     private void tick() {
         if (isStopped) return;
-        shard.loop().at(shard.clock().nowNanos() + Math.min(TICK_MS, tier.intervalMs()) * 1_000_000, this::tick);
+        shard.loop().at(shard.clock().nanosIn(Math.min(TICK_MS, tier.intervalMs())), this::tick);
         for (TieredPartition each : List.copyOf(partitions.values())) {
             try {
                 if (each.isOver()) {

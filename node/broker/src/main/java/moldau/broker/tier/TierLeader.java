@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import moldau.base.Saturating;
 import moldau.base.fault.DiskFault;
 import moldau.broker.config.BrokerLogSettings;
 import moldau.broker.partition.Partition;
@@ -93,7 +94,7 @@ final class TierLeader {
 
     private void rest(long ms) {
         isBusy = false;
-        nextMs = nowMs() + ms;
+        nextMs = Saturating.plus(nowMs(), ms);
     }
 
     private void ended(boolean isWell) {
@@ -219,7 +220,7 @@ final class TierLeader {
         BooleanSupplier stands = () -> isCurrent() && partition.log().settings().compacts();
         if (isWell && !groups.isEmpty() && stands.getAsBoolean()) {
             if (all.tier.copyRate.isExceeded()) {
-                all.shard.loop().at(all.shard.clock().nowNanos() + THROTTLED_MS * 1_000_000,
+                all.shard.loop().at(all.shard.clock().nanosIn(THROTTLED_MS),
                         () -> rewrite(compaction, groups, true));
                 return;
             }
@@ -233,6 +234,6 @@ final class TierLeader {
         all.tier.isCompacting.set(false);
         // Each attempt reads the whole tier, so one that fails is not repeated soon.
         if (isWell) hurry();
-        else compactsFromMs = nowMs() + 20 * all.tier.intervalMs();
+        else compactsFromMs = Saturating.plus(nowMs(), Saturating.times(20, all.tier.intervalMs()));
     }
 }

@@ -3,6 +3,7 @@ package moldau.broker.tier;
 import java.util.List;
 import java.util.function.Consumer;
 import moldau.base.Loop;
+import moldau.base.Saturating;
 import moldau.broker.config.TieringSettings;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Tier;
@@ -105,7 +106,7 @@ final class TieredPartition implements Tier {
         if (leader != null) leader.tick();
         long nowMs = all.shard.clock().nowMs();
         if (nowMs < freesAtMs || partition.isGone()) return;
-        freesAtMs = nowMs + all.tier.intervalMs();
+        freesAtMs = Saturating.plus(nowMs, all.tier.intervalMs());
         freeDisk();
     }
 
@@ -158,7 +159,7 @@ final class TieredPartition implements Tier {
         boolean[] isLate = {false};
         long waitMs = all.tier.settings().get(TieringSettings.REMOTE_LIST_OFFSETS_REQUEST_TIMEOUT_MS);
         Loop.Timer timer = all.shard.loop().at(
-                all.shard.clock().nowNanos() + Math.min(waitMs, Integer.MAX_VALUE) * 1_000_000, () -> {
+                all.shard.clock().nanosIn(waitMs), () -> {
                     isLate[0] = true;
                     found.accept(null);
                 });

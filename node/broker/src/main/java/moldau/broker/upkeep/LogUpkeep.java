@@ -111,7 +111,7 @@ public final class LogUpkeep implements Component {
     }
 
     private void every(long firstMs, long ms, Runnable what) {
-        shard.loop().at(shard.clock().nowNanos() + firstMs * 1_000_000, () -> {
+        shard.loop().at(shard.clock().nanosIn(firstMs), () -> {
             if (stopped) return;
             what.run();
             // 0 is once, as with Apache Kafka.

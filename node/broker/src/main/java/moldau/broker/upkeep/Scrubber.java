@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.base.Random;
+import moldau.base.Saturating;
 import moldau.base.fault.DiskFault;
 import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerSettings;
@@ -97,7 +98,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
 
     @Override
     public void start() {
-        if (pace.bytesPerSecond() > 0) at(pace.firstMs() * 1_000_000, this::beginRound);
+        if (pace.bytesPerSecond() > 0) at(Saturating.nanos(pace.firstMs()), this::beginRound);
     }
 
     @Override
@@ -107,7 +108,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
     }
 
     private void at(long nanos, Runnable what) {
-        shard.loop().at(shard.clock().nowNanos() + nanos, () -> {
+        shard.loop().at(Saturating.plus(shard.clock().nowNanos(), nanos), () -> {
             if (!stopped) what.run();
         });
     }
@@ -192,7 +193,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
             return;
         }
         long passedNanos = shard.clock().nowNanos() - roundNanos;
-        at(Math.max(SECOND_NANOS, pace.roundMs() * 1_000_000 - passedNanos), this::beginRound);
+        at(Math.max(SECOND_NANOS, Saturating.minus(Saturating.nanos(pace.roundMs()), passedNanos)), this::beginRound);
     }
 
     private List<Inspection> piece(Partition partition) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import moldau.base.Random;
+import moldau.base.Saturating;
 import moldau.state.Decision;
 import moldau.state.Machine;
 import moldau.wire.Uuid;
@@ -164,8 +165,8 @@ public final class Controller implements Machine<MetadataRecord> {
         isBackupBehind = !OwnSettings.missingBackups(fold.image()).isEmpty();
         leases.begin(fold.image(), formerLeader, nowMs);
         if (limits.idleMs() > 0) idleDeadlineMs = nowMs + limits.idleMs();
-        if (limits.rebalanceMs() > 0) rebalanceDeadlineMs = nowMs + limits.rebalanceMs();
-        uncleanDeadlineMs = nowMs + limits.uncleanMs();
+        if (limits.rebalanceMs() > 0) rebalanceDeadlineMs = Saturating.plus(nowMs, limits.rebalanceMs());
+        uncleanDeadlineMs = Saturating.plus(nowMs, limits.uncleanMs());
         pausedUntilMs = nowMs;
     }
 
@@ -206,10 +207,10 @@ public final class Controller implements Machine<MetadataRecord> {
         if (!lapsed.isEmpty()) return Heartbeats.lapse(scene(), leases, lapsed.getFirst());
         var records = new ArrayList<MetadataRecord>();
         if (nowMs >= uncleanDeadlineMs) {
-            uncleanDeadlineMs = nowMs + limits.uncleanMs();
+            uncleanDeadlineMs = Saturating.plus(nowMs, limits.uncleanMs());
             new Elections(scene(), records).uncleanly();
         } else if (nowMs >= rebalanceDeadlineMs) {
-            rebalanceDeadlineMs = nowMs + limits.rebalanceMs();
+            rebalanceDeadlineMs = Saturating.plus(nowMs, limits.rebalanceMs());
             new Elections(scene(), records).preferred();
         } else if (nowMs >= keptDeadlineMs) {
             keptDeadlineMs = nextKeptCheckMs(nowMs);

@@ -21,8 +21,8 @@ public record ControllerLimits(
         String clusterId,
         int leaseMs,
         int idleMs,
-        int rebalanceMs,
-        int uncleanMs,
+        long rebalanceMs,
+        long uncleanMs,
         boolean unstable,
         List<MetadataRecord> bootstrap,
         TokenRules tokens) {
@@ -54,7 +54,7 @@ public record ControllerLimits(
                 bootstrap, tokens);
     }
 
-    public ControllerLimits withRebalanceMs(int rebalanceMs) {
+    public ControllerLimits withRebalanceMs(long rebalanceMs) {
         return new ControllerLimits(
                 nodeId, clusterId, leaseMs, idleMs, rebalanceMs, uncleanMs, unstable,
                 bootstrap, tokens);

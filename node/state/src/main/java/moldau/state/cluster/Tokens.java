@@ -4,6 +4,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import moldau.base.Saturating;
 import moldau.state.Decision;
 import moldau.wire.Errors;
 import moldau.wire.message.CreateDelegationTokenRequest;
@@ -56,10 +57,9 @@ public final class Tokens {
             return Decision.answer(answer.withErrorCode(Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED));
         }
         if (!areUsers) return Decision.answer(answer.withErrorCode(Errors.INVALID_PRINCIPAL_TYPE));
-        long lifeMs = request.maxLifetimeMs() > 0 ? Math.min(request.maxLifetimeMs(), rules.lifeMs()) : rules.lifeMs();
-        long maxMs = nowMs + lifeMs;
+        long maxMs = Saturating.plus(nowMs, granted(request.maxLifetimeMs(), rules.lifeMs()));
         var token = new DelegationToken(owner, requester, renewers, nowMs, maxMs,
-                Math.min(maxMs, nowMs + rules.periodMs()));
+                Math.min(maxMs, Saturating.plus(nowMs, rules.periodMs())));
         List<MetadataRecord> records = expired();
         records.add(SecurityRecords.record(id, token));
         return Decision.of(records, answer.withTokenId(id).withHmac(rules.hmac(id)).withIssueTimestampMs(nowMs)
@@ -79,8 +79,7 @@ public final class Tokens {
         Map.Entry<String, DelegationToken> found = find(request.hmac());
         short error = error(found, who, true);
         if (error != Errors.NONE) return Decision.answer(RenewDelegationTokenResponse.DEFAULT.withErrorCode(error));
-        long periodMs = request.renewPeriodMs() < 0 ? rules.periodMs() : request.renewPeriodMs();
-        DelegationToken token = until(found.getValue(), periodMs);
+        DelegationToken token = until(found.getValue(), granted(request.renewPeriodMs(), rules.periodMs()));
         return Decision.of(List.of(SecurityRecords.record(found.getKey(), token)),
                 RenewDelegationTokenResponse.DEFAULT.withExpiryTimestampMs(token.expirationMs()));
     }
@@ -99,9 +98,14 @@ public final class Tokens {
                 ExpireDelegationTokenResponse.DEFAULT.withExpiryTimestampMs(token.expirationMs()));
     }
 
+    /// A client may ask for less than the cluster's limit. One that asks for no particular time gets the limit.
+    private static long granted(long askedMs, long limitMs) {
+        return askedMs > 0 ? Math.min(askedMs, limitMs) : limitMs;
+    }
+
     private DelegationToken until(DelegationToken token, long periodMs) {
         return new DelegationToken(token.owner(), token.requester(), token.renewers(), token.issueMs(), token.maxMs(),
-                Math.min(token.maxMs(), nowMs + periodMs));
+                Math.min(token.maxMs(), Saturating.plus(nowMs, periodMs)));
     }
 
     /// @return null if there is none

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import moldau.base.Random;
+import moldau.base.Saturating;
 import moldau.state.Decision;
 import moldau.state.Machine;
 import moldau.state.PendingReply;
@@ -359,7 +360,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     public void activate(long nowMs) {
         active = true;
         if (!keptOffsets.moves().isEmpty()) keptDeadlineMs = nowMs;
-        expiryDeadlineMs = nowMs + limits.retentionCheckMs();
+        expiryDeadlineMs = Saturating.plus(nowMs, limits.retentionCheckMs());
         for (Group each : groups.all()) {
             switch (each) {
                 case ClassicGroup group -> {
@@ -417,7 +418,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         if (!keptOffsets.moves().isEmpty()) keptDeadlineMs = turn.nowMs;
         List<GroupRecord> expired = expiry.expired(turn.wallMs);
         boolean more = expired.size() >= GroupLimits.RECORDS_MAX;
-        expiryDeadlineMs = turn.nowMs + (more ? GroupLimits.RETRY_MS : limits.retentionCheckMs());
+        expiryDeadlineMs = Saturating.plus(turn.nowMs, more ? GroupLimits.RETRY_MS : limits.retentionCheckMs());
         expired.forEach(turn::write);
     }
 

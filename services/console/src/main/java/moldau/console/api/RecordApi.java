@@ -245,7 +245,7 @@ final class RecordApi {
         var headers = new ArrayList<Header>();
         given.texts("headers").forEach((name, value) ->
                 headers.add(Header.of(name, bytes(value))));
-        int partition = (int) given.number("partition", Event.ANY);
+        int partition = given.number("partition", Event.ANY, Event.ANY, Integer.MAX_VALUE);
         var event = new Event(call.part("topic"), partition, Event.NOW,
                 encoded(given, "key"), encoded(given, "value"), headers);
         Sent sent = await(event);

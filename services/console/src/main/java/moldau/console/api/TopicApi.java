@@ -196,8 +196,8 @@ final class TopicApi {
 
     private void create(Call call) throws IOException {
         Given given = Given.of(call.body());
-        var topic = new Admin.NewTopic(given.text("name"), (int) given.number("partitions", -1),
-                (short) given.number("copies", -1), given.texts("settings"));
+        var topic = new Admin.NewTopic(given.text("name"), given.number("partitions", -1, -1, Integer.MAX_VALUE),
+                (short) given.number("copies", -1, -1, Short.MAX_VALUE), given.texts("settings"));
         cluster.admin().createTopic(topic, false);
         done(call);
     }

@@ -436,7 +436,7 @@ public final class ClassicMember implements GroupMember {
             nextMs = membership.beatAtMs() > nowMs ? membership.beatAtMs() - nowMs
                     : Math.min(settings.get(ConsumerSettings.HEARTBEAT_INTERVAL_MS), TICK_MS_MAX / 10);
         }
-        links.loop().at(links.nowNanos() + Math.min(nextMs, TICK_MS_MAX) * 1_000_000L, this::tick);
+        links.loop().at(links.nanosIn(Math.min(nextMs, TICK_MS_MAX)), this::tick);
         if (step != Step.Plain.LEAVE) take(step);
     }
 

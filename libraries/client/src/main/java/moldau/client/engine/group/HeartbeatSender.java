@@ -83,7 +83,7 @@ public final class HeartbeatSender<Q extends Request> {
 
     private void tick() {
         if (isClosed) return;
-        links.loop().at(links.nowNanos() + tickMs * 1_000_000L, this::tick);
+        links.loop().at(links.nanosIn(tickMs), this::tick);
         Endpoint at = coordinator.known();
         // Nobody gains by the member's leaving while there is no coordinator to tell.
         boolean stays = at == null || links.nowMs() - lastPollMs <= pollMsMax;

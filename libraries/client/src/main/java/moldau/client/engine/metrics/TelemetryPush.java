@@ -107,7 +107,7 @@ public final class TelemetryPush implements AutoCloseable {
     }
 
     private Loop.Timer after(long ms, Task task) {
-        return links.loop().at(links.nowNanos() + ms * 1_000_000, task);
+        return links.loop().at(links.nanosIn(ms), task);
     }
 
     private void subscribe() {

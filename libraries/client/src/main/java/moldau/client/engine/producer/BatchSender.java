@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.base.Endpoint;
+import moldau.base.Saturating;
 import moldau.client.Refused;
 import moldau.client.engine.producer.ProduceRequests.Leaving;
 import moldau.client.net.Leaders;
@@ -237,7 +238,7 @@ final class BatchSender {
         leaders.refresh(List.copyOf(topics)).whenComplete((_, failure) -> {
             pictureFailures = failure == null ? 1 : pictureFailures + 1;
             long pauseNanos = links.patience().retry().nanos(pictureFailures, links.random());
-            links.loop().at(links.nowNanos() + pauseNanos, () -> {
+            links.loop().at(Saturating.plus(links.nowNanos(), pauseNanos), () -> {
                 synchronized (gathered) {
                     pictureAsked = false;
                     alarm.wake();

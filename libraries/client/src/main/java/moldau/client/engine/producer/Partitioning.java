@@ -6,6 +6,7 @@ import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import moldau.base.Random;
+import moldau.base.Saturating;
 import moldau.base.settings.Settings;
 import moldau.client.Event;
 import moldau.client.Murmur2;
@@ -44,7 +45,8 @@ final class Partitioning {
         isAdaptive = settings.get(ProducerSettings.PARTITIONER_ADAPTIVE_PARTITIONING_ENABLE);
         long availableMs = settings.get(ProducerSettings.PARTITIONER_AVAILABILITY_TIMEOUT_MS);
         availableNanos = isAdaptive && availableMs > 0
-                ? (availableMs + settings.get(ProducerSettings.LINGER_MS)) * 1_000_000 : Long.MAX_VALUE;
+                ? Saturating.nanos(Saturating.plus(availableMs, settings.get(ProducerSettings.LINGER_MS)))
+                : Saturating.NEVER;
         batchBytes = Math.max(1, settings.get(ProducerSettings.BATCH_SIZE));
         rack = settings.get(ProducerSettings.PARTITIONER_RACK_AWARE)
                 ? settings.get(ProducerSettings.CLIENT_RACK) : null;

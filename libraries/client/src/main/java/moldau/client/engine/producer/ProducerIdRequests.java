@@ -1,5 +1,6 @@
 package moldau.client.engine.producer;
 
+import moldau.base.Saturating;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.net.Leaders;
@@ -42,7 +43,7 @@ final class ProducerIdRequests {
         var answer = (InitProducerIdResponse) response;
         if (failure instanceof Unreachable || failure == null && Errors.retriable(answer.errorCode())) {
             long pauseNanos = links.patience().retry().nanos(++failures, links.random());
-            links.loop().at(links.nowNanos() + pauseNanos, this::askAgain);
+            links.loop().at(Saturating.plus(links.nowNanos(), pauseNanos), this::askAgain);
             return;
         }
         failures = 0;

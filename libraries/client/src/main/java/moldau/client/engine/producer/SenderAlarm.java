@@ -1,6 +1,7 @@
 package moldau.client.engine.producer;
 
 import moldau.base.Loop;
+import moldau.base.Saturating;
 import moldau.base.Task;
 
 /// When the loop next looks for something to do: at once, or at a time. Guarded by the [Accumulator]'s monitor.
@@ -47,7 +48,7 @@ final class SenderAlarm {
     /// @param inNanos `Long.MAX_VALUE` for never
     void set(long inNanos, long nowNanos) {
         if (inNanos == Long.MAX_VALUE) return;
-        long atNanos = nowNanos + Math.max(inNanos, SOONEST_NANOS);
+        long atNanos = Saturating.plus(nowNanos, Math.max(inNanos, SOONEST_NANOS));
         if (timer != null) {
             if (timerNanos - nowNanos > 0 && timerNanos - atNanos <= 0) return;
             timer.cancel();

@@ -38,7 +38,7 @@ final class TopicsInUse {
     }
 
     private void askLater() {
-        links.loop().at(links.nowNanos() + everyMs * 1_000_000, this::ask);
+        links.loop().at(links.nanosIn(everyMs), this::ask);
     }
 
     private void ask() {

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
+import moldau.base.Saturating;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.consumer.ConsumerGroupMetadata;
@@ -207,7 +208,7 @@ public final class TransactionDriver {
         }
         long pauseNanos = ask.after() == Errors.CONCURRENT_TRANSACTIONS ? CONCURRENT_NANOS
                 : links.patience().retry().nanos(++failures, links.random());
-        links.loop().at(links.nowNanos() + pauseNanos, () -> ask(ask));
+        links.loop().at(Saturating.plus(links.nowNanos(), pauseNanos), () -> ask(ask));
     }
 
     private void ask(Ask ask) {

@@ -108,7 +108,7 @@ final class ShareMember {
 
     private void beatIn(long ms) {
         if (timer != null) timer.cancel();
-        timer = links.loop().at(links.nowNanos() + ms * 1_000_000, this::beat);
+        timer = links.loop().at(links.nanosIn(ms), this::beat);
     }
 
     private void beat() {

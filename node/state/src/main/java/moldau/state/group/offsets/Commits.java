@@ -2,6 +2,7 @@ package moldau.state.group.offsets;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.Saturating;
 import moldau.state.Decision;
 import moldau.state.Transaction;
 import moldau.state.group.classic.ClassicGroup;
@@ -84,7 +85,7 @@ public final class Commits {
         int partitionCount = name == null ? 0 : topics.partitionCount(name);
         long expireWallMs = request.retentionTimeMs() < 0
                 ? -1
-                : caller.wallMs() + request.retentionTimeMs();
+                : Saturating.plus(caller.wallMs(), request.retentionTimeMs());
         var partitions = new ArrayList<OffsetCommitResponse.Partition>(topic.partitions().size());
         for (OffsetCommitRequest.Partition each : topic.partitions()) {
             int index = each.partitionIndex();
