@@ -1,16 +1,13 @@
 package moldau.trials.command;
 
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
+import moldau.trials.mirroring.MirrorTrial;
 import moldau.trials.scale.ScaleTrial;
 import moldau.trials.scale.TrafficTrial;
-import moldau.trials.simulation.Focus;
 import moldau.trials.simulation.Plan;
-import moldau.trials.simulation.Profile;
 import moldau.trials.simulation.Report;
 import moldau.trials.simulation.Shrinking;
 import moldau.trials.simulation.Simulation;
@@ -21,16 +18,15 @@ import moldau.trials.simulation.Trace;
 /// ```
 ///   run SEED [--log full] [--until MS]       repeats a run, and tells what happened
 ///   shrink SEED [--runs N]                   finds few faults that break the same promise
-///   swarm --seeds N | --hours H [--from S]   fresh seeds; a JSON line for each failure, shrunk
+///   swarm --seeds N | --minutes M | --hours H
+///         [--from S] [--threads N]           fresh seeds; a JSON line for each failure, shrunk
 ///         [--broken N] [--shrink no]         ends after so many failures; leaves them as they are
 ///   swarm --only SEED,SEED                   these
 ///   scale [--brokers N] [--partitions N]     what a large cluster takes, with the costs of its work
 ///         [--restarts N] [--loops N]
 ///   scale --clients N [--loops 1,4,16]       the traffic that brokers carry with so many event loops
 ///         [--brokers N] [--partitions N] [--spread PARTITIONS_PER_REQUEST] [--megabytes N]
-///   else: --shape single|brokers|quorum|changing|voting|tended|transacting|everything|mirroring|undeleting
-///                |migrating|foreign|backlogged|filling
-///                                             which cluster; else the seed draws it
+///   else: --shape NAME                       which cluster, see NamedShape; else the seed draws one of all
 ///        --faults 3,8                        of the seed's faults these only
 ///        --without F18,F20                   of the seed's faults none of these kinds
 /// ```
@@ -53,8 +49,8 @@ public final class Simulate {
         } catch (IllegalArgumentException notUnderstood) {
             System.err.println("moldau simulate: " + notUnderstood.getMessage());
             System.err.println("  run SEED [--log full] [--until MS] | shrink SEED [--runs N]"
-                    + " | swarm --seeds N | --hours H [--from SEED] | scale [--brokers N] [--partitions N]"
-                    + " [--loops N] [--clients N]");
+                    + " | swarm --seeds N | --minutes M | --hours H [--from SEED] [--threads N]"
+                    + " | scale [--brokers N] [--partitions N] [--loops N] [--clients N]");
             code = 2;
         }
         System.exit(code);
@@ -67,11 +63,10 @@ public final class Simulate {
     }
 
     int run() {
-        if (options.text("shape", "").equals("mirroring")) return new MirrorSwarm(options).run();
         return switch (options.word("run, shrink, swarm or scale")) {
             case "run" -> repeat();
             case "shrink" -> shrink();
-            case "swarm" -> new Swarm(this::plan, options).run();
+            case "swarm" -> new Swarm(options).run();
             case "scale" -> scale();
             default -> throw new IllegalArgumentException("expected run, shrink, swarm or scale");
         };
@@ -96,45 +91,15 @@ public final class Simulate {
         return Integer.parseInt(options.text(option, "" + otherwise));
     }
 
-    private Plan plan(long seed) {
-        Profile.Shape shape = switch (options.text("shape", "drawn")) {
-            case "drawn" -> Profile.Shape.drawn(seed);
-            case "single" -> Profile.Shape.SINGLE;
-            case "brokers" -> Profile.Shape.BROKERS;
-            case "quorum" -> Profile.Shape.QUORUM;
-            case "changing" -> Profile.Shape.CHANGING;
-            case "voting" -> Profile.Shape.VOTING;
-            case "tended" -> Profile.Shape.tended(seed);
-            case "transacting" -> Profile.Shape.transacting(seed);
-            case "undeleting" -> Profile.Shape.undeleting(seed);
-            case "everything" -> Profile.Shape.everything(seed);
-            case "migrating" -> Profile.Shape.focused(Focus.MIGRATING, seed);
-            case "foreign" -> Profile.Shape.focused(Focus.FOREIGN, seed);
-            case "backlogged" -> Profile.Shape.focused(Focus.BACKLOGGED, seed);
-            case "filling" -> Profile.Shape.focused(Focus.FILLING, seed);
-            default -> throw new IllegalArgumentException("no shape " + options.text("shape", ""));
-        };
-        Plan plan = without(Plan.of(seed, Profile.drawn(seed, shape)));
-        if (!options.has("faults")) return plan;
-        var numbers = new TreeSet<Integer>();
-        for (String each : options.text("faults", "").split(",")) {
-            if (!each.isEmpty()) numbers.add(Integer.parseInt(each));
-        }
-        return plan.keeping(numbers);
-    }
-
-    /// A kind that was thought of later changes what becomes of a seed.
-    private Plan without(Plan plan) {
-        var kinds = Set.of(options.text("without", "").split(","));
-        return plan.withFaults(plan.faults().stream().filter(each -> !kinds.contains(each.kind().code())).toList());
-    }
-
-    private long seed() {
-        return Long.decode(options.word("a seed"));
+    private SeedRun seed() {
+        return SeedRun.of(Long.decode(options.word("a seed")), options);
     }
 
     private int repeat() {
-        Plan plan = plan(seed());
+        SeedRun run = seed();
+        System.out.println("shape " + run.shape());
+        if (!run.shape().hasPlan()) return repeatMirroring(run.seed());
+        Plan plan = run.plan();
         if (options.has("until")) {
             plan = plan.until(Long.parseLong(options.text("until", "")) * 1_000_000);
         }
@@ -142,6 +107,15 @@ public final class Simulate {
         Report report = Simulation.run(plan, full ? Simulate::line : Trace.NONE);
         tell(report);
         return report.held() ? 0 : 1;
+    }
+
+    private static int repeatMirroring(long seed) {
+        MirrorTrial.Outcome outcome = MirrorTrial.run(seed);
+        System.out.printf("seed 0x%x  %s after %d ms%n", seed, outcome.cause() == null ? "held" : outcome.invariant(),
+                outcome.nanos() / 1_000_000);
+        outcome.reached().forEach((state, count) -> System.out.println("  " + count + " x " + state));
+        if (outcome.cause() != null) outcome.cause().printStackTrace(System.out);
+        return outcome.cause() == null ? 0 : 1;
     }
 
     private static void line(long nanos, String what) {
@@ -154,7 +128,7 @@ public final class Simulate {
     }
 
     private int shrink() {
-        Report failure = Simulation.run(plan(seed()));
+        Report failure = Simulation.run(seed().plan());
         if (failure.held()) {
             System.out.println("nothing to shrink: every promise was kept");
             return 0;

@@ -32,6 +32,8 @@ public record Profile(
         public static final Shape BROKERS = new Shape(1, 3, false, 1, false);
         /// Three nodes that are both.
         public static final Shape QUORUM = new Shape(3, 3, true, 1, false);
+        /// Three controllers, and three brokers beside them.
+        public static final Shape SEPARATE = new Shape(3, 3, false, 1, false);
         /// One controller and four brokers of two disks: there is always somewhere to move to.
         public static final Shape CHANGING = new Shape(1, 4, false, 2, false);
         /// Three nodes that are both and a fourth controller, which come to vote and leave off.
@@ -60,6 +62,7 @@ public record Profile(
             return FocusProfile.shape(focus, seed);
         }
 
+        /// One of the clusters that have neither transactions nor a focus.
         public static Shape drawn(long seed) {
             if (new Chance(seed, "tended clusters", 0).below(TENDED_ONE_IN) == 0) return tended(seed);
             if (new Chance(seed, "changing shape", 0).below(8) == 0) return CHANGING;
@@ -67,7 +70,7 @@ public record Profile(
             return switch (new Chance(seed, "shape", 0).below(5)) {
                 case 0 -> SINGLE;
                 case 1 -> BROKERS;
-                case 2 -> new Shape(3, 3, false, 1, false);
+                case 2 -> SEPARATE;
                 default -> QUORUM;
             };
         }
@@ -78,13 +81,13 @@ public record Profile(
             return new Shape(of.controllers, of.brokers, of.combined, of.disks, true);
         }
 
-        /// One of those clusters that have [Accounts]. No seed draws it by itself, so that each stays the run it is.
+        /// One of those clusters that have [Accounts].
         public static Shape transacting(long seed) {
             Shape of = TENDED.get(new Chance(seed, "transacting", 0).below(TENDED.size()));
             return new Shape(of.controllers, of.brokers, of.combined, of.disks, false, true, false, false);
         }
 
-        /// One of those clusters that have [Everything] on. No seed draws it by itself either.
+        /// One of those clusters that have [Everything] on.
         public static Shape everything(long seed) {
             return EverythingProfile.shape(seed);
         }

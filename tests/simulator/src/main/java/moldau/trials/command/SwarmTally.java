@@ -1,0 +1,58 @@
+package moldau.trials.command;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/// What the threads of a [Swarm] have found, as lines of JSON on the standard output.
+final class SwarmTally {
+    private final Map<String, Long> reached = new TreeMap<>();
+    private final Map<String, Long> seedsByShape = new TreeMap<>();
+    private final Map<String, Long> cpuMsByShape = new TreeMap<>();
+    private long seeds;
+    private long virtualNanos;
+    private long events;
+    private int broken;
+
+    synchronized void ran(SeedRun run, SeedRun.Result result, long cpuNanos) {
+        seeds++;
+        virtualNanos += result.nanos();
+        events += result.events();
+        result.reached().forEach((state, times) -> reached.merge(state, (long) times, Long::sum));
+        seedsByShape.merge(run.shape().toString(), 1L, Long::sum);
+        cpuMsByShape.merge(run.shape().toString(), cpuNanos / 1_000_000, Long::sum);
+    }
+
+    /// @param areFaultsFew whether the failure was shrunk, so that its faults are worth listing
+    synchronized void broke(SeedRun run, SeedRun.Result failure, boolean areFaultsFew) {
+        broken++;
+        System.out.printf(Locale.ROOT,
+                "{\"seed\":\"0x%x\",\"shape\":\"%s\",\"broken\":\"%s\",\"what\":%s,\"atMs\":%d,%s\"repeat\":%s}%n",
+                run.seed(), run.shape(), failure.invariant(), text(failure.what()), failure.nanos() / 1_000_000,
+                areFaultsFew ? "\"faults\":" + text(failure.faults().toString()) + "," : "", text(run.command()));
+    }
+
+    synchronized int broken() {
+        return broken;
+    }
+
+    /// @param isLast whether to tell what the runs reached and cost, too
+    synchronized void summary(double wallSeconds, boolean isLast) {
+        double hours = virtualNanos / 3.6e12;
+        String details = ",\"shapes\":" + json(seedsByShape) + ",\"cpuMs\":" + json(cpuMsByShape)
+                + ",\"reached\":" + json(reached);
+        System.out.printf(Locale.ROOT, "{\"seeds\":%d,\"broken\":%d,\"clusterHours\":%.3f,\"events\":%d,"
+                + "\"wallSeconds\":%.1f,\"clusterHoursAMinute\":%.2f%s}%n",
+                seeds, broken, hours, events, wallSeconds, hours / (wallSeconds / 60), isLast ? details : "");
+    }
+
+    private static String json(Map<String, Long> counts) {
+        return counts.entrySet().stream().map(each -> text(each.getKey()) + ':' + each.getValue())
+                .collect(Collectors.joining(",", "{", "}"));
+    }
+
+    private static String text(String plain) {
+        return '"' + plain.replace("\\", "\\\\").replace("\"", "\\\"").replaceAll("\\p{Cntrl}", " ") + '"';
+    }
+}
