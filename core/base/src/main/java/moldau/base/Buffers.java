@@ -253,5 +253,9 @@ public final class Buffers {
         public long used() {
             return used.get();
         }
+
+        MemoryUse use(String share) {
+            return new MemoryUse(share, used(), bytesMax, 0);
+        }
     }
 }

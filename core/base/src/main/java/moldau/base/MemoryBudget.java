@@ -5,7 +5,8 @@ package moldau.base;
 ///
 /// ```
 ///   direct memory   1/2 connections   3/16 replication   1/8 free buffers   3/16 for files, and the JDK's own
-///   heap            1/4 remote storage   1/4 compaction   1/4 queues         1/4 for metadata, groups, garbage
+///   heap            1/4 compaction    1/4 services       1/8 remote storage 1/8 queues
+///                   3/32 responses    1/32 sessions      1/8 for metadata, groups, garbage
 /// ```
 ///
 /// @param heapBytes the JVM's limit for its heap
@@ -19,7 +20,7 @@ public record MemoryBudget(long heapBytes, long directBytes) {
         assert directBytes > 0 : directBytes;
     }
 
-    /// Requests that are being read, and responses that wait to be sent.
+    /// Requests that are being read. Responses that wait to be sent may use a quarter of it.
     public long connectionBytes() {
         return directBytes / 2;
     }
@@ -41,7 +42,7 @@ public record MemoryBudget(long heapBytes, long directBytes) {
 
     /// The cache of what was read from remote storage.
     public long remoteStorageBytes() {
-        return heapBytes / 4;
+        return heapBytes / 8;
     }
 
     /// The key tables of all compactions that run at once.
@@ -51,6 +52,21 @@ public record MemoryBudget(long heapBytes, long directBytes) {
 
     /// What share groups remember of jobs that wait.
     public long queueBytes() {
+        return heapBytes / 8;
+    }
+
+    /// Responses that wait for their clients outside of pooled buffers, such as the records of share groups.
+    public long responseBytes() {
+        return heapBytes / 32 * 3;
+    }
+
+    /// What the broker remembers of the partitions that consumers fetch.
+    public long sessionBytes() {
+        return heapBytes / 32;
+    }
+
+    /// What the console, the schema registry and the REST proxy hold for their callers.
+    public long serviceBytes() {
         return heapBytes / 4;
     }
 }

@@ -387,7 +387,7 @@ public final class Node {
     }
 
     private MemoryFigures memory() {
-        return new MemoryFigures(world.memory(), loop);
+        return new MemoryFigures(world.memory(), world.memoryShares(), loop);
     }
 
     /// Open listeners with their real ports.

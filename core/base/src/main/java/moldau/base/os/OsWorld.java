@@ -14,6 +14,7 @@ import moldau.base.Kerberos;
 import moldau.base.LogDir;
 import moldau.base.Loops;
 import moldau.base.MemoryBudget;
+import moldau.base.MemoryShares;
 import moldau.base.Network;
 import moldau.base.OpenFiles;
 import moldau.base.Random;
@@ -28,6 +29,7 @@ public class OsWorld implements World, AutoCloseable {
     private final Clock clock;
     private final String name;
     private final MemoryBudget memory;
+    private final MemoryShares memoryShares;
     private final OsWork work;
     private final List<OsWork> apart = new CopyOnWriteArrayList<>();
     private final OsLoops loops;
@@ -100,6 +102,7 @@ public class OsWorld implements World, AutoCloseable {
         this.clock = clock;
         this.name = options.name();
         this.memory = options.memory();
+        this.memoryShares = MemoryShares.of(memory);
         this.work = new OsWork(options.name(), options.workers());
         this.loops = new OsLoops(options, clock);
         this.network = new OsNetwork(work);
@@ -175,6 +178,11 @@ public class OsWorld implements World, AutoCloseable {
     @Override
     public MemoryBudget memory() {
         return memory;
+    }
+
+    @Override
+    public MemoryShares memoryShares() {
+        return memoryShares;
     }
 
     @Override

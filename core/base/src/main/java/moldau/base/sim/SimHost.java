@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import moldau.base.LogDir;
+import moldau.base.MemoryBudget;
 
 /// A machine: its disks, its clock, and the one process that may run on it.
 public final class SimHost {
@@ -18,6 +19,7 @@ public final class SimHost {
     private int lives;
     private SimWorld life;
     private RemoteService service;
+    private MemoryBudget memory = MemoryBudget.DEFAULT;
     /// Null while its connections send what they are given.
     private Supplier<UnaryOperator<ByteBuffer>> rewriters;
     private boolean powered = true;
@@ -63,6 +65,15 @@ public final class SimHost {
         pausedUntilNanos = 0;
         life = new SimWorld(this, lives++, loops);
         return life;
+    }
+
+    /// Sets the memory of the processes that start from now on.
+    public void limitMemory(MemoryBudget budget) {
+        memory = budget;
+    }
+
+    MemoryBudget memory() {
+        return memory;
     }
 
     /// Gives the processes that start from now on a service to call. They find it as an optional part, by any

@@ -25,13 +25,14 @@ final class SimLoop implements Loop {
     private final Chance delays;
     private final Chance refusals;
     private final Buffers buffers;
+    private final Buffers replicationBuffers;
     private final ArrayDeque<Task> mailbox = new ArrayDeque<>();
     private ByteBuffer shared;
     private long busyNanos;
     private ArrayList<Task> turnEnd = new ArrayList<>();
     private final ArrayList<SimConnection> unsent = new ArrayList<>();
 
-    SimLoop(SimWorld world, long entity, int index, Buffers.Budget budget) {
+    SimLoop(SimWorld world, long entity, int index, Buffers.Budget budget, Buffers.Budget replication) {
         long seed = world.host().universe().seed();
         this.world = world;
         this.index = index;
@@ -40,6 +41,7 @@ final class SimLoop implements Loop {
         this.delays = new Chance(seed, "mail", id);
         this.refusals = new Chance(seed, "refused posts", id);
         this.buffers = new Buffers(this, budget, KEPT_BYTES_MAX);
+        this.replicationBuffers = new Buffers(this, replication, KEPT_BYTES_MAX);
     }
 
     /// What connections read into, as on a real loop: valid during one call only.
@@ -157,6 +159,11 @@ final class SimLoop implements Loop {
     @Override
     public Buffers buffers() {
         return buffers;
+    }
+
+    @Override
+    public Buffers replicationBuffers() {
+        return replicationBuffers;
     }
 
     /// A turn has taken time, which it does only with [Costs].

@@ -6,18 +6,17 @@ import moldau.base.Loops;
 
 /// The loops of a pretended process.
 final class SimLoops implements Loops {
-    private static final long BUFFER_BYTES_MAX = 64L * 1024 * 1024;
-
     private final SimWorld world;
     private final SimLoop[] data;
     private final SimLoop controller;
 
     SimLoops(SimWorld world, long entity, int count) {
-        Buffers.Budget budget = new Buffers.Budget(BUFFER_BYTES_MAX);
+        var budget = new Buffers.Budget(world.memory().connectionBytes());
+        var replication = new Buffers.Budget(world.memory().replicationBytes());
         this.world = world;
         this.data = new SimLoop[count];
-        for (int i = 0; i < count; i++) data[i] = new SimLoop(world, entity, i, budget);
-        this.controller = new SimLoop(world, entity, count, budget);
+        for (int i = 0; i < count; i++) data[i] = new SimLoop(world, entity, i, budget, replication);
+        this.controller = new SimLoop(world, entity, count, budget, replication);
     }
 
     @Override

@@ -1,11 +1,15 @@
 package moldau.base.sim;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import moldau.base.Clock;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.Loops;
+import moldau.base.MemoryBudget;
+import moldau.base.MemoryShares;
+import moldau.base.MemoryUse;
 import moldau.base.Network;
 import moldau.base.Random;
 import moldau.base.Witness;
@@ -17,6 +21,8 @@ import moldau.base.fault.DiskFault;
 public final class SimWorld implements World {
     private final SimHost host;
     private final long entity;
+    private final MemoryBudget memory;
+    private final MemoryShares memoryShares;
     private final SimLoops loops;
     private final SimNetwork network;
     private final SimWork work;
@@ -28,6 +34,8 @@ public final class SimWorld implements World {
         Universe universe = host.universe();
         this.entity = host.number() * 100_000L + life;
         this.host = host;
+        this.memory = host.memory();
+        this.memoryShares = MemoryShares.of(memory);
         this.loops = new SimLoops(this, entity, loops);
         this.network = new SimNetwork(this, universe.fabric());
         this.work = new SimWork(this, entity);
@@ -96,6 +104,20 @@ public final class SimWorld implements World {
     @Override
     public <T> Optional<T> optionalPart(String part, Class<T> service) {
         return Optional.ofNullable(host.service()).filter(service::isInstance).map(service::cast);
+    }
+
+    @Override
+    public MemoryBudget memory() {
+        return memory;
+    }
+
+    @Override
+    public MemoryShares memoryShares() {
+        return memoryShares;
+    }
+
+    public List<MemoryUse> memoryInUse() {
+        return memoryShares.use(loops.controller());
     }
 
     @Override

@@ -93,14 +93,15 @@ public enum Codec {
     }
 
     /// @param magic of the batch: magic 0 has a quirk in lz4
-    Unpack unpack(int magic) {
+    /// @param pieceBytesMax as in [Records#Records(int)]
+    Unpack unpack(int magic, int pieceBytesMax) {
         try {
             return switch (this) {
                 case NONE -> throw new AssertionError("nothing to unpack");
                 case GZIP -> new GzipUnpack();
-                case SNAPPY -> new SnappyUnpack();
+                case SNAPPY -> new SnappyUnpack(pieceBytesMax);
                 case LZ4 -> new Lz4Unpack(magic == 0);
-                case ZSTD -> new ZstdUnpack();
+                case ZSTD -> new ZstdUnpack(pieceBytesMax);
             };
         } catch (LinkageError e) {
             throw missing(e);

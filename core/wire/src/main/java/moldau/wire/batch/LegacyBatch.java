@@ -12,15 +12,23 @@ final class LegacyBatch {
     /// All messages inside are held at once.
     private static final long UNPACKED_BYTES_MAX = 128L * 1024 * 1024;
 
-    private final RecordBytes bytes = new RecordBytes();
+    /// A message is held as it was found, in the builder, which doubles as it grows, and in the new batch.
+    private static final int COPIES = 4;
+    private static final int MESSAGE_OBJECT_BYTES = 192;
+
+    private final int pieceBytesMax;
+    private final RecordBytes bytes;
     private final List<Record> found = new ArrayList<>();
 
-    private LegacyBatch() {}
+    private LegacyBatch(int pieceBytesMax) {
+        this.pieceBytesMax = pieceBytesMax;
+        this.bytes = new RecordBytes(pieceBytesMax);
+    }
 
     /// @param records lends its codecs
     /// @return a heap buffer of its own, holding one uncompressed batch
     static ByteBuffer upgrade(Batch batch, Records records, long unpackedBytesMax) {
-        LegacyBatch legacy = new LegacyBatch();
+        LegacyBatch legacy = new LegacyBatch(records.pieceBytesMax());
         Codec codec = batch.codec();
         boolean appendTime = batch.isAppendTime();
         legacy.bytes.plain(batch.buffer(), batch.position(), batch.size());
@@ -50,6 +58,8 @@ final class LegacyBatch {
         bytes.packed(unpack, Math.min(unpackedBytesMax, UNPACKED_BYTES_MAX));
         while (!bytes.atEnd()) {
             message(magic);
+            long heldBytes = COPIES * bytes.consumed() + (long) found.size() * MESSAGE_OBJECT_BYTES;
+            if (heldBytes > pieceBytesMax) throw new TooLargeToUnpack("a message set", heldBytes, pieceBytesMax);
         }
         if (magic == 1) {
             makeAbsolute(batch.baseOffset());

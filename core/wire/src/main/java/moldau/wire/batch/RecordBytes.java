@@ -14,6 +14,7 @@ final class RecordBytes {
     /// A window that grew beyond this is not kept for the next block.
     static final int WINDOW_KEPT_MAX = 1024 * 1024;
 
+    private final int pieceBytesMax;
     private ByteBuffer kept;
     private ByteBuffer window;
     private int position;
@@ -22,6 +23,11 @@ final class RecordBytes {
     private long before;
     private Unpack unpack;
     private long unpackedMax;
+
+    /// @param pieceBytesMax the window does not grow beyond it
+    RecordBytes(int pieceBytesMax) {
+        this.pieceBytesMax = pieceBytesMax;
+    }
 
     /// Reads `size` bytes at `at` as they are.
     void plain(ByteBuffer buffer, int at, int size) {
@@ -135,6 +141,9 @@ final class RecordBytes {
         }
         if (unpack == null || count > unpackedMax - consumed()) {
             throw new Malformed("record of " + count + " bytes goes beyond its batch");
+        }
+        if (count > pieceBytesMax) {
+            throw new TooLargeToUnpack("a record", count, pieceBytesMax);
         }
         if (position > 0) {
             window.put(0, window, position, end - position);

@@ -40,7 +40,12 @@ public final class Records implements AutoCloseable {
     private static final int RECORD_LENGTH_MIN = 6;
     private static final int HEADER_SIZE_MIN = 2;
 
-    private final RecordBytes bytes = new RecordBytes();
+    /// What [#headers] takes for one header, beside its bytes.
+    private static final int HEADER_OBJECT_BYTES = 128;
+    private static final int NOT_READ = -1;
+
+    private final int pieceBytesMax;
+    private final RecordBytes bytes;
     private final Unpack[] unpacks = new Unpack[Codec.values().length];
     private Unpack legacyLz4;
     private Batch upgraded;
@@ -51,6 +56,8 @@ public final class Records implements AutoCloseable {
     private int baseSequence;
     private int count;
     private int seen;
+    /// The length of the next record, if [#nextSize] has read it.
+    private int nextLength;
 
     private int size;
     private int offsetDelta;
@@ -61,6 +68,27 @@ public final class Records implements AutoCloseable {
     private int valueSize;
     private int headerCount;
     private int headersPosition;
+
+    /// Reads records of any size.
+    public Records() {
+        this(Integer.MAX_VALUE);
+    }
+
+    /// @param pieceBytesMax the most that is unpacked in one piece: a record, a block or window of a codec, the headers
+    ///     of a record, or a message set from before Kafka 0.11. Beyond it, [TooLargeToUnpack] is thrown.
+    public Records(int pieceBytesMax) {
+        this.pieceBytesMax = pieceBytesMax;
+        this.bytes = new RecordBytes(pieceBytesMax);
+    }
+
+    /// For a node, which must outlive whatever clients have sent: it unpacks an eighth of its heap at most.
+    public static Records withinHeap() {
+        return new Records((int) Math.min(Runtime.getRuntime().maxMemory() / 8, Integer.MAX_VALUE));
+    }
+
+    public int pieceBytesMax() {
+        return pieceBytesMax;
+    }
 
     /// Begins before the first record of `batch`, all of which must be in its buffer.
     ///
@@ -83,6 +111,7 @@ public final class Records implements AutoCloseable {
         baseSequence = batch.baseSequence();
         count = batch.recordCount();
         seen = 0;
+        nextLength = NOT_READ;
         if (count < 0) {
             throw new Malformed("batch of " + count + " records");
         }
@@ -100,12 +129,12 @@ public final class Records implements AutoCloseable {
 
     Unpack unpack(Codec codec, int magic) {
         if (codec == Codec.LZ4 && magic == 0) {
-            legacyLz4 = legacyLz4 == null ? codec.unpack(0) : legacyLz4;
+            legacyLz4 = legacyLz4 == null ? codec.unpack(0, pieceBytesMax) : legacyLz4;
             return legacyLz4;
         }
         int id = codec.id();
         if (unpacks[id] == null) {
-            unpacks[id] = codec.unpack(magic);
+            unpacks[id] = codec.unpack(magic, pieceBytesMax);
         }
         return unpacks[id];
     }
@@ -126,9 +155,19 @@ public final class Records implements AutoCloseable {
         return true;
     }
 
-    /// As [#next], but without bringing the record together: key and value cannot be seen
-    /// afterwards. This is how a produced batch is checked.
-    boolean pass() {
+    /// What [#size] will be after the next move, of which nothing is brought together yet. Key, value and headers of
+    /// the current record cannot be seen afterwards.
+    ///
+    /// @return -1 after the last record
+    public int nextSize() {
+        if (seen == count) return -1;
+        nextLength = length();
+        return nextLength;
+    }
+
+    /// As [#next], but without bringing the record together, so that a record of any size costs only the window. Its
+    /// offset, time and sizes can be seen afterwards, but not its key, value and headers.
+    public boolean pass() {
         if (seen == count) {
             expectEnd();
             return false;
@@ -145,7 +184,8 @@ public final class Records implements AutoCloseable {
     }
 
     private int length() {
-        int length = bytes.varint();
+        int length = nextLength == NOT_READ ? bytes.varint() : nextLength;
+        nextLength = NOT_READ;
         if (length < RECORD_LENGTH_MIN) {
             throw new Malformed("record of " + length + " bytes");
         }
@@ -299,8 +339,12 @@ public final class Records implements AutoCloseable {
         if (headerCount == 0) {
             return List.of();
         }
+        long objectBytes = (long) headerCount * HEADER_OBJECT_BYTES;
+        if (objectBytes > pieceBytesMax) {
+            throw new TooLargeToUnpack("a record with " + headerCount + " headers", objectBytes, pieceBytesMax);
+        }
         List<Header> headers = new ArrayList<>(headerCount);
-        RecordBytes at = new RecordBytes();
+        RecordBytes at = new RecordBytes(pieceBytesMax);
         at.plain(bytes.window(), headersPosition, bytes.position() - headersPosition);
         for (int i = 0; i < headerCount; i++) {
             String key = new String(copy(at, at.varint()), StandardCharsets.UTF_8);

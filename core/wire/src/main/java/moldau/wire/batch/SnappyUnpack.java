@@ -13,12 +13,14 @@ final class SnappyUnpack implements Unpack {
     /// The densest element copies 64 bytes and takes 3.
     private static final int RATIO_MAX = 22;
 
+    private final int pieceBytesMax;
     private ByteBuffer block;
     private boolean framed;
     private byte[] packed = new byte[0];
     private ByteBuffer unpacked = ByteBuffer.allocate(0);
 
-    SnappyUnpack() {
+    SnappyUnpack(int pieceBytesMax) {
+        this.pieceBytesMax = pieceBytesMax;
         SnappyPack.load();
     }
 
@@ -48,6 +50,7 @@ final class SnappyUnpack implements Unpack {
     public boolean read(ByteBuffer into) {
         while (!unpacked.hasRemaining()) {
             if (!block.hasRemaining()) {
+                forgetLargeArrays();
                 return false;
             }
             unpack(framed ? frameSize() : block.remaining());
@@ -57,6 +60,11 @@ final class SnappyUnpack implements Unpack {
         into.position(into.position() + count);
         unpacked.position(unpacked.position() + count);
         return true;
+    }
+
+    private void forgetLargeArrays() {
+        if (packed.length > RecordBytes.WINDOW_KEPT_MAX) packed = new byte[0];
+        if (unpacked.capacity() > RecordBytes.WINDOW_KEPT_MAX) unpacked = ByteBuffer.allocate(0);
     }
 
     /// Skips a header, which may stand before any raw block.
@@ -107,6 +115,10 @@ final class SnappyUnpack implements Unpack {
             int length = Snappy.uncompressedLength(from, at, size);
             if (length < 0 || length > (long) size * RATIO_MAX) {
                 throw new Malformed("snappy block of " + size + " bytes claims " + length);
+            }
+            // A raw block may refer to any earlier byte of itself, so it cannot be unpacked through a window.
+            if (length > pieceBytesMax) {
+                throw new TooLargeToUnpack("a snappy block", length, pieceBytesMax);
             }
             if (unpacked.capacity() < length) {
                 unpacked = ByteBuffer.allocate(length);

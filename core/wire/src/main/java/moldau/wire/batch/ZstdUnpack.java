@@ -8,9 +8,21 @@ import moldau.base.fault.Malformed;
 /// Zstd frames, one after another, of any legal form with a window of up to 128 MiB (the format's
 /// own limit for decoders). The window is touched only as bytes are written to it.
 final class ZstdUnpack implements Unpack {
+    /// A frame begins with four bytes of magic, its flags and, unless it is a single segment, its window's size.
+    private static final int AT_FLAGS = 4;
+    private static final int AT_WINDOW = 5;
+    private static final int SINGLE_SEGMENT = 0x20;
+
     private final ZstdDecompressCtx context = new ZstdDecompressCtx();
+    private final int pieceBytesMax;
     private ByteBuffer block;
     private boolean inFrame;
+    private long windowBytes;
+    private long frameBytes;
+
+    ZstdUnpack(int pieceBytesMax) {
+        this.pieceBytesMax = pieceBytesMax;
+    }
 
     @Override
     public void open(ByteBuffer block, int position, int size) {
@@ -19,7 +31,15 @@ final class ZstdUnpack implements Unpack {
         }
         this.block = block.slice(position, size);
         context.reset();
-        inFrame = true;
+        inFrame = false;
+    }
+
+    private void beginFrame() {
+        frameBytes = 0;
+        windowBytes = Long.MAX_VALUE;
+        if (block.remaining() <= AT_WINDOW || (block.get(block.position() + AT_FLAGS) & SINGLE_SEGMENT) != 0) return;
+        int descriptor = block.get(block.position() + AT_WINDOW) & 0xff;
+        windowBytes = (8L + (descriptor & 7)) << (7 + (descriptor >> 3));
     }
 
     @Override
@@ -28,6 +48,9 @@ final class ZstdUnpack implements Unpack {
         while (into.position() == before) {
             if (!inFrame && !block.hasRemaining()) {
                 return false;
+            }
+            if (!inFrame) {
+                beginFrame();
             }
             int taken = block.position();
             try {
@@ -38,6 +61,10 @@ final class ZstdUnpack implements Unpack {
             if (inFrame && block.position() == taken && into.position() == before) {
                 throw new Malformed("zstd data is truncated");
             }
+        }
+        frameBytes += into.position() - before;
+        if (Math.min(frameBytes, windowBytes) > pieceBytesMax) {
+            throw new TooLargeToUnpack("the window of a zstd frame", frameBytes, pieceBytesMax);
         }
         return true;
     }

@@ -102,7 +102,7 @@ class BombTest {
     @Test
     void aSnappyBlockCannotClaimMoreThanItsBytesCouldHold() {
         byte[] huge = {(byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0x07, 0, 0};
-        Unpack unpack = Codec.SNAPPY.unpack(2);
+        Unpack unpack = Codec.SNAPPY.unpack(2, Integer.MAX_VALUE);
         unpack.open(ByteBuffer.wrap(huge), 0, huge.length);
 
         assertThrows(Malformed.class, () -> unpack.read(ByteBuffer.allocate(100)));

@@ -110,7 +110,7 @@ public final class ShareGroupSettings {
     public static final Setting<Long> MOLDAU_SHARE_MEMORY_BYTES =
             TABLE.add(ofLong("moldau.share.memory.bytes").atLeast(1).internal()
                     .note("Heap that all share groups together may use to keep track of waiting records. "
-                            + "The default is a quarter of the heap."));
+                            + "The default is an eighth of the heap."));
     public static final Setting<Integer> SHARE_COORDINATOR_APPEND_LINGER_MS =
             TABLE.add(ofInt("share.coordinator.append.linger.ms", -1).atLeast(-1)
                     .note("How long a share coordinator gathers records before it writes them; "

@@ -1,0 +1,22 @@
+package moldau.base;
+
+import java.util.List;
+
+/// The shares of a node's heap that its clients are charged to.
+///
+/// @param responses see [MemoryBudget#responseBytes]
+/// @param sessions see [MemoryBudget#sessionBytes]
+public record MemoryShares(MemoryShare responses, MemoryShare sessions) {
+    public static MemoryShares of(MemoryBudget budget) {
+        return new MemoryShares(new MemoryShare("responses", budget.responseBytes()),
+                new MemoryShare("sessions", budget.sessionBytes()));
+    }
+
+    /// All that is charged to the node now: these shares, and its pooled buffers.
+    ///
+    /// @param loop any loop of the node, since all charge their buffers to the same budgets
+    public List<MemoryUse> use(Loop loop) {
+        return List.of(loop.buffers().budget().use("connections"),
+                loop.replicationBuffers().budget().use("replication"), responses.use(), sessions.use());
+    }
+}

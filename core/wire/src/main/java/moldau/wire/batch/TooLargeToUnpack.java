@@ -1,0 +1,14 @@
+package moldau.wire.batch;
+
+import moldau.base.fault.Malformed;
+
+/// A batch may be sound, but reading it would take more memory in one piece than its reader has.
+public final class TooLargeToUnpack extends Malformed {
+    private static final long serialVersionUID = 1;
+
+    /// @param what such as "a record"
+    TooLargeToUnpack(String what, long bytes, int bytesMax) {
+        super(what + " takes " + bytes + " bytes when decompressed, but this node's heap allows " + bytesMax
+                + "; send smaller records and batches, or raise the heap");
+    }
+}
