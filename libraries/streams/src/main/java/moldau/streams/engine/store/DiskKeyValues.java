@@ -2,53 +2,42 @@ package moldau.streams.engine.store;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import moldau.client.TopicPartition;
 import moldau.client.common.serialization.Serializer;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.processor.BatchingStateRestoreCallback;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
-import moldau.streams.query.Position;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.KeyValueStore;
 
 /// Bytes to bytes, on disk, in `<task>/rocksdb/<store>`.
-final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, ManagedStore {
-    private final String name;
-    private final ValueLayout layout;
-    private final StorePosition progress = new StorePosition();
-    private StoreContext context;
+final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingStore {
+    private final DiskSingle database;
+    private final DiskLifecycle lifecycle;
     private DiskBase base;
-    private volatile boolean open;
 
     DiskKeyValues(String name, ValueLayout layout) {
-        this.name = name;
-        this.layout = layout;
+        this.database = new DiskSingle(name);
+        this.lifecycle = new DiskLifecycle(name, database, root -> DiskValues.of(layout, root));
     }
 
     @Override
-    public String name() {
-        return name;
+    public StateStore lifecycle() {
+        return lifecycle;
     }
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
-        this.context = context instanceof StoreContext own ? own : null;
-        base = DiskSingle.open(context, name, DiskValues.of(layout, root), progress, this::isOpen);
-        open = true;
+        lifecycle.init(context, root);
+        base = database.base();
         context.register(root, (BatchingStateRestoreCallback) base::fill);
-    }
-
-    private void advance() {
-        if (context != null) context.advance(progress);
     }
 
     @Override
     public void put(Bytes key, byte[] value) {
         base.put(key.get(), value);
-        advance();
+        lifecycle.advance();
     }
 
     @Override
@@ -61,7 +50,7 @@ final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, ManagedStore 
     @Override
     public void putAll(List<KeyValue<Bytes, byte[]>> entries) {
         for (KeyValue<Bytes, byte[]> entry : entries) base.put(entry.key.get(), entry.value);
-        advance();
+        lifecycle.advance();
     }
 
     @Override
@@ -117,57 +106,5 @@ final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, ManagedStore 
     @Override
     public long approximateNumEntries() {
         return base.count();
-    }
-
-    @Override
-    public long approximateNumUncommittedBytes() {
-        return base.uncommittedBytes();
-    }
-
-    @Override
-    public void flush() {
-        base.flush();
-    }
-
-    @Override
-    public void commit(Map<TopicPartition, Long> changelogOffsets) {
-        base.commit(changelogOffsets, getPosition());
-    }
-
-    @Override
-    public Long committedOffset(TopicPartition partition) {
-        return base.committedOffset(partition);
-    }
-
-    @Override
-    public boolean managesOffsets() {
-        return true;
-    }
-
-    @Override
-    public void close() {
-        open = false;
-        if (base != null) base.close();
-    }
-
-    @Override
-    public void abandon() {
-        open = false;
-        if (base != null) base.abandon();
-    }
-
-    @Override
-    public boolean persistent() {
-        return true;
-    }
-
-    @Override
-    public boolean isOpen() {
-        return open;
-    }
-
-    @Override
-    public Position getPosition() {
-        return progress.position();
     }
 }

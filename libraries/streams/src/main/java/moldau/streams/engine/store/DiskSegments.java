@@ -29,7 +29,7 @@ import moldau.streams.state.KeyValueIterator;
 ///
 /// Each names the offset of the last commit, also if that had nothing for it. A process that ends between two of them
 /// leaves some a commit ahead, and the store goes on from the least offset: the same entries are put once more.
-final class DiskSegments implements StoreFiles {
+final class DiskSegments implements DiskDatabases {
     private final String name;
     private final long retentionMs;
     private final long segmentMs;
@@ -60,10 +60,10 @@ final class DiskSegments implements StoreFiles {
         this.segmentMs = segmentMs;
     }
 
-    void open(StateStoreContext context, DiskValues values) {
+    @Override
+    public void open(StateStoreContext context, DiskValues values) {
         this.values = values;
         this.context = context;
-        progress.follow(context, name);
         meters = new DiskMeters(context, name, segments::values);
         directory = new File(context.stateDir(), name);
         StoreRecovery recovery = StoreRecovery.of(context);
@@ -162,13 +162,14 @@ final class DiskSegments implements StoreFiles {
         return new Chained<>(parts);
     }
 
-    void flush() {
+    @Override
+    public void flush() {
         for (DiskBase each : segments.values()) each.flush();
     }
 
     @Override
     public void commit(Map<TopicPartition, Long> changelogOffsets) {
-        Position position = position();
+        Position position = progress.position();
         for (DiskBase each : segments.values()) each.commit(changelogOffsets, position);
         if (!changelogOffsets.isEmpty()) offsets = Map.copyOf(changelogOffsets);
         committedMs = observedMs;
@@ -255,7 +256,8 @@ final class DiskSegments implements StoreFiles {
     }
 
     /// The largest offset that all know; null if there is no database.
-    Long committedOffset(TopicPartition changelog) {
+    @Override
+    public Long committedOffset(TopicPartition changelog) {
         Long least = null;
         for (DiskBase each : segments.values()) {
             Long offset = each.committedOffset(changelog);
@@ -265,11 +267,13 @@ final class DiskSegments implements StoreFiles {
         return least;
     }
 
-    void close() {
+    @Override
+    public void close() {
         end(DiskBase::close);
     }
 
-    void abandon() {
+    @Override
+    public void abandon() {
         end(DiskBase::abandon);
     }
 
@@ -289,11 +293,8 @@ final class DiskSegments implements StoreFiles {
         if (first != null) throw first;
     }
 
-    StorePosition progress() {
+    @Override
+    public StorePosition progress() {
         return progress;
-    }
-
-    Position position() {
-        return progress.position();
     }
 }

@@ -1,44 +1,40 @@
 package moldau.streams.engine.store;
 
 import java.util.Collections;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
-import moldau.client.TopicPartition;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.kstream.internals.SessionWindow;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
-import moldau.streams.query.Position;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.SessionStore;
 
 /// Sessions of bytes, on disk, in a database for their stretch of time: by `key, i64 end,
 /// i64 start`, or as in [TimeFirst].
-final class DiskSessions implements SessionStore<Bytes, byte[]>, ManagedStore {
+final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore {
     private final Supplied.Sessions traits;
     private final boolean byTime;
     private final DiskSegments segments;
-    private StoreContext context;
-    private volatile boolean open;
+    private final DiskLifecycle lifecycle;
 
     DiskSessions(Supplied.Sessions traits) {
         this.traits = traits;
         this.byTime = traits.order() != Supplied.Order.BY_KEY;
         this.segments = new DiskSegments(traits.name(), traits.retentionPeriod(), traits.segmentIntervalMs(), false);
+        this.lifecycle = new DiskLifecycle(traits.name(), segments,
+                root -> byTime ? DiskValues.unchanged(ValueLayout.PLAIN) : DiskValues.of(traits.layout(), root));
     }
 
     @Override
-    public String name() {
-        return traits.name();
+    public StateStore lifecycle() {
+        return lifecycle;
     }
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
-        this.context = context instanceof StoreContext own ? own : null;
-        segments.open(context, byTime ? DiskValues.unchanged(ValueLayout.PLAIN) : DiskValues.of(traits.layout(), root));
-        open = true;
+        lifecycle.init(context, root);
         context.register(root, (key, value) -> {
             DiskBase segment = segments.at(SessionKey.read(key).window().end());
             if (segment != null) put(segment, SessionKey.read(key), value);
@@ -59,9 +55,8 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, ManagedStore {
     public void put(Windowed<Bytes> sessionKey, byte[] aggregate) {
         DiskBase segment = segments.at(sessionKey.window().end());
         if (segment != null) put(segment, sessionKey, aggregate);
-        if (context == null) return;
-        if (segment == null) context.expired(name());
-        context.advance(segments.progress());
+        if (segment == null) lifecycle.expired();
+        lifecycle.advance();
     }
 
     @Override
@@ -195,57 +190,5 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, ManagedStore {
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFetch(Bytes keyFrom, Bytes keyTo) {
         return backwardFindSessions(keyFrom, keyTo, 0, Long.MAX_VALUE);
-    }
-
-    @Override
-    public long approximateNumUncommittedBytes() {
-        return segments.uncommittedBytes();
-    }
-
-    @Override
-    public void flush() {
-        segments.flush();
-    }
-
-    @Override
-    public void commit(Map<TopicPartition, Long> changelogOffsets) {
-        segments.commit(changelogOffsets);
-    }
-
-    @Override
-    public Long committedOffset(TopicPartition partition) {
-        return segments.committedOffset(partition);
-    }
-
-    @Override
-    public boolean managesOffsets() {
-        return true;
-    }
-
-    @Override
-    public void close() {
-        open = false;
-        segments.close();
-    }
-
-    @Override
-    public void abandon() {
-        open = false;
-        segments.abandon();
-    }
-
-    @Override
-    public boolean persistent() {
-        return true;
-    }
-
-    @Override
-    public boolean isOpen() {
-        return open;
-    }
-
-    @Override
-    public Position getPosition() {
-        return segments.position();
     }
 }

@@ -4,41 +4,60 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import moldau.client.TopicPartition;
 import moldau.streams.processor.StateStoreContext;
 import moldau.streams.query.Position;
 
 /// The files of a store that has one database, in `<task>/rocksdb/<store>`.
-record DiskSingle(DiskBase base, Path directory, StorePosition progress) implements StoreFiles {
-    /// @param isOpen whether the store that has the database is
-    static DiskBase open(StateStoreContext context, String name, DiskValues values, StorePosition progress,
-            BooleanSupplier isOpen) {
-        progress.follow(context, name);
-        File directory = new File(new File(context.stateDir(), "rocksdb"), name);
-        AtomicReference<DiskBase> shown = new AtomicReference<>();
-        DiskMeters meters =
-                new DiskMeters(context, name, () -> isOpen.getAsBoolean() ? List.of(shown.get()) : List.of());
+final class DiskSingle implements DiskDatabases {
+    private final String name;
+    private final StorePosition progress = new StorePosition();
+    private File directory;
+    /// Null until it has been opened.
+    private DiskBase base;
+    private volatile boolean isOpen;
+
+    DiskSingle(String name) {
+        this.name = name;
+    }
+
+    @Override
+    public void open(StateStoreContext context, DiskValues values) {
+        directory = new File(new File(context.stateDir(), "rocksdb"), name);
+        DiskMeters meters = new DiskMeters(context, name, () -> isOpen ? List.of(base) : List.of());
         StoreRecovery recovery = StoreRecovery.of(context);
         DiskErrors errors = new DiskErrors(name, directory, recovery);
         Supplier<DiskBase> opening = () -> new DiskBase(errors, directory, values, context.appConfigs(), meters);
-        DiskBase base = DiskRules.openChecked(directory, recovery, errors, opening);
+        DiskBase opened = DiskRules.openChecked(directory, recovery, errors, opening);
         try {
-            if (DiskRules.mustBeWiped(context, base)) {
-                base.destroy();
-                base = opening.get();
+            if (DiskRules.mustBeWiped(context, opened)) {
+                opened.destroy();
+                opened = opening.get();
             }
-            shown.set(base);
-            progress.merge(base.position());
+            progress.merge(opened.position());
             progress.committed(progress.position());
-            DiskRules.begin(context, base, Map.of());
+            DiskRules.begin(context, opened, Map.of());
         } catch (RuntimeException failure) {
-            throw DiskRules.abandoned(base, failure);
+            throw DiskRules.abandoned(opened, failure);
         }
-        if (context instanceof StoreContext own) own.keeps(new DiskSingle(base, directory.toPath(), progress));
+        base = opened;
+        isOpen = true;
+        if (context instanceof StoreContext own) own.keeps(this);
+    }
+
+    DiskBase base() {
         return base;
+    }
+
+    @Override
+    public StorePosition progress() {
+        return progress;
+    }
+
+    @Override
+    public Path directory() {
+        return directory.toPath();
     }
 
     @Override
@@ -81,5 +100,27 @@ record DiskSingle(DiskBase base, Path directory, StorePosition progress) impleme
     @Override
     public void snapshot(Path to) {
         base.snapshot(to);
+    }
+
+    @Override
+    public void flush() {
+        base.flush();
+    }
+
+    @Override
+    public Long committedOffset(TopicPartition changelog) {
+        return base.committedOffset(changelog);
+    }
+
+    @Override
+    public void close() {
+        isOpen = false;
+        if (base != null) base.close();
+    }
+
+    @Override
+    public void abandon() {
+        isOpen = false;
+        if (base != null) base.abandon();
     }
 }

@@ -9,12 +9,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
-import moldau.client.TopicPartition;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
-import moldau.streams.query.Position;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.VersionedBytesStore;
 import moldau.streams.state.VersionedKeyValueStore;
@@ -23,37 +21,35 @@ import moldau.streams.state.VersionedRecord;
 /// What keys were over time, on disk, in `<task>/rocksdb/<store>`. The latest version of a key is
 /// `i64 -1, key` -> `i64 begin, value`; older ones are in a [VersionRow] for the stretch of time in which
 /// they ended: `i64 end / interval, key`.
-final class DiskVersions implements VersionedBytesStore, ManagedStore {
+final class DiskVersions implements VersionedBytesStore, DelegatingStore {
     private static final long LATEST = -1;
 
-    private final String name;
     private final long historyMs;
     private final long segmentMs;
-    private final StorePosition progress = new StorePosition();
+    private final DiskSingle database;
     /// Stretches of time that have rows.
     private final ConcurrentSkipListSet<Long> segments = new ConcurrentSkipListSet<>();
-    private StoreContext context;
+    private final DiskLifecycle lifecycle;
     private DiskBase base;
     private volatile long observedMs = -1;
-    private volatile boolean open;
 
     DiskVersions(String name, long historyMs, long segmentMs) {
-        this.name = name;
         this.historyMs = historyMs;
         this.segmentMs = segmentMs;
+        this.database = new DiskSingle(name);
+        this.lifecycle = new DiskLifecycle(name, database, _ -> DiskValues.unchanged(ValueLayout.PLAIN));
     }
 
     @Override
-    public String name() {
-        return name;
+    public StateStore lifecycle() {
+        return lifecycle;
     }
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
-        this.context = context instanceof StoreContext own ? own : null;
-        base = DiskSingle.open(context, name, DiskValues.unchanged(ValueLayout.PLAIN), progress, this::isOpen);
+        lifecycle.init(context, root);
+        base = database.base();
         findSegments();
-        open = true;
         context.register(root, (RestoresRecords) (key, value, timestampMs, _) ->
                 put(Bytes.wrap(key), value, timestampMs));
     }
@@ -90,9 +86,9 @@ final class DiskVersions implements VersionedBytesStore, ManagedStore {
 
     @Override
     public long put(Bytes key, byte[] value, long timestamp) {
-        if (context != null) context.advance(progress);
+        lifecycle.advance();
         if (timestamp < observedMs - historyMs) {
-            if (context != null) context.expired(name);
+            lifecycle.expired();
             return VersionedKeyValueStore.PUT_RETURN_CODE_NOT_PUT;
         }
         if (timestamp > observedMs) {
@@ -289,57 +285,5 @@ final class DiskVersions implements VersionedBytesStore, ManagedStore {
     @Override
     public long approximateNumEntries() {
         return base.count();
-    }
-
-    @Override
-    public long approximateNumUncommittedBytes() {
-        return base.uncommittedBytes();
-    }
-
-    @Override
-    public void flush() {
-        base.flush();
-    }
-
-    @Override
-    public void commit(Map<TopicPartition, Long> changelogOffsets) {
-        base.commit(changelogOffsets, getPosition());
-    }
-
-    @Override
-    public Long committedOffset(TopicPartition partition) {
-        return base.committedOffset(partition);
-    }
-
-    @Override
-    public boolean managesOffsets() {
-        return true;
-    }
-
-    @Override
-    public void close() {
-        open = false;
-        if (base != null) base.close();
-    }
-
-    @Override
-    public void abandon() {
-        open = false;
-        if (base != null) base.abandon();
-    }
-
-    @Override
-    public boolean persistent() {
-        return true;
-    }
-
-    @Override
-    public boolean isOpen() {
-        return open;
-    }
-
-    @Override
-    public Position getPosition() {
-        return progress.position();
     }
 }

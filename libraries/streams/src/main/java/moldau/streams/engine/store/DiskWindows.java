@@ -1,32 +1,30 @@
 package moldau.streams.engine.store;
 
 import java.util.Collections;
-import java.util.Map;
 import java.util.Objects;
-import moldau.client.TopicPartition;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
-import moldau.streams.query.Position;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.WindowStore;
 import moldau.streams.state.WindowStoreIterator;
 
 /// Windows of bytes, on disk, in a database for their stretch of time: by `key, i64 start,
 /// i32 counter`, or as in [TimeFirst].
-final class DiskWindows implements WindowStore<Bytes, byte[]>, ManagedStore {
+final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
     private final Supplied.Windows traits;
     private final boolean byTime;
     private final DiskSegments segments;
-    private StoreContext context;
+    private final DiskLifecycle lifecycle;
     private int counter;
-    private volatile boolean open;
 
     DiskWindows(Supplied.Windows traits) {
         this.traits = traits;
         this.byTime = traits.order() != Supplied.Order.BY_KEY;
         this.segments = new DiskSegments(traits.name(), traits.retentionPeriod(), traits.segmentIntervalMs(), byTime);
+        this.lifecycle = new DiskLifecycle(traits.name(), segments,
+                root -> byTime ? DiskValues.unchanged(ValueLayout.PLAIN) : DiskValues.of(traits.layout(), root));
     }
 
     /// Whether its supplier makes stores without timestamps.
@@ -35,15 +33,13 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, ManagedStore {
     }
 
     @Override
-    public String name() {
-        return traits.name();
+    public StateStore lifecycle() {
+        return lifecycle;
     }
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
-        this.context = context instanceof StoreContext own ? own : null;
-        segments.open(context, byTime ? DiskValues.unchanged(ValueLayout.PLAIN) : DiskValues.of(traits.layout(), root));
-        open = true;
+        lifecycle.init(context, root);
         context.register(root, (key, value) -> {
             DiskBase segment = segments.at(WindowKey.start(key));
             if (segment != null) put(segment, Bytes.wrap(key), value);
@@ -69,12 +65,12 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, ManagedStore {
         if (value == null && traits.retainDuplicates()) return;
         DiskBase segment = segments.at(windowStartTimestamp);
         if (segment == null) {
-            if (context != null) context.expired(name());
+            lifecycle.expired();
         } else {
             if (traits.retainDuplicates()) counter = counter + 1 & Integer.MAX_VALUE;
             put(segment, WindowKey.of(key, windowStartTimestamp, counter), value);
         }
-        if (context != null) context.advance(segments.progress());
+        lifecycle.advance();
     }
 
     /// A time after which it has nothing.
@@ -192,57 +188,5 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, ManagedStore {
     private Windowed<Bytes> byKey(Bytes logged) {
         return WindowKey.windowed(WindowKey.key(logged.get()), WindowKey.start(logged.get()),
                 traits.windowSize());
-    }
-
-    @Override
-    public long approximateNumUncommittedBytes() {
-        return segments.uncommittedBytes();
-    }
-
-    @Override
-    public void flush() {
-        segments.flush();
-    }
-
-    @Override
-    public void commit(Map<TopicPartition, Long> changelogOffsets) {
-        segments.commit(changelogOffsets);
-    }
-
-    @Override
-    public Long committedOffset(TopicPartition partition) {
-        return segments.committedOffset(partition);
-    }
-
-    @Override
-    public boolean managesOffsets() {
-        return true;
-    }
-
-    @Override
-    public void close() {
-        open = false;
-        segments.close();
-    }
-
-    @Override
-    public void abandon() {
-        open = false;
-        segments.abandon();
-    }
-
-    @Override
-    public boolean persistent() {
-        return true;
-    }
-
-    @Override
-    public boolean isOpen() {
-        return open;
-    }
-
-    @Override
-    public Position getPosition() {
-        return segments.position();
     }
 }

@@ -2,9 +2,7 @@ package moldau.streams.engine.store;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
-import moldau.client.TopicPartition;
 import moldau.client.common.serialization.Serializer;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
@@ -16,21 +14,18 @@ import moldau.streams.state.KeyValueStore;
 
 /// Holds changes back if there is a cache, writes them to the changelog if there is one, and then
 /// to the store below.
-final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
+final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, KeptLifecycle.Store {
     private final KeyValueStore<Bytes, byte[]> inner;
     private final ValueLayout layout;
-    private final boolean caching;
     private final boolean logging;
-    private StoreContext context;
-    private CachedEntries held;
-    private CacheListener<Bytes, byte[]> leaving;
-    private boolean oldWanted;
+    private final KeptLifecycle lifecycle;
 
     KeptKeyValues(KeyValueStore<Bytes, byte[]> inner, ValueLayout layout, StoreBuild<?> build) {
         this.inner = inner;
         this.layout = layout;
-        this.caching = build.caching();
         this.logging = build.loggingEnabled();
+        this.lifecycle = new KeptLifecycle(inner, layout, build.caching() ? CachedEntries.Keyed.PLAIN : null,
+                this::drained);
     }
 
     @Override
@@ -40,39 +35,26 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
-        this.context = (StoreContext) context;
-        if (caching) {
-            held = new CachedEntries(this.context, name(), CachedEntries.Keyed.PLAIN, this::drained,
-                    () -> Long.MAX_VALUE);
-        }
-        inner.init(context, root);
+        lifecycle.init(context, root);
         if (logging && inner instanceof RecentKeyValues recent) {
             recent.onForgotten(key -> log(key, null));
         }
     }
 
-    /// @return false without a cache
-    boolean listenToBytes(CacheListener<Bytes, byte[]> listener, boolean withOldValues) {
-        if (!caching) return false;
-        leaving = listener;
-        oldWanted = withOldValues;
-        return true;
+    @Override
+    public KeptLifecycle lifecycle() {
+        return lifecycle;
+    }
+
+    private CachedEntries held() {
+        return lifecycle.held();
     }
 
     private void drained(Bytes key, byte[] value, RecordContext origin, CachedEntries.Below below) {
-        RecordContext before = context.origin();
-        context.origin(origin);
-        try {
-            boolean oldNeeded = leaving != null && (value == null || oldWanted) && below != CachedEntries.Below.ABSENT;
-            byte[] old = oldNeeded ? inner.get(key) : null;
-            // Made and deleted since the last time: nobody below has heard of the key.
-            if (leaving != null && value == null && old == null) return;
-            write(key, value);
-            if (leaving != null) leaving.flushed(key, value, oldWanted ? old : null,
-                    layout.timestamp(value, origin.timestamp()), origin.headers());
-        } finally {
-            context.origin(before);
-        }
+        byte[] old = lifecycle.needsOld(value, below) ? inner.get(key) : null;
+        if (lifecycle.cancelsOut(value, old)) return;
+        write(key, value);
+        lifecycle.forward(key, value, old, origin);
     }
 
     private void write(Bytes key, byte[] value) {
@@ -82,14 +64,14 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
 
     private void log(Bytes key, byte[] stored) {
         if (!logging) return;
-        context.log(name(), key.get(), layout.value(stored), layout.timestamp(stored, context.timestamp()),
-                layout.logged(stored, context));
+        StoreContext context = lifecycle.context();
+        lifecycle.log(key.get(), stored, layout.timestamp(stored, context.timestamp()), layout.logged(stored, context));
     }
 
     @Override
     public void put(Bytes key, byte[] value) {
-        if (held == null) write(key, value);
-        else held.put(key, value, context.origin(), CachedEntries.Below.UNKNOWN);
+        if (held() == null) write(key, value);
+        else held().put(key, value, lifecycle.context().origin(), CachedEntries.Below.UNKNOWN);
     }
 
     @Override
@@ -106,7 +88,7 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
 
     @Override
     public byte[] delete(Bytes key) {
-        if (held == null) {
+        if (held() == null) {
             byte[] before = inner.delete(key);
             log(key, null);
             return before;
@@ -118,11 +100,13 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
 
     @Override
     public byte[] get(Bytes key) {
-        if (held == null) return inner.get(key);
-        byte[] value = held.read(key);
+        if (held() == null) return inner.get(key);
+        byte[] value = held().read(key);
         if (value != CachedEntries.UNKNOWN) return value;
         value = inner.get(key);
-        if (inner instanceof DiskKeyValues && context.isAtWork() && held.takesCopies()) held.copy(key, value);
+        if (inner instanceof DiskKeyValues && lifecycle.context().isAtWork() && held().takesCopies()) {
+            held().copy(key, value);
+        }
         return value;
     }
 
@@ -156,8 +140,8 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
 
     private KeyValueIterator<Bytes, byte[]> merged(Supplier<KeyValueIterator<Bytes, byte[]>> stored,
             Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
-        if (held == null || from != null && to != null && from.compareTo(to) > 0) return stored.get();
-        CachedEntries.InOrder above = held.range(from, to, toIncluded, backwards);
+        if (held() == null || from != null && to != null && from.compareTo(to) > 0) return stored.get();
+        CachedEntries.InOrder above = held().range(from, to, toIncluded, backwards);
         return new Merged<>(stored.get(), above, backwards ? Comparator.reverseOrder() : Comparator.naturalOrder(),
                 above::close);
     }
@@ -165,33 +149,5 @@ final class KeptKeyValues implements KeyValueStore<Bytes, byte[]>, Layer {
     @Override
     public long approximateNumEntries() {
         return inner.approximateNumEntries();
-    }
-
-    @Override
-    public boolean release() {
-        return held != null && held.flush();
-    }
-
-    @Override
-    public void forget() {
-        if (held != null) held.clear();
-    }
-
-    @Override
-    public void flush() {
-        release();
-        inner.flush();
-    }
-
-    @Override
-    public void commit(Map<TopicPartition, Long> changelogOffsets) {
-        release();
-        inner.commit(changelogOffsets);
-    }
-
-    @Override
-    public void close() {
-        forget();
-        inner.close();
     }
 }

@@ -3,41 +3,34 @@ package moldau.streams.engine.store;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import moldau.client.TopicPartition;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.kstream.internals.SessionWindow;
 import moldau.streams.processor.RecordContext;
-import moldau.streams.processor.StateStore;
-import moldau.streams.processor.StateStoreContext;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.SessionBytesStoreSupplier;
 import moldau.streams.state.SessionStore;
 
 /// Holds changes back if there is a cache, writes them to the changelog if there is one, and then
 /// to the store below.
-final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
+final class KeptSessions implements SessionStore<Bytes, byte[]>, KeptLifecycle.Store {
     private final SessionStore<Bytes, byte[]> inner;
     private final ValueLayout layout;
     private final SessionBytesStoreSupplier traits;
-    private final boolean caching;
     private final boolean logging;
-    private StoreContext context;
-    private CachedEntries held;
-    private CacheListener<Bytes, byte[]> leaving;
-    private boolean oldWanted;
+    private final KeptLifecycle lifecycle;
 
     KeptSessions(SessionStore<Bytes, byte[]> inner, ValueLayout layout,
             SessionBytesStoreSupplier traits, StoreBuild<?> build) {
         this.inner = inner;
         this.layout = layout;
         this.traits = traits;
-        this.caching = build.caching();
         this.logging = build.loggingEnabled();
+        this.lifecycle = new KeptLifecycle(inner, layout, build.caching() ? CachedEntries.Keyed.SESSIONS : null,
+                this::drained);
     }
 
     @Override
@@ -46,63 +39,41 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     }
 
     @Override
-    public void init(StateStoreContext context, StateStore root) {
-        this.context = (StoreContext) context;
-        if (caching) {
-            held = new CachedEntries(this.context, name(), CachedEntries.Keyed.SESSIONS, this::drained,
-                    inner instanceof DiskSessions disk ? disk::latest : () -> Long.MAX_VALUE);
-        }
-        inner.init(context, root);
+    public KeptLifecycle lifecycle() {
+        return lifecycle;
     }
 
-    /// @param listener gets keys as [SessionKey]s
-    /// @return false without a cache
-    boolean listenToBytes(CacheListener<Bytes, byte[]> listener, boolean withOldValues) {
-        if (!caching) return false;
-        leaving = listener;
-        oldWanted = withOldValues;
-        return true;
+    private CachedEntries held() {
+        return lifecycle.held();
     }
 
     private void drained(Bytes sessionKey, byte[] value, RecordContext origin, CachedEntries.Below below) {
         Windowed<Bytes> session = SessionKey.read(sessionKey.get());
-        RecordContext before = context.origin();
-        context.origin(origin);
-        try {
-            boolean isKnown = below == CachedEntries.Below.PRESENT && !oldWanted && isShown(session.window().end());
-            boolean oldNeeded = leaving != null && (value == null || oldWanted)
-                    && !isKnown && below != CachedEntries.Below.ABSENT;
-            byte[] old = oldNeeded ? inner.fetchSession(session.key(), session.window().start(),
-                    session.window().end()) : null;
-            // Made and merged since the last time: nobody below has heard of the session.
-            if (leaving != null && value == null && old == null && !isKnown) return;
-            write(session, value);
-            if (leaving != null) {
-                leaving.flushed(sessionKey, value, oldWanted ? old : null, layout.timestamp(value, origin.timestamp()),
-                        origin.headers());
-            }
-        } finally {
-            context.origin(before);
-        }
+        boolean isKnown =
+                below == CachedEntries.Below.PRESENT && !lifecycle.isOldWanted() && isShown(session.window().end());
+        byte[] old = !isKnown && lifecycle.needsOld(value, below)
+                ? inner.fetchSession(session.key(), session.window().start(), session.window().end()) : null;
+        if (!isKnown && lifecycle.cancelsOut(value, old)) return;
+        write(session, value);
+        lifecycle.forward(sessionKey, value, old, origin);
     }
 
     private void write(Windowed<Bytes> session, byte[] value) {
         inner.put(session, value);
-        if (logging) {
-            context.log(name(), SessionKey.of(session).get(), layout.value(value),
-                    context.timestamp(), layout.logged(value, context));
-        }
+        if (!logging) return;
+        StoreContext context = lifecycle.context();
+        lifecycle.log(SessionKey.of(session).get(), value, context.timestamp(), layout.logged(value, context));
     }
 
     @Override
     public void put(Windowed<Bytes> sessionKey, byte[] aggregate) {
-        if (held == null) {
+        if (held() == null) {
             write(sessionKey, aggregate);
             return;
         }
         Bytes key = SessionKey.of(sessionKey);
-        if (aggregate == null && leaving != null && held.drop(key)) return;
-        held.put(key, aggregate, context.origin(),
+        if (aggregate == null && lifecycle.hasListener() && held().drop(key)) return;
+        held().put(key, aggregate, lifecycle.context().origin(),
                 isAbsentBelow(sessionKey) ? CachedEntries.Below.ABSENT : CachedEntries.Below.UNKNOWN);
     }
 
@@ -113,7 +84,8 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
         if (inner instanceof MemorySessions) {
             return inner.fetchSession(session.key(), session.window().start(), end) == null;
         }
-        return inner instanceof DiskSessions && (held.hasAllFrom(end) || areAll(held.sessions(session.key()), end));
+        return inner instanceof DiskSessions
+                && (held().hasAllFrom(end) || areAll(held().sessions(session.key()), end));
     }
 
     /// Whether these, of one key, have the note that they are all that end then or later.
@@ -133,22 +105,22 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
         try (var below = inner.findSessions(key, earliestEnd, Long.MAX_VALUE)) {
             while (below.hasNext()) {
                 KeyValue<Windowed<Bytes>, byte[]> each = below.next();
-                held.copy(SessionKey.of(each.key), each.value);
+                held().copy(SessionKey.of(each.key), each.value);
             }
         }
         byte[] from = new byte[Long.BYTES];
         Longs.put(from, 0, earliestEnd);
-        held.copy(Bytes.wrap(SessionKey.ofAll(key.get(), key.get().length)), from);
+        held().copy(Bytes.wrap(SessionKey.ofAll(key.get(), key.get().length)), from);
     }
 
     /// The sessions of a key, from the cache alone; null if it cannot have them all.
     private KeyValueIterator<Windowed<Bytes>, byte[]> cached(DiskSessions disk, Bytes key, long earliestEnd,
             long latestStart) {
-        List<CachedEntries.Session> sessions = held.sessions(key);
-        if (!held.answersFrom(Math.max(0, earliestEnd)) && !areAll(sessions, earliestEnd)) {
-            if (!held.takesCopies()) return null;
+        List<CachedEntries.Session> sessions = held().sessions(key);
+        if (!held().answersFrom(Math.max(0, earliestEnd)) && !areAll(sessions, earliestEnd)) {
+            if (!held().takesCopies()) return null;
             copy(key, earliestEnd);
-            sessions = held.sessions(key);
+            sessions = held().sessions(key);
         }
         List<KeyValue<Windowed<Bytes>, byte[]>> found = new ArrayList<>(sessions.size());
         for (CachedEntries.Session each : sessions) {
@@ -166,8 +138,8 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
 
     @Override
     public byte[] fetchSession(Bytes key, long sessionStartTime, long sessionEndTime) {
-        if (held != null) {
-            byte[] value = held.read(SessionKey.of(
+        if (held() != null) {
+            byte[] value = held().read(SessionKey.of(
                     new Windowed<>(key, new SessionWindow(sessionStartTime, sessionEndTime))));
             if (value != CachedEntries.UNKNOWN) return value;
         }
@@ -177,7 +149,7 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> findSessions(
             Bytes key, long earliestSessionEndTime, long latestSessionStartTime) {
-        if (held != null && inner instanceof DiskSessions disk && context.isAtWork()) {
+        if (held() != null && inner instanceof DiskSessions disk && lifecycle.context().isAtWork()) {
             var found = cached(disk, key, earliestSessionEndTime, latestSessionStartTime);
             if (found != null) return found;
         }
@@ -256,9 +228,9 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     private KeyValueIterator<Windowed<Bytes>, byte[]> one(
             Supplier<KeyValueIterator<Windowed<Bytes>, byte[]>> stored, Bytes key, long earliestEnd,
             long latestStart, boolean backwards) {
-        if (held == null) return stored.get();
+        if (held() == null) return stored.get();
         List<KeyValue<Windowed<Bytes>, byte[]>> above = new ArrayList<>();
-        for (CachedEntries.Session each : held.sessions(key)) {
+        for (CachedEntries.Session each : held().sessions(key)) {
             if (each.isCopy() || each.end() < earliestEnd || each.start() > latestStart) continue;
             above.add(new KeyValue<>(new Windowed<>(key, new SessionWindow(each.start(), each.end())), each.value()));
         }
@@ -268,9 +240,9 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
     private KeyValueIterator<Windowed<Bytes>, byte[]> merged(
             Supplier<KeyValueIterator<Windowed<Bytes>, byte[]>> stored,
             Predicate<Windowed<Bytes>> wanted, Comparator<Windowed<Bytes>> order) {
-        if (held == null) return stored.get();
+        if (held() == null) return stored.get();
         List<KeyValue<Windowed<Bytes>, byte[]>> above = new ArrayList<>();
-        for (KeyValue<byte[], byte[]> each : held.changes(key -> wanted.test(SessionKey.read(key)))) {
+        for (KeyValue<byte[], byte[]> each : held().changes(key -> wanted.test(SessionKey.read(key)))) {
             above.add(new KeyValue<>(SessionKey.read(each.key), each.value));
         }
         return merged(stored, above, order);
@@ -287,33 +259,5 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, Layer {
         if (above.isEmpty()) return stored.get();
         above.sort(Comparator.comparing(entry -> entry.key, order));
         return new Merged<>(stored.get(), above.iterator(), order);
-    }
-
-    @Override
-    public boolean release() {
-        return held != null && held.flush();
-    }
-
-    @Override
-    public void forget() {
-        if (held != null) held.clear();
-    }
-
-    @Override
-    public void flush() {
-        release();
-        inner.flush();
-    }
-
-    @Override
-    public void commit(Map<TopicPartition, Long> changelogOffsets) {
-        release();
-        inner.commit(changelogOffsets);
-    }
-
-    @Override
-    public void close() {
-        forget();
-        inner.close();
     }
 }

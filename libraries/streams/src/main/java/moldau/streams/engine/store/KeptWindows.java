@@ -3,15 +3,11 @@ package moldau.streams.engine.store;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
-import moldau.client.TopicPartition;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.processor.RecordContext;
-import moldau.streams.processor.StateStore;
-import moldau.streams.processor.StateStoreContext;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.WindowBytesStoreSupplier;
 import moldau.streams.state.WindowStore;
@@ -19,16 +15,12 @@ import moldau.streams.state.WindowStoreIterator;
 
 /// Holds changes back if there is a cache, writes them to the changelog if there is one, and then
 /// to the store below.
-final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
+final class KeptWindows implements WindowStore<Bytes, byte[]>, KeptLifecycle.Store {
     private final WindowStore<Bytes, byte[]> inner;
     private final ValueLayout layout;
     private final WindowBytesStoreSupplier traits;
-    private final boolean caching;
     private final boolean logging;
-    private StoreContext context;
-    private CachedEntries held;
-    private CacheListener<Bytes, byte[]> leaving;
-    private boolean oldWanted;
+    private final KeptLifecycle lifecycle;
     private int counter;
 
     KeptWindows(WindowStore<Bytes, byte[]> inner, ValueLayout layout, WindowBytesStoreSupplier traits,
@@ -36,9 +28,10 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
         this.inner = inner;
         this.layout = layout;
         this.traits = traits;
-        // Entries that never replace each other gain nothing from waiting.
-        this.caching = build.caching() && !traits.retainDuplicates();
         this.logging = build.loggingEnabled();
+        // Entries that never replace each other gain nothing from waiting.
+        boolean caching = build.caching() && !traits.retainDuplicates();
+        this.lifecycle = new KeptLifecycle(inner, layout, caching ? CachedEntries.Keyed.WINDOWS : null, this::drained);
     }
 
     @Override
@@ -47,42 +40,21 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
     }
 
     @Override
-    public void init(StateStoreContext context, StateStore root) {
-        this.context = (StoreContext) context;
-        if (caching) {
-            held = new CachedEntries(this.context, name(), CachedEntries.Keyed.WINDOWS, this::drained,
-                    inner instanceof DiskWindows disk ? disk::latest : () -> Long.MAX_VALUE);
-        }
-        inner.init(context, root);
+    public KeptLifecycle lifecycle() {
+        return lifecycle;
     }
 
-    /// @param listener gets keys as [WindowKey]s
-    /// @return false without a cache
-    boolean listenToBytes(CacheListener<Bytes, byte[]> listener, boolean withOldValues) {
-        if (!caching) return false;
-        leaving = listener;
-        oldWanted = withOldValues;
-        return true;
+    private CachedEntries held() {
+        return lifecycle.held();
     }
 
     private void drained(Bytes windowKey, byte[] value, RecordContext origin, CachedEntries.Below below) {
         Bytes key = WindowKey.key(windowKey.get());
         long start = WindowKey.start(windowKey.get());
-        RecordContext before = context.origin();
-        context.origin(origin);
-        try {
-            boolean oldNeeded = leaving != null && (value == null || oldWanted);
-            byte[] old = oldNeeded ? inner.fetch(key, start) : null;
-            // Made and deleted since the last time: nobody below has heard of the window.
-            if (leaving != null && value == null && old == null) return;
-            write(key, value, start);
-            if (leaving != null) {
-                leaving.flushed(windowKey, value, oldWanted ? old : null, layout.timestamp(value, origin.timestamp()),
-                        origin.headers());
-            }
-        } finally {
-            context.origin(before);
-        }
+        byte[] old = lifecycle.needsOld(value, below) ? inner.fetch(key, start) : null;
+        if (lifecycle.cancelsOut(value, old)) return;
+        write(key, value, start);
+        lifecycle.forward(windowKey, value, old, origin);
     }
 
     private void write(Bytes key, byte[] value, long start) {
@@ -92,23 +64,25 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
         byte[] windowKey = WindowKey.of(key, start, counter).get();
         // The records of a join come back from the changelog with the headers that they had.
         boolean isRecord = traits.retainDuplicates() && value != null && !layout.hasHeaders();
-        context.log(name(), windowKey, layout.value(value), layout.timestamp(value, context.timestamp()),
+        StoreContext context = lifecycle.context();
+        lifecycle.log(windowKey, value, layout.timestamp(value, context.timestamp()),
                 isRecord ? context.headers() : layout.logged(value, context));
     }
 
     @Override
     public void put(Bytes key, byte[] value, long windowStartTimestamp) {
-        if (held == null) {
+        if (held() == null) {
             write(key, value, windowStartTimestamp);
         } else {
-            held.put(WindowKey.of(key, windowStartTimestamp, 0), value, context.origin(), CachedEntries.Below.UNKNOWN);
+            held().put(WindowKey.of(key, windowStartTimestamp, 0), value, lifecycle.context().origin(),
+                    CachedEntries.Below.UNKNOWN);
         }
     }
 
     @Override
     public byte[] fetch(Bytes key, long time) {
-        if (held == null) return inner.fetch(key, time);
-        byte[] value = held.read(WindowKey.of(key, time, 0));
+        if (held() == null) return inner.fetch(key, time);
+        byte[] value = held().read(WindowKey.of(key, time, 0));
         return value != CachedEntries.UNKNOWN ? value : inner.fetch(key, time);
     }
 
@@ -125,9 +99,9 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
     /// The cache is read first, here and below: a change that goes on meanwhile is in the store by then.
     private WindowStoreIterator<byte[]> merged(Supplier<WindowStoreIterator<byte[]>> stored, Bytes key,
             long timeFrom, long timeTo, boolean backwards) {
-        if (held == null || timeTo < timeFrom) return stored.get();
+        if (held() == null || timeTo < timeFrom) return stored.get();
         List<KeyValue<Long, byte[]>> above = new ArrayList<>();
-        try (CachedEntries.InOrder range = held.range(
+        try (CachedEntries.InOrder range = held().range(
                 WindowKey.of(key, Math.max(0, timeFrom), 0), WindowKey.of(key, timeTo, 0), true, backwards)) {
             while (range.hasNext()) {
                 KeyValue<Bytes, byte[]> entry = range.next();
@@ -180,9 +154,9 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
     private KeyValueIterator<Windowed<Bytes>, byte[]> merged(
             Supplier<KeyValueIterator<Windowed<Bytes>, byte[]>> stored, Bytes keyFrom, Bytes keyTo,
             long timeFrom, long timeTo, boolean backwards) {
-        if (held == null) return stored.get();
+        if (held() == null) return stored.get();
         List<KeyValue<Windowed<Bytes>, byte[]>> above = new ArrayList<>();
-        for (KeyValue<byte[], byte[]> entry : held.changes(
+        for (KeyValue<byte[], byte[]> entry : held().changes(
                 each -> WindowKey.start(each) >= timeFrom && WindowKey.start(each) <= timeTo)) {
             Bytes key = WindowKey.key(entry.key);
             if ((keyFrom == null || key.compareTo(keyFrom) >= 0) && (keyTo == null || key.compareTo(keyTo) <= 0)) {
@@ -196,33 +170,5 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, Layer {
         if (backwards) order = order.reversed();
         above.sort(Comparator.comparing(entry -> entry.key, order));
         return new Merged<>(stored.get(), above.iterator(), order);
-    }
-
-    @Override
-    public boolean release() {
-        return held != null && held.flush();
-    }
-
-    @Override
-    public void forget() {
-        if (held != null) held.clear();
-    }
-
-    @Override
-    public void flush() {
-        release();
-        inner.flush();
-    }
-
-    @Override
-    public void commit(Map<TopicPartition, Long> changelogOffsets) {
-        release();
-        inner.commit(changelogOffsets);
-    }
-
-    @Override
-    public void close() {
-        forget();
-        inner.close();
     }
 }

@@ -31,13 +31,7 @@ public final class Meaning<K, V> {
     /// @param store that is open
     /// @return null if the library did not make it
     public static Meaning<?, ?> of(StateStore store) {
-        return switch (store) {
-            case TypedKeyValues<?, ?, ?> known -> known.meaning();
-            case TypedWindows<?, ?, ?> known -> known.meaning();
-            case TypedSessions<?, ?, ?> known -> known.meaning();
-            case TypedVersions<?, ?> known -> known.meaning();
-            default -> null;
-        };
+        return store instanceof TypedLifecycle.Store typed ? typed.lifecycle().meaning() : null;
     }
 
     /// The key that stands for a text: a number for stores of numbers, and for all others what the text

@@ -7,32 +7,26 @@ import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
-import moldau.streams.query.Position;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.KeyValueStore;
 
 /// Bytes to bytes, in memory.
-final class MemoryKeyValues implements KeyValueStore<Bytes, byte[]> {
-    private final String name;
+final class MemoryKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingStore {
     private final Index<byte[]> entries = new Index<>();
-    private final StorePosition progress = new StorePosition();
-    private StoreContext context;
-    private volatile boolean open;
+    private final MemoryLifecycle lifecycle;
 
     MemoryKeyValues(String name) {
-        this.name = name;
+        this.lifecycle = new MemoryLifecycle(name, entries::clear);
     }
 
     @Override
-    public String name() {
-        return name;
+    public StateStore lifecycle() {
+        return lifecycle;
     }
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
-        progress.follow(context, name());
-        this.context = context instanceof StoreContext own ? own : null;
-        open = true;
+        lifecycle.init(context, root);
         context.register(root, (key, value) -> set(Bytes.wrap(key), value));
     }
 
@@ -40,14 +34,10 @@ final class MemoryKeyValues implements KeyValueStore<Bytes, byte[]> {
         return value == null ? entries.remove(key) : entries.put(key, value);
     }
 
-    private void advance() {
-        if (context != null) context.advance(progress);
-    }
-
     @Override
     public void put(Bytes key, byte[] value) {
         set(key, value);
-        advance();
+        lifecycle.advance();
     }
 
     @Override
@@ -65,7 +55,7 @@ final class MemoryKeyValues implements KeyValueStore<Bytes, byte[]> {
     @Override
     public byte[] delete(Bytes key) {
         byte[] before = entries.remove(key);
-        advance();
+        lifecycle.advance();
         return before;
     }
 
@@ -109,26 +99,5 @@ final class MemoryKeyValues implements KeyValueStore<Bytes, byte[]> {
     @Override
     public long approximateNumEntries() {
         return entries.size();
-    }
-
-    @Override
-    public void close() {
-        entries.clear();
-        open = false;
-    }
-
-    @Override
-    public boolean persistent() {
-        return false;
-    }
-
-    @Override
-    public boolean isOpen() {
-        return open;
-    }
-
-    @Override
-    public Position getPosition() {
-        return progress.position();
     }
 }

@@ -10,33 +10,27 @@ import moldau.streams.kstream.Windowed;
 import moldau.streams.kstream.internals.SessionWindow;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
-import moldau.streams.query.Position;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.SessionStore;
 
 /// Sessions of bytes, in memory.
-final class MemorySessions implements SessionStore<Bytes, byte[]> {
-    private final String name;
+final class MemorySessions implements SessionStore<Bytes, byte[]>, DelegatingStore {
     private final Timelines entries;
-    private final StorePosition progress = new StorePosition();
-    private StoreContext context;
-    private volatile boolean open;
+    private final MemoryLifecycle lifecycle;
 
     MemorySessions(String name, long retentionMs) {
-        this.name = name;
         this.entries = new Timelines(retentionMs);
+        this.lifecycle = new MemoryLifecycle(name, entries::clear);
     }
 
     @Override
-    public String name() {
-        return name;
+    public StateStore lifecycle() {
+        return lifecycle;
     }
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
-        progress.follow(context, name());
-        this.context = context instanceof StoreContext own ? own : null;
-        open = true;
+        lifecycle.init(context, root);
         context.register(root, (key, value) -> set(SessionKey.read(key), value));
     }
 
@@ -51,9 +45,8 @@ final class MemorySessions implements SessionStore<Bytes, byte[]> {
     @Override
     public void put(Windowed<Bytes> sessionKey, byte[] aggregate) {
         boolean live = set(sessionKey, aggregate);
-        if (context == null) return;
-        if (!live) context.expired(name);
-        context.advance(progress);
+        if (!live) lifecycle.expired();
+        lifecycle.advance();
     }
 
     @Override
@@ -149,26 +142,5 @@ final class MemorySessions implements SessionStore<Bytes, byte[]> {
     @Override
     public KeyValueIterator<Windowed<Bytes>, byte[]> backwardFetch(Bytes keyFrom, Bytes keyTo) {
         return between(keyFrom, keyTo, 0, Long.MAX_VALUE, true);
-    }
-
-    @Override
-    public void close() {
-        entries.clear();
-        open = false;
-    }
-
-    @Override
-    public boolean persistent() {
-        return false;
-    }
-
-    @Override
-    public boolean isOpen() {
-        return open;
-    }
-
-    @Override
-    public Position getPosition() {
-        return progress.position();
     }
 }

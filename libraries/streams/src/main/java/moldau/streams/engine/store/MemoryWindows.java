@@ -8,40 +8,34 @@ import moldau.streams.KeyValue;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
-import moldau.streams.query.Position;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.WindowStore;
 import moldau.streams.state.WindowStoreIterator;
 
 /// Windows of bytes, in memory.
-final class MemoryWindows implements WindowStore<Bytes, byte[]> {
-    private final String name;
+final class MemoryWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
     private final long windowSizeMs;
     private final boolean duplicates;
     private final Timelines entries;
-    private final StorePosition progress = new StorePosition();
-    private StoreContext context;
+    private final MemoryLifecycle lifecycle;
     private int counter;
-    private volatile boolean open;
 
     /// @param duplicates whether a key may have several entries at one time
     MemoryWindows(String name, long retentionMs, long windowSizeMs, boolean duplicates) {
-        this.name = name;
         this.windowSizeMs = windowSizeMs;
         this.duplicates = duplicates;
         this.entries = new Timelines(retentionMs);
+        this.lifecycle = new MemoryLifecycle(name, entries::clear);
     }
 
     @Override
-    public String name() {
-        return name;
+    public StateStore lifecycle() {
+        return lifecycle;
     }
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
-        progress.follow(context, name());
-        this.context = context instanceof StoreContext own ? own : null;
-        open = true;
+        lifecycle.init(context, root);
         context.register(root, (key, value) -> {
             long start = WindowKey.start(key);
             if (entries.observe(start)) {
@@ -53,12 +47,12 @@ final class MemoryWindows implements WindowStore<Bytes, byte[]> {
     @Override
     public void put(Bytes key, byte[] value, long windowStartTimestamp) {
         if (!entries.observe(windowStartTimestamp)) {
-            if (context != null) context.expired(name);
+            lifecycle.expired();
         } else if (value != null || !duplicates) {
             if (duplicates) counter = counter + 1 & Integer.MAX_VALUE;
             entries.put(key, windowStartTimestamp, counter, value);
         }
-        if (context != null) context.advance(progress);
+        lifecycle.advance();
     }
 
     @Override
@@ -127,26 +121,5 @@ final class MemoryWindows implements WindowStore<Bytes, byte[]> {
                 .map(entry -> new KeyValue<>(WindowKey.windowed(
                         entry.key(), entry.first(), windowSizeMs), entry.value()))
                 .iterator());
-    }
-
-    @Override
-    public void close() {
-        entries.clear();
-        open = false;
-    }
-
-    @Override
-    public boolean persistent() {
-        return false;
-    }
-
-    @Override
-    public boolean isOpen() {
-        return open;
-    }
-
-    @Override
-    public Position getPosition() {
-        return progress.position();
     }
 }

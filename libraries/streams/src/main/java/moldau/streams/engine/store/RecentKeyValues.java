@@ -12,22 +12,18 @@ import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
-import moldau.streams.query.Position;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.KeyValueStore;
 
 /// Bytes to bytes, in memory, at most so many: the one that was not used for longest goes. It goes
 /// from the changelog, too.
-final class RecentKeyValues implements KeyValueStore<Bytes, byte[]> {
-    private final String name;
+final class RecentKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingStore {
     private final LinkedHashMap<Bytes, byte[]> entries;
-    private final StorePosition progress = new StorePosition();
-    private StoreContext context;
+    private final MemoryLifecycle lifecycle;
     private Consumer<Bytes> forgotten = _ -> {};
-    private volatile boolean open;
 
     RecentKeyValues(String name, int entriesMax) {
-        this.name = name;
+        this.lifecycle = new MemoryLifecycle(name, this::clear);
         this.entries = new LinkedHashMap<>(16, 0.75f, true) {
             private static final long serialVersionUID = 1;
 
@@ -46,15 +42,13 @@ final class RecentKeyValues implements KeyValueStore<Bytes, byte[]> {
     }
 
     @Override
-    public String name() {
-        return name;
+    public StateStore lifecycle() {
+        return lifecycle;
     }
 
     @Override
     public void init(StateStoreContext context, StateStore root) {
-        progress.follow(context, name());
-        this.context = context instanceof StoreContext own ? own : null;
-        open = true;
+        lifecycle.init(context, root);
         context.register(root, (key, value) -> set(Bytes.wrap(key), value));
     }
 
@@ -65,7 +59,7 @@ final class RecentKeyValues implements KeyValueStore<Bytes, byte[]> {
     @Override
     public void put(Bytes key, byte[] value) {
         set(key, value);
-        if (context != null) context.advance(progress);
+        lifecycle.advance();
     }
 
     @Override
@@ -83,7 +77,7 @@ final class RecentKeyValues implements KeyValueStore<Bytes, byte[]> {
     @Override
     public byte[] delete(Bytes key) {
         byte[] before = set(key, null);
-        if (context != null) context.advance(progress);
+        lifecycle.advance();
         return before;
     }
 
@@ -133,24 +127,7 @@ final class RecentKeyValues implements KeyValueStore<Bytes, byte[]> {
         return entries.size();
     }
 
-    @Override
-    public synchronized void close() {
+    private synchronized void clear() {
         entries.clear();
-        open = false;
-    }
-
-    @Override
-    public boolean persistent() {
-        return false;
-    }
-
-    @Override
-    public boolean isOpen() {
-        return open;
-    }
-
-    @Override
-    public Position getPosition() {
-        return progress.position();
     }
 }

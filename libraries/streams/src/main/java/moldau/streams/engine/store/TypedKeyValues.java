@@ -8,14 +8,9 @@ import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
-import moldau.streams.processor.StateStore;
-import moldau.streams.processor.StateStoreContext;
 import moldau.streams.processor.api.Record;
 import moldau.streams.query.KeyQuery;
-import moldau.streams.query.PositionBound;
 import moldau.streams.query.Query;
-import moldau.streams.query.QueryConfig;
-import moldau.streams.query.QueryResult;
 import moldau.streams.query.RangeQuery;
 import moldau.streams.query.ResultOrder;
 import moldau.streams.query.TimestampedKeyQuery;
@@ -34,19 +29,15 @@ import moldau.streams.state.ValueTimestampHeaders;
 /// @param <E> what the store has for a key
 /// @param <V> the value in it
 class TypedKeyValues<K, E, V>
-        implements KeyValueStore<K, E>, Layer, ValueLayout.Laid {
-    private final KeyValueStore<Bytes, byte[]> inner;
+        implements KeyValueStore<K, E>, TypedLifecycle.Store {
     private final Keys<K> keys;
     private final ElementFormat<E, V> format;
-    /// The inner store, as calls go to it.
-    private KeyValueStore<Bytes, byte[]> timed;
-    private StoreContext context;
+    private final TypedLifecycle<KeyValueStore<Bytes, byte[]>> lifecycle;
 
     TypedKeyValues(KeyValueStore<Bytes, byte[]> inner, Serde<K> keySerde, ElementFormat<E, V> format) {
-        this.inner = inner;
-        this.timed = inner;
         this.keys = new Keys<>(keySerde);
         this.format = format;
+        this.lifecycle = new TypedLifecycle<>(KeyValueStore.class, inner, keys, format, keys::read);
     }
 
     static final class Timestamped<K, V> extends TypedKeyValues<K, ValueAndTimestamp<V>, V>
@@ -64,61 +55,41 @@ class TypedKeyValues<K, E, V>
     }
 
     @Override
-    public KeyValueStore<Bytes, byte[]> inner() {
-        return inner;
+    public TypedLifecycle<?> lifecycle() {
+        return lifecycle;
     }
 
-    Meaning<K, V> meaning() {
-        return new Meaning<>(keys, format, keys::read);
-    }
-
-    @Override
-    public ValueLayout layout() {
-        return format.layout();
-    }
-
-    @Override
-    public void init(StateStoreContext context, StateStore root) {
-        this.context = (StoreContext) context;
-        keys.init(this.context, name());
-        format.init(this.context, name());
-        timed = this.context.timed(KeyValueStore.class, inner);
-        inner.init(context, root);
-    }
-
-    @Override
-    public boolean listen(CacheListener<Object, Object> listener, boolean withOldValues) {
-        return inner instanceof KeptKeyValues kept && kept.listenToBytes((key, stored, old, timestamp, headers) ->
-                listener.flushed(keys.read(key, format.headers(stored, headers)),
-                        format.value(stored), format.value(old), timestamp, headers), withOldValues);
+    private KeyValueStore<Bytes, byte[]> timed() {
+        return lifecycle.timed();
     }
 
     private byte[] stored(E element) {
-        return format.write(element, context.headers());
+        return format.write(element, lifecycle.context().headers());
     }
 
     @Override
     public void put(K key, E value) {
-        if (layout().hasHeaders()) {
-            format.change(context, value, headers -> {
-                timed.put(keys.write(key, headers), stored(value));
+        if (format.layout().hasHeaders()) {
+            format.change(lifecycle.context(), value, headers -> {
+                timed().put(keys.write(key, headers), stored(value));
                 return null;
             });
         } else {
-            timed.put(keys.write(key), stored(value));
+            timed().put(keys.write(key), stored(value));
         }
     }
 
     @Override
     public E putIfAbsent(K key, E value) {
-        return format.read(layout().hasHeaders()
-                ? format.change(context, value, headers -> timed.putIfAbsent(keys.write(key, headers), stored(value)))
-                : timed.putIfAbsent(keys.write(key), stored(value)));
+        return format.read(format.layout().hasHeaders()
+                ? format.change(lifecycle.context(), value,
+                        headers -> timed().putIfAbsent(keys.write(key, headers), stored(value)))
+                : timed().putIfAbsent(keys.write(key), stored(value)));
     }
 
     @Override
     public void putAll(List<KeyValue<K, E>> entries) {
-        if (layout().hasHeaders()) {
+        if (format.layout().hasHeaders()) {
             for (KeyValue<K, E> entry : entries) put(entry.key, entry.value);
             return;
         }
@@ -126,44 +97,44 @@ class TypedKeyValues<K, E, V>
         for (KeyValue<K, E> entry : entries) {
             all.add(new KeyValue<>(keys.write(entry.key), stored(entry.value)));
         }
-        timed.putAll(all);
+        timed().putAll(all);
     }
 
     @Override
     public E delete(K key) {
-        return format.read(layout().hasHeaders()
-                ? format.change(context, null, headers -> timed.delete(keys.write(key, headers)))
-                : timed.delete(keys.write(key)));
+        return format.read(format.layout().hasHeaders()
+                ? format.change(lifecycle.context(), null, headers -> timed().delete(keys.write(key, headers)))
+                : timed().delete(keys.write(key)));
     }
 
     @Override
     public E get(K key) {
-        return format.read(timed.get(keys.write(key)));
+        return format.read(timed().get(keys.write(key)));
     }
 
     private KeyValueIterator<K, E> typed(KeyValueIterator<Bytes, byte[]> entries) {
-        return layout().hasHeaders() ? new HeadedEntries<>(entries, keys::read, format::read)
+        return format.layout().hasHeaders() ? new HeadedEntries<>(entries, keys::read, format::read)
                 : new Mapped<>(entries, keys::read, format::read);
     }
 
     @Override
     public KeyValueIterator<K, E> range(K from, K to) {
-        return typed(timed.range(keys.bound(from), keys.bound(to)));
+        return typed(timed().range(keys.bound(from), keys.bound(to)));
     }
 
     @Override
     public KeyValueIterator<K, E> reverseRange(K from, K to) {
-        return typed(timed.reverseRange(keys.bound(from), keys.bound(to)));
+        return typed(timed().reverseRange(keys.bound(from), keys.bound(to)));
     }
 
     @Override
     public KeyValueIterator<K, E> all() {
-        return typed(timed.all());
+        return typed(timed().all());
     }
 
     @Override
     public KeyValueIterator<K, E> reverseAll() {
-        return typed(timed.reverseAll());
+        return typed(timed().reverseAll());
     }
 
     @Override
@@ -171,36 +142,30 @@ class TypedKeyValues<K, E, V>
             P prefix, PS prefixKeySerializer) {
         Objects.requireNonNull(prefix, "prefix is null");
         Objects.requireNonNull(prefixKeySerializer, "prefixKeySerializer is null");
-        return typed(timed.prefixScan(prefix, prefixKeySerializer));
+        return typed(timed().prefixScan(prefix, prefixKeySerializer));
     }
 
     @Override
     public long approximateNumEntries() {
-        return inner.approximateNumEntries();
+        return lifecycle.inner().approximateNumEntries();
     }
 
     @Override
-    public <R> QueryResult<R> query(
-            Query<R> query, PositionBound positionBound, QueryConfig config) {
-        return new StoreQueries<R>(this, positionBound, config, context).answer(query, this::answer);
-    }
-
-    /// The answer, or null if this is none of the queries it knows.
-    private Object answer(Query<?> query) {
+    public Object answer(Query<?> query) {
         @SuppressWarnings("unchecked")
         Query<Object> asked = (Query<Object>) query;
         return switch ((Object) asked) {
             case KeyQuery<?, ?> one -> format.value(ask(one.getKey(), one.isSkipCache()));
-            case TimestampedKeyQuery<?, ?> one when layout() != ValueLayout.PLAIN ->
+            case TimestampedKeyQuery<?, ?> one when format.layout() != ValueLayout.PLAIN ->
                     timestamped(ask(one.key(), one.isSkipCache()));
-            case TimestampedKeyWithHeadersQuery<?, ?> one when layout() == ValueLayout.HEADERS ->
+            case TimestampedKeyWithHeadersQuery<?, ?> one when format.layout() == ValueLayout.HEADERS ->
                     record(one.key(), ask(one.key(), one.isSkipCache()));
             case RangeQuery<?, ?> range -> new Mapped<>(range(range.getLowerBound(),
                     range.getUpperBound(), range.resultOrder()), keys::read, format::value);
-            case TimestampedRangeQuery<?, ?> range when layout() != ValueLayout.PLAIN ->
+            case TimestampedRangeQuery<?, ?> range when format.layout() != ValueLayout.PLAIN ->
                     new Mapped<>(range(range.lowerBound(), range.upperBound(), range.resultOrder()),
                             keys::read, this::timestamped);
-            case TimestampedRangeWithHeadersQuery<?, ?> range when layout() == ValueLayout.HEADERS ->
+            case TimestampedRangeWithHeadersQuery<?, ?> range when format.layout() == ValueLayout.HEADERS ->
                     new EntryRecords<>(
                             range(range.lowerBound(), range.upperBound(), range.resultOrder()),
                             entry -> record(keys.read(entry.key, HeaderBytes.read(entry.value)), entry.value));
@@ -210,19 +175,19 @@ class TypedKeyValues<K, E, V>
 
     @SuppressWarnings("unchecked")
     private byte[] ask(Object key, boolean skipCache) {
-        KeyValueStore<Bytes, byte[]> asked =
-                skipCache && inner instanceof KeptKeyValues kept ? kept.inner() : inner;
+        KeyValueStore<Bytes, byte[]> asked = lifecycle.inner();
+        if (skipCache && asked instanceof KeptKeyValues kept) asked = kept.inner();
         return asked.get(keys.write((K) key));
     }
 
     private ValueAndTimestamp<V> timestamped(byte[] stored) {
         return stored == null ? null
-                : ValueAndTimestamp.make(format.value(stored), layout().timestamp(stored, -1));
+                : ValueAndTimestamp.make(format.value(stored), format.layout().timestamp(stored, -1));
     }
 
     private Record<Object, V> record(Object key, byte[] stored) {
         return stored == null ? null : new Record<>(key, format.value(stored),
-                Math.max(0, layout().timestamp(stored, -1)), HeaderBytes.read(stored));
+                Math.max(0, format.layout().timestamp(stored, -1)), HeaderBytes.read(stored));
     }
 
     @SuppressWarnings("unchecked")
@@ -231,6 +196,6 @@ class TypedKeyValues<K, E, V>
         Bytes from = keys.bound((K) lower.orElse(null));
         Bytes to = keys.bound((K) upper.orElse(null));
         return order == ResultOrder.DESCENDING
-                ? timed.reverseRange(from, to) : timed.range(from, to);
+                ? timed().reverseRange(from, to) : timed().range(from, to);
     }
 }

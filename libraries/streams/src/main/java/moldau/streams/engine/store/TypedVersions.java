@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.NoSuchElementException;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
-import moldau.streams.processor.StateStore;
-import moldau.streams.processor.StateStoreContext;
 import moldau.streams.query.MultiVersionedKeyQuery;
 import moldau.streams.query.PositionBound;
 import moldau.streams.query.Query;
@@ -23,31 +21,27 @@ import moldau.streams.state.VersionedRecordIterator;
 /// A versioned store of objects over one of bytes. Its changes are never held back, as each is a
 /// version of its own.
 final class TypedVersions<K, V>
-        implements VersionedKeyValueStore<K, V>, Layer, ValueLayout.Laid {
-    private final VersionedBytesStore inner;
+        implements VersionedKeyValueStore<K, V>, TypedLifecycle.Store {
     private final boolean logging;
     private final Keys<K> keys;
     private final ElementFormat.Timestamped<V> format;
-    /// The inner store, as calls go to it.
-    private VersionedBytesStore timed;
-    private StoreContext context;
+    private final TypedLifecycle<VersionedBytesStore> lifecycle;
 
     TypedVersions(
             VersionedBytesStore inner, boolean logging, Serde<K> keySerde, Serde<V> valueSerde) {
-        this.inner = inner;
-        this.timed = inner;
         this.logging = logging;
         this.keys = new Keys<>(keySerde);
         this.format = new ElementFormat.Timestamped<>(valueSerde);
+        this.lifecycle = new TypedLifecycle<>(VersionedBytesStore.class, inner, keys, format, keys::read);
     }
 
     @Override
-    public VersionedBytesStore inner() {
-        return inner;
+    public TypedLifecycle<?> lifecycle() {
+        return lifecycle;
     }
 
-    Meaning<K, V> meaning() {
-        return new Meaning<>(keys, format, keys::read);
+    private VersionedBytesStore timed() {
+        return lifecycle.timed();
     }
 
     /// The bytes below take values and timestamps apart.
@@ -57,39 +51,30 @@ final class TypedVersions<K, V>
     }
 
     @Override
-    public void init(StateStoreContext context, StateStore root) {
-        this.context = (StoreContext) context;
-        keys.init(this.context, name());
-        format.init(this.context, name());
-        timed = this.context.timed(VersionedBytesStore.class, inner);
-        inner.init(context, root);
-    }
-
-    @Override
     public long put(K key, V value, long timestamp) {
         Bytes bytes = keys.write(key);
-        byte[] valueBytes = format.valueBytes(value, context.headers());
-        long validTo = timed.put(bytes, valueBytes, timestamp);
-        if (logging) context.log(name(), bytes.get(), valueBytes, timestamp, null);
+        byte[] valueBytes = format.valueBytes(value, lifecycle.context().headers());
+        long validTo = timed().put(bytes, valueBytes, timestamp);
+        if (logging) lifecycle.context().log(name(), bytes.get(), valueBytes, timestamp, null);
         return validTo;
     }
 
     @Override
     public VersionedRecord<V> delete(K key, long timestamp) {
         Bytes bytes = keys.write(key);
-        byte[] before = timed.delete(bytes, timestamp);
-        if (logging) context.log(name(), bytes.get(), null, timestamp, null);
+        byte[] before = timed().delete(bytes, timestamp);
+        if (logging) lifecycle.context().log(name(), bytes.get(), null, timestamp, null);
         return record(before);
     }
 
     @Override
     public VersionedRecord<V> get(K key) {
-        return record(timed.get(keys.write(key)));
+        return record(timed().get(keys.write(key)));
     }
 
     @Override
     public VersionedRecord<V> get(K key, long asOfTimestamp) {
-        return record(timed.get(keys.write(key), asOfTimestamp));
+        return record(timed().get(keys.write(key), asOfTimestamp));
     }
 
     private VersionedRecord<V> record(byte[] stored) {
@@ -104,18 +89,19 @@ final class TypedVersions<K, V>
             throw new IllegalArgumentException("The query asks for versions from " + many.fromTime().get() + " to "
                     + many.toTime().get() + ", which is earlier. Swap the two.");
         }
-        return new StoreQueries<R>(this, positionBound, config, context).answer(query, this::answer);
+        return TypedLifecycle.Store.super.query(query, positionBound, config);
     }
 
+    @Override
     @SuppressWarnings("unchecked")
-    private Object answer(Query<?> query) {
-        if ((Object) query instanceof MultiVersionedKeyQuery<?, ?> many && inner instanceof DiskVersions disk) {
+    public Object answer(Query<?> query) {
+        if ((Object) query instanceof MultiVersionedKeyQuery<?, ?> many && inner() instanceof DiskVersions disk) {
             return versions(disk, (MultiVersionedKeyQuery<K, V>) many);
         }
         if (!((Object) query instanceof VersionedKeyQuery<?, ?> one)) return StoreQueries.UNKNOWN;
         if (one.asOfTimestamp().isEmpty()) return get((K) one.key());
         long time = one.asOfTimestamp().get().toEpochMilli();
-        if (!(inner instanceof DiskVersions disk)) return get((K) one.key(), time);
+        if (!(inner() instanceof DiskVersions disk)) return get((K) one.key(), time);
         List<VersionedRecord<byte[]>> valid = disk.versions(keys.write((K) one.key()), time, time);
         return valid.isEmpty() ? null : typed(valid.getFirst());
     }

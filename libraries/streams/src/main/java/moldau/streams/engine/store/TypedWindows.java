@@ -5,12 +5,8 @@ import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.processor.StateStore;
-import moldau.streams.processor.StateStoreContext;
 import moldau.streams.processor.api.Record;
-import moldau.streams.query.PositionBound;
 import moldau.streams.query.Query;
-import moldau.streams.query.QueryConfig;
-import moldau.streams.query.QueryResult;
 import moldau.streams.query.TimestampedWindowKeyWithHeadersQuery;
 import moldau.streams.query.TimestampedWindowRangeWithHeadersQuery;
 import moldau.streams.query.WindowKeyQuery;
@@ -27,22 +23,18 @@ import moldau.streams.state.WindowStoreIterator;
 ///
 /// @param <E> what the store has for a window
 /// @param <V> the value in it
-class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Laid {
-    private final WindowStore<Bytes, byte[]> inner;
+class TypedWindows<K, E, V> implements WindowStore<K, E>, TypedLifecycle.Store {
     private final long windowSizeMs;
     private final Keys<K> keys;
     private final ElementFormat<E, V> format;
-    /// The inner store, as calls go to it.
-    private WindowStore<Bytes, byte[]> timed;
-    private StoreContext context;
+    private final TypedLifecycle<WindowStore<Bytes, byte[]>> lifecycle;
 
     TypedWindows(WindowStore<Bytes, byte[]> inner, long windowSizeMs, Serde<K> keySerde,
             ElementFormat<E, V> format) {
-        this.inner = inner;
-        this.timed = inner;
         this.windowSizeMs = windowSizeMs;
         this.keys = new Keys<>(keySerde);
         this.format = format;
+        this.lifecycle = new TypedLifecycle<>(WindowStore.class, inner, keys, format, this::window);
     }
 
     static final class Timestamped<K, V> extends TypedWindows<K, ValueAndTimestamp<V>, V>
@@ -62,33 +54,12 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Lai
     }
 
     @Override
-    public WindowStore<Bytes, byte[]> inner() {
-        return inner;
+    public TypedLifecycle<?> lifecycle() {
+        return lifecycle;
     }
 
-    Meaning<K, V> meaning() {
-        return new Meaning<>(keys, format, key -> window(key, null));
-    }
-
-    @Override
-    public ValueLayout layout() {
-        return format.layout();
-    }
-
-    @Override
-    public void init(StateStoreContext context, StateStore root) {
-        this.context = (StoreContext) context;
-        keys.init(this.context, name());
-        format.init(this.context, name());
-        timed = this.context.timed(WindowStore.class, inner);
-        inner.init(context, root);
-    }
-
-    @Override
-    public boolean listen(CacheListener<Object, Object> listener, boolean withOldValues) {
-        return inner instanceof KeptWindows kept && kept.listenToBytes((key, stored, old, timestamp, headers) ->
-                listener.flushed(window(key, format.headers(stored, headers)),
-                        format.value(stored), format.value(old), timestamp, headers), withOldValues);
+    private WindowStore<Bytes, byte[]> timed() {
+        return lifecycle.timed();
     }
 
     private Windowed<K> window(Bytes windowKey, Headers headers) {
@@ -98,19 +69,19 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Lai
 
     @Override
     public void put(K key, E value, long windowStartTimestamp) {
-        if (layout().hasHeaders()) {
-            format.change(context, value, headers -> {
-                timed.put(keys.write(key, headers), format.write(value, headers), windowStartTimestamp);
+        if (format.layout().hasHeaders()) {
+            format.change(lifecycle.context(), value, headers -> {
+                timed().put(keys.write(key, headers), format.write(value, headers), windowStartTimestamp);
                 return null;
             });
         } else {
-            timed.put(keys.write(key), format.write(value, context.headers()), windowStartTimestamp);
+            timed().put(keys.write(key), format.write(value, lifecycle.context().headers()), windowStartTimestamp);
         }
     }
 
     @Override
     public E fetch(K key, long time) {
-        return format.read(timed.fetch(keys.write(key), time));
+        return format.read(timed().fetch(keys.write(key), time));
     }
 
     private WindowStoreIterator<E> typed(WindowStoreIterator<byte[]> entries) {
@@ -119,76 +90,71 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Lai
 
     private KeyValueIterator<Windowed<K>, E> typed(
             KeyValueIterator<Windowed<Bytes>, byte[]> entries) {
-        return layout().hasHeaders() ? new HeadedEntries<>(entries, keys::read, format::read)
+        return format.layout().hasHeaders() ? new HeadedEntries<>(entries, keys::read, format::read)
                 : new Mapped<>(entries, keys::read, format::read);
     }
 
     @Override
     public WindowStoreIterator<E> fetch(K key, long timeFrom, long timeTo) {
-        return typed(timed.fetch(keys.write(key), timeFrom, timeTo));
+        return typed(timed().fetch(keys.write(key), timeFrom, timeTo));
     }
 
     @Override
     public WindowStoreIterator<E> backwardFetch(K key, long timeFrom, long timeTo) {
-        return typed(timed.backwardFetch(keys.write(key), timeFrom, timeTo));
+        return typed(timed().backwardFetch(keys.write(key), timeFrom, timeTo));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> fetch(
             K keyFrom, K keyTo, long timeFrom, long timeTo) {
-        return typed(timed.fetch(keys.bound(keyFrom), keys.bound(keyTo), timeFrom, timeTo));
+        return typed(timed().fetch(keys.bound(keyFrom), keys.bound(keyTo), timeFrom, timeTo));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> backwardFetch(
             K keyFrom, K keyTo, long timeFrom, long timeTo) {
         return typed(
-                timed.backwardFetch(keys.bound(keyFrom), keys.bound(keyTo), timeFrom, timeTo));
+                timed().backwardFetch(keys.bound(keyFrom), keys.bound(keyTo), timeFrom, timeTo));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> fetchAll(long timeFrom, long timeTo) {
-        return typed(timed.fetchAll(timeFrom, timeTo));
+        return typed(timed().fetchAll(timeFrom, timeTo));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> backwardFetchAll(long timeFrom, long timeTo) {
-        return typed(timed.backwardFetchAll(timeFrom, timeTo));
+        return typed(timed().backwardFetchAll(timeFrom, timeTo));
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> all() {
-        return typed(timed.all());
+        return typed(timed().all());
     }
 
     @Override
     public KeyValueIterator<Windowed<K>, E> backwardAll() {
-        return typed(timed.backwardAll());
+        return typed(timed().backwardAll());
     }
 
     @Override
-    public <R> QueryResult<R> query(
-            Query<R> query, PositionBound positionBound, QueryConfig config) {
-        return new StoreQueries<R>(this, positionBound, config, context).answer(query, this::answer);
-    }
-
     @SuppressWarnings("unchecked")
-    private Object answer(Query<?> query) {
+    public Object answer(Query<?> query) {
         return switch ((Object) query) {
             case WindowKeyQuery<?, ?> one when one.getTimeFrom().isPresent() ->
-                    new Starts<>(new Mapped<>(timed.fetch(keys.write((K) one.getKey()),
+                    new Starts<>(new Mapped<>(timed().fetch(keys.write((K) one.getKey()),
                             one.getTimeFrom().get(), one.getTimeTo().get()),
                             start -> start, this::answered));
             case WindowRangeQuery<?, ?> range when range.getTimeFrom().isPresent() ->
-                    new Mapped<>(timed.fetchAll(range.getTimeFrom().get(), range.getTimeTo().get()),
+                    new Mapped<>(timed().fetchAll(range.getTimeFrom().get(), range.getTimeTo().get()),
                             keys::read, this::answered);
-            case TimestampedWindowKeyWithHeadersQuery<?, ?> one when layout() == ValueLayout.HEADERS -> {
+            case TimestampedWindowKeyWithHeadersQuery<?, ?> one when format.layout() == ValueLayout.HEADERS -> {
                 Bytes key = keys.write((K) one.key());
-                yield records(timed.fetch(key, key, one.timeFrom().get(), one.timeTo().get()));
+                yield records(timed().fetch(key, key, one.timeFrom().get(), one.timeTo().get()));
             }
             case TimestampedWindowRangeWithHeadersQuery<?, ?> range
-                    when layout() == ValueLayout.HEADERS && range.timeFrom().isPresent() ->
-                    records(timed.fetchAll(range.timeFrom().get(), range.timeTo().get()));
+                    when format.layout() == ValueLayout.HEADERS && range.timeFrom().isPresent() ->
+                    records(timed().fetchAll(range.timeFrom().get(), range.timeTo().get()));
             default -> StoreQueries.UNKNOWN;
         };
     }
@@ -196,16 +162,16 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, Layer, ValueLayout.Lai
     /// Window queries answer with timestamps where the store has them; headers are for their own
     /// queries. As in Kafka Streams, the supplier decides that: `Stores.persistentWindowStore` has none.
     private Object answered(byte[] stored) {
-        StateStore supplied = inner instanceof Layer layer ? layer.inner() : inner;
+        StateStore supplied = inner() instanceof Layer layer ? layer.inner() : inner();
         if (supplied instanceof DiskWindows disk && disk.isPlain()) return format.value(stored);
-        return layout() == ValueLayout.HEADERS ? ValueAndTimestamp.make(
-                format.value(stored), layout().timestamp(stored, -1)) : format.read(stored);
+        return format.layout() == ValueLayout.HEADERS ? ValueAndTimestamp.make(
+                format.value(stored), format.layout().timestamp(stored, -1)) : format.read(stored);
     }
 
     private EntryRecords<Windowed<K>, V, Windowed<Bytes>> records(
             KeyValueIterator<Windowed<Bytes>, byte[]> entries) {
         return new EntryRecords<>(entries, entry -> new Record<>(keys.read(entry.key, HeaderBytes.read(entry.value)),
-                format.value(entry.value), Math.max(0, layout().timestamp(entry.value, -1)),
+                format.value(entry.value), Math.max(0, format.layout().timestamp(entry.value, -1)),
                 HeaderBytes.read(entry.value)));
     }
 }

@@ -1,0 +1,148 @@
+package moldau.streams.engine.store;
+
+import java.util.Map;
+import java.util.function.LongSupplier;
+import moldau.client.TopicPartition;
+import moldau.client.common.header.Headers;
+import moldau.client.common.utils.Bytes;
+import moldau.streams.processor.RecordContext;
+import moldau.streams.processor.StateStore;
+import moldau.streams.processor.StateStoreContext;
+
+/// Opens, flushes and closes the layer with the cache and the changelog, and tells the cache's listener of the changes
+/// that leave the cache.
+final class KeptLifecycle implements Layer {
+    private final StateStore inner;
+    private final ValueLayout layout;
+    private final CachedEntries.Keyed keyed;
+    private final CachedEntries.Drain drain;
+    private String name;
+    private StoreContext context;
+    private CachedEntries held;
+    private CacheListener<Bytes, byte[]> listener;
+    private boolean isOldWanted;
+
+    /// A store that holds this lifecycle.
+    interface Store extends Layer {
+        @Override
+        KeptLifecycle lifecycle();
+    }
+
+    /// @param keyed null if the store has no cache
+    /// @param drain writes a change that leaves the cache, while the record that caused it is the current one
+    KeptLifecycle(StateStore inner, ValueLayout layout, CachedEntries.Keyed keyed, CachedEntries.Drain drain) {
+        this.inner = inner;
+        this.layout = layout;
+        this.keyed = keyed;
+        this.drain = drain;
+    }
+
+    @Override
+    public StateStore inner() {
+        return inner;
+    }
+
+    @Override
+    public void init(StateStoreContext context, StateStore root) {
+        this.name = inner.name();
+        this.context = (StoreContext) context;
+        if (keyed != null) held = new CachedEntries(this.context, name, keyed, this::drained, latestBelow());
+        inner.init(context, root);
+    }
+
+    private LongSupplier latestBelow() {
+        return switch (inner) {
+            case DiskWindows disk -> disk::latest;
+            case DiskSessions disk -> disk::latest;
+            default -> () -> Long.MAX_VALUE;
+        };
+    }
+
+    StoreContext context() {
+        return context;
+    }
+
+    /// Null without a cache.
+    CachedEntries held() {
+        return held;
+    }
+
+    /// Writes a change to the changelog.
+    ///
+    /// @param stored null deletes
+    void log(byte[] key, byte[] stored, long timestampMs, Headers headers) {
+        context.log(name, key, layout.value(stored), timestampMs, headers);
+    }
+
+    /// @param newListener gets keys as the cache has them: plain, or as a [WindowKey] or [SessionKey]
+    /// @return false without a cache
+    boolean listenToBytes(CacheListener<Bytes, byte[]> newListener, boolean withOldValues) {
+        if (keyed == null) return false;
+        listener = newListener;
+        isOldWanted = withOldValues;
+        return true;
+    }
+
+    boolean hasListener() {
+        return listener != null;
+    }
+
+    boolean isOldWanted() {
+        return isOldWanted;
+    }
+
+    private void drained(Bytes key, byte[] value, RecordContext origin, CachedEntries.Below below) {
+        RecordContext before = context.origin();
+        context.origin(origin);
+        try {
+            drain.drained(key, value, origin, below);
+        } finally {
+            context.origin(before);
+        }
+    }
+
+    /// Whether the store below has to be read before it takes a change that leaves the cache.
+    boolean needsOld(byte[] value, CachedEntries.Below below) {
+        return listener != null && (value == null || isOldWanted) && below != CachedEntries.Below.ABSENT;
+    }
+
+    /// Whether the key was added and deleted while it was in the cache, so that nobody else has to hear of it.
+    boolean cancelsOut(byte[] value, byte[] old) {
+        return listener != null && value == null && old == null;
+    }
+
+    /// Tells the listener of a change that has left the cache.
+    void forward(Bytes key, byte[] value, byte[] old, RecordContext origin) {
+        if (listener == null) return;
+        listener.flushed(key, value, isOldWanted ? old : null, layout.timestamp(value, origin.timestamp()),
+                origin.headers());
+    }
+
+    @Override
+    public boolean release() {
+        return held != null && held.flush();
+    }
+
+    @Override
+    public void forget() {
+        if (held != null) held.clear();
+    }
+
+    @Override
+    public void flush() {
+        release();
+        inner.flush();
+    }
+
+    @Override
+    public void commit(Map<TopicPartition, Long> changelogOffsets) {
+        release();
+        inner.commit(changelogOffsets);
+    }
+
+    @Override
+    public void close() {
+        forget();
+        inner.close();
+    }
+}
