@@ -61,6 +61,10 @@ public interface World {
 
     Witness witness();
 
+    /// Hears of a bug that [Containment] has kept from ending the process. In the simulator and with [Checks#ALL] it
+    /// fails the run as an uncaught one would, so that containment hides nothing from a test.
+    default void contained(Throwable bug) {}
+
     default MemoryBudget memory() {
         return MemoryBudget.DEFAULT;
     }

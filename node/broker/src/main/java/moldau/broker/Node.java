@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.function.UnaryOperator;
+import moldau.base.Containment;
 import moldau.base.Loop;
 import moldau.base.Network;
 import moldau.base.Saturating;
@@ -85,6 +86,7 @@ public final class Node {
     /// What goes with the role controller; null without it.
     private final ControllerSide controller;
     private final NodeProbes probes;
+    private final Containment containment;
 
     private Node(
             World world, NodeSettings settings, Guards guards, Home home, NodePlugins plugins,
@@ -93,6 +95,7 @@ public final class Node {
         this.settings = settings;
         this.home = home;
         this.loop = world.loops().controller();
+        this.containment = new Containment(world.clock(), LOG::error, world::contained);
         this.guards = guards;
         this.plugins = plugins;
         this.quotas = new ClientQuotas(world.clock(), settings.settings(), plugins.quotas());
@@ -378,7 +381,12 @@ public final class Node {
     public Vitals vitals() {
         return new Vitals(loop, broker == null ? null : broker.vitals(), controller, quotas, plugins, new NodeCentre(
                 settings, world.clock(), metadataLog, metadata, feed, () -> membership, ready, guards.networks()),
-                memory());
+                memory(), containment);
+    }
+
+    /// Where every part of this node, and each of its services, reports a bug that it has contained.
+    public Containment containment() {
+        return containment;
     }
 
     /// What a supervisor asks around a restart of this node.

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import moldau.base.Containment;
 import moldau.base.Loop;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
@@ -37,6 +38,8 @@ public final class Vitals {
     private static final Metric CERTIFICATE_DAYS = Metric.gauge("moldau.server", "Certificates", "DaysLeft",
             "Days until the listener's TLS certificate expires");
     private static final long DAY_SECONDS = 86_400;
+    /// A contained bug is over in a moment. Its warning stays long enough for somebody to see it.
+    private static final long INCIDENT_WARNING_MS = 3_600_000;
 
     private final Loop loop;
     private final BrokerVitals broker;
@@ -45,6 +48,7 @@ public final class Vitals {
     private final NodePlugins plugins;
     private final Centre centre;
     private final MemoryFigures memory;
+    private final Containment containment;
 
     /// What the controller's loop knows. Asked there, but for `elections`.
     interface Centre {
@@ -78,7 +82,7 @@ public final class Vitals {
     /// @param broker null without that role
     /// @param controller null without that role
     Vitals(Loop loop, BrokerVitals broker, ControllerSide controller, ClientQuotas quotas, NodePlugins plugins,
-            Centre centre, MemoryFigures memory) {
+            Centre centre, MemoryFigures memory, Containment containment) {
         this.loop = loop;
         this.broker = broker;
         this.controller = controller;
@@ -86,6 +90,7 @@ public final class Vitals {
         this.plugins = plugins;
         this.centre = centre;
         this.memory = memory;
+        this.containment = containment;
     }
 
     /// A question to a loop that is under way.
@@ -121,6 +126,7 @@ public final class Vitals {
         quotas.tell(to);
         plugins.tell(to);
         memory.tell(to);
+        containment.tell(to);
         if (controller != null) {
             controller.meters().tell(to);
             centre.elections().tell(to);
@@ -193,6 +199,12 @@ public final class Vitals {
                     "Topic " + each.topic() + " cannot be created", each.advice()));
         }
         if (broker != null) found.addAll(broker.backgroundFailures(node));
+        if (containment.latestWithin(INCIDENT_WARNING_MS) instanceof Containment.Incident latest) {
+            found.add(new LastingFailure(LastingFailure.Kind.INTERNAL_ERROR, "",
+                    "Node " + node + " had an internal error", "The latest of " + containment.count() + " was in "
+                    + latest.part().word() + " '" + latest.subject() + "': " + latest.cause() + ". The node keeps"
+                    + " running. Please report the stack trace in its log as a bug."));
+        }
         return found;
     }
 

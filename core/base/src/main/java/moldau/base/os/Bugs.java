@@ -1,9 +1,13 @@
 package moldau.base.os;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import moldau.base.Loop;
 
-/// Hears of what nobody should catch: a failed assertion or an impossible state in a task on a loop.
-/// The node decides what to take offline, or halts. A library never halts: see [LibraryWorld].
+/// Hears of a bug that has escaped a task on a loop. Nobody knows what it has left half done, so a node halts. Bugs in
+/// a part that can end by itself go to [moldau.base.Containment]. A library never halts: see [LibraryWorld].
 @FunctionalInterface
 public interface Bugs {
     void found(Loop where, Throwable what);
@@ -14,15 +18,35 @@ public interface Bugs {
 
     /// Prints it and halts the process: state that was shared may be wrong.
     static Bugs halting() {
+        // Printing needs memory. These bytes are written without any, if there is none.
+        byte[] withoutMemory = (lastWords("this node", new OutOfMemoryError("Java heap space")) + "\n")
+                .getBytes(StandardCharsets.US_ASCII);
+        var standardError = new FileOutputStream(FileDescriptor.err);
+        Runtime runtime = Runtime.getRuntime();
+        write(standardError, new byte[0]);
         return (where, what) -> {
+            boolean isSaid = false;
             try {
                 System.err.println(lastWords(where, what));
+                isSaid = true;
                 what.printStackTrace();
             } finally {
-                // Without memory even printing may fail.
-                Runtime.getRuntime().halt(70);
+                try {
+                    if (!isSaid) write(standardError, withoutMemory);
+                } finally {
+                    runtime.halt(70);
+                }
             }
         };
+    }
+
+    /// The first call links this code, which takes memory too. So it is called once ahead, with no bytes.
+    private static void write(FileOutputStream to, byte[] line) {
+        try {
+            to.write(line);
+        } catch (IOException _) {
+            // Nobody reads the standard error stream.
+        }
     }
 
     /// Why the process halts, for its operator. Memory that ran out, here or in a job, is no bug as a rule.

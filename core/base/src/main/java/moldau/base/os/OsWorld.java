@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntSupplier;
+import moldau.base.Checks;
 import moldau.base.Clock;
 import moldau.base.Disk;
 import moldau.base.Kerberos;
@@ -30,6 +31,7 @@ public class OsWorld implements World, AutoCloseable {
     private final String name;
     private final MemoryBudget memory;
     private final MemoryShares memoryShares;
+    private final Bugs bugs;
     private final OsWork work;
     private final List<OsWork> apart = new CopyOnWriteArrayList<>();
     private final OsLoops loops;
@@ -103,6 +105,7 @@ public class OsWorld implements World, AutoCloseable {
         this.name = options.name();
         this.memory = options.memory();
         this.memoryShares = MemoryShares.of(memory);
+        this.bugs = options.bugs();
         this.work = new OsWork(options.name(), options.workers());
         this.loops = new OsLoops(options, clock);
         this.network = new OsNetwork(work);
@@ -173,6 +176,11 @@ public class OsWorld implements World, AutoCloseable {
     @Override
     public Witness witness() {
         return Witness.NONE;
+    }
+
+    @Override
+    public void contained(Throwable bug) {
+        if (Checks.ALL) bugs.found(OsLoop.running() instanceof OsLoop loop ? loop : loops.controller(), bug);
     }
 
     @Override

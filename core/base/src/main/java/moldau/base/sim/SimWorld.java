@@ -124,4 +124,12 @@ public final class SimWorld implements World {
     public Witness witness() {
         return witness;
     }
+
+    /// It is thrown from an event of its own, where nothing can catch it again.
+    @Override
+    public void contained(Throwable bug) {
+        universe().after(0, () -> {
+            throw new IllegalStateException("contained on " + host + ": " + bug, bug);
+        });
+    }
 }

@@ -86,7 +86,7 @@ final class Findings {
             case BALANCER_STALLED, BALANCE_ADVISED -> false;
             case BACKUP_FAILS, CERTIFICATE_ENDS, QUEUE_AT_LIMIT -> false;
             case MIRROR_STOPPED, MIRROR_BEHIND -> false;
-            case NODE_UNHEALTHY, TOPIC_NOT_CREATED, UPLOADS_FAIL, COMPACTION_STOPPED -> false;
+            case NODE_UNHEALTHY, TOPIC_NOT_CREATED, UPLOADS_FAIL, COMPACTION_STOPPED, INTERNAL_ERROR -> false;
         });
     }
 

@@ -32,6 +32,8 @@ final class AlertRules {
                     "Uploads to remote storage fail, so the local disk fills. The node's log says why."),
             warning("CompactionStopped", 0, warned("compaction-stopped"),
                     "A partition is no longer compacted. The node's log says why."),
+            warning("InternalError", 0, warned("internal-error"),
+                    "A bug has ended a part of the node. The node's log has the stack trace."),
             warning("CertificateEnds", 0, warned("certificate-ends"),
                     "The TLS certificate of listener {{ $labels.subject }} expires within two weeks."),
             warning("BalancerStalled", 0, warned("balancer-stalled"),
