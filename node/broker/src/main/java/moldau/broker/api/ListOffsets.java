@@ -3,6 +3,7 @@ package moldau.broker.api;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Path;
+import moldau.base.fault.DiskFault;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.partition.LeaderCheck;
@@ -90,6 +91,19 @@ public final class ListOffsets implements Handler {
             slot.put(error(row, wrong));
             return;
         }
+        try {
+            findIn(partition, asked, slot, searchedEnd);
+        } catch (DiskFault fault) {
+            shard.broken(partition, fault);
+            slot.put(error(row, Errors.KAFKA_STORAGE_ERROR));
+        }
+    }
+
+    private static void findIn(
+            Partition partition, Asked asked, Gather<ListOffsetsResponse.Partition>.Slot slot, long searchedEnd) {
+        ListOffsetsRequest.Partition row = asked.row();
+        Shard shard = partition.shard();
+        String topic = partition.name().topic();
         Log log = partition.log();
         // An earlier leader may have told of more than this one knows to be committed (KIP-207).
         boolean unsure = asked.consumer() && !partition.leading().knowsHighWatermark();

@@ -2,6 +2,7 @@ package moldau.broker.api;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Consumer;
 import moldau.base.Loop;
@@ -64,17 +65,27 @@ public final class WriteTxnMarkers implements Handler {
     /// @param answer gets it on `home`, where this is called
     public void write(WriteTxnMarkersRequest body, Loop home, Consumer<WriteTxnMarkersResponse> answer) {
         var gather = new Gather<Short>(home, errors -> answer.accept(answer(body, errors)));
+        var byShard = new LinkedHashMap<Shard, List<Row>>();
         for (Marker marker : body.markers()) {
             for (WriteTxnMarkersRequest.Topic topic : marker.topics()) {
                 for (int index : topic.partitionIndexes()) {
-                    Gather<Short>.Slot slot = gather.slot();
-                    Shard shard = shards.of(Uuid.ZERO, topic.name(), index, home);
-                    shard.run(() -> write(shard, topic, index, marker, slot::put),
-                            () -> slot.put(Errors.REQUEST_TIMED_OUT));
+                    byShard.computeIfAbsent(shards.of(Uuid.ZERO, topic.name(), index, home), _ -> new ArrayList<>())
+                            .add(new Row(marker, topic, index, gather.slot()));
                 }
             }
         }
+        byShard.forEach((shard, rows) -> shard.run(() -> write(shard, rows),
+                () -> rows.forEach(each -> each.slot.put(Errors.REQUEST_TIMED_OUT))));
         gather.allAsked();
+    }
+
+    /// One marker for one partition.
+    private record Row(Marker marker, WriteTxnMarkersRequest.Topic topic, int index, Gather<Short>.Slot slot) {}
+
+    /// The markers are written before the task ends. Timers and other tasks of the turn expect nothing gathered.
+    private void write(Shard shard, List<Row> rows) {
+        for (Row each : rows) write(shard, each.topic, each.index, each.marker, each.slot::put);
+        shard.writeGathered();
     }
 
     private static WriteTxnMarkersResponse answer(WriteTxnMarkersRequest body, List<Short> errors) {
@@ -121,7 +132,9 @@ public final class WriteTxnMarkers implements Handler {
         // Said again, because an answer got lost or was late: by now the producer may be in its next
         // transaction, which this must not end.
         boolean again = marker.transactionVersion() >= EPOCH_EACH_SINCE
-                && partition.log().producers().epoch(marker.producerId()) == marker.producerEpoch();
+                && partition.log().producers().epoch(marker.producerId()) == marker.producerEpoch()
+                // The largest epoch has no successor, so a transaction in it ends with a marker of the same epoch.
+                && !(marker.producerEpoch() == Short.MAX_VALUE && hasOpenTransaction(partition, marker.producerId()));
         if (again) {
             whenCommitted(partition, partition.log().endOffset(), error);
             return;

@@ -10,6 +10,7 @@ import moldau.base.Clock;
 import moldau.base.Loop;
 import moldau.base.Printable;
 import moldau.base.Task;
+import moldau.base.fault.DiskFault;
 import moldau.broker.config.ShareGroupConfigs;
 import moldau.broker.logging.Seldom;
 import moldau.broker.partition.Partition;
@@ -189,7 +190,12 @@ final class HostedShare {
     long bytesAhead() {
         if (!hasWork()) return 0;
         long next = machine.nextOffset(terms().rules());
-        return partition.log().bytesFrom(Math.max(next, partition.log().earliestOffset()));
+        try {
+            return partition.log().bytesFrom(Math.max(next, partition.log().earliestOffset()));
+        } catch (DiskFault fault) {
+            shard.broken(partition, fault);
+            return 0;
+        }
     }
 
     /// Passes over what retention or DeleteRecords has deleted. That may free keys, or room in a full partition.

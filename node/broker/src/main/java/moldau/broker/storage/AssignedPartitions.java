@@ -111,7 +111,8 @@ public final class AssignedPartitions {
         this.listener = listener;
         shard.whenAbsent((topicId, index) -> {
             TopicImage topic = openings.isEmpty() ? null : shard.image().topic(topicId);
-            if (topic != null) openings.hurry(new TopicPartition(topic.name(), index));
+            // The index is a client's, and can be any number.
+            if (topic != null && index >= 0) openings.hurry(new TopicPartition(topic.name(), index));
         });
     }
 

@@ -131,6 +131,8 @@ public final class LogUpkeep implements Component {
     }
 
     private void walk(ArrayList<Partition> all, int from, Each each) {
+        // Retention and the expiry of producers must not meet an append that could still be taken back.
+        shard.writeGathered();
         int end = Math.min(all.size(), from + PARTITIONS_PER_TURN);
         for (int i = from; i < end; i++) {
             Partition partition = all.get(i);

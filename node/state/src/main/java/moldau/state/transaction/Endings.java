@@ -48,11 +48,10 @@ final class Endings {
             return refuse(Errors.INVALID_PRODUCER_ID_MAPPING);
         }
         boolean repeats = repeatsLast || request.producerEpoch() + 1 == value.producerEpoch();
-        boolean current = !repeatsLast && request.producerEpoch() == value.producerEpoch();
+        boolean current = !repeatsLast && request.producerEpoch() == value.producerEpoch() && !Ids.onlyFences(value);
         boolean valid = switch (state) {
             case PREPARE_COMMIT, PREPARE_ABORT -> repeats;
-            // An epoch that only fences is nobody's to go on with.
-            case COMPLETE_COMMIT, COMPLETE_ABORT -> (repeats || current) && value.producerEpoch() <= Ids.EPOCH_LAST;
+            case COMPLETE_COMMIT, COMPLETE_ABORT -> (repeats || current) && !Ids.onlyFences(value);
             default -> current;
         };
         if (!valid) return refuse(Errors.PRODUCER_FENCED);

@@ -49,8 +49,13 @@ final class Ids {
         return value.producerEpoch() >= EPOCH_LAST;
     }
 
+    /// Whether the epoch is the largest one, which no producer was given and none may use.
+    static boolean onlyFences(TransactionLogValue value) {
+        return value.producerEpoch() > EPOCH_LAST;
+    }
+
+    /// The largest epoch stays as it is. A log can hold an open transaction in it, which still has to be aborted.
     static short next(short epoch) {
-        assert epoch < Short.MAX_VALUE : epoch;
-        return (short) (epoch + 1);
+        return (short) Math.min(epoch + 1, Short.MAX_VALUE);
     }
 }

@@ -47,7 +47,8 @@ final class Joins {
         // First of all: the producer may have been told the id it will have when this is complete.
         if (Ids.state(value).isPrepared()) return Errors.CONCURRENT_TRANSACTIONS;
         if (value.producerId() != asked.producerId()) return Errors.INVALID_PRODUCER_ID_MAPPING;
-        return value.producerEpoch() == asked.producerEpoch() ? Errors.NONE : Errors.PRODUCER_FENCED;
+        boolean isCurrent = value.producerEpoch() == asked.producerEpoch() && !Ids.onlyFences(value);
+        return isCurrent ? Errors.NONE : Errors.PRODUCER_FENCED;
     }
 
     private static AddPartitionsToTxnResponse.Transaction verify(

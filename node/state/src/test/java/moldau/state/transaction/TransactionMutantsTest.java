@@ -23,7 +23,7 @@ final class TransactionMutantsTest {
     static List<Arguments> mutants() {
         return List.of(
                 Arguments.of("a late write joins the next transaction (B11)", "Joins",
-                        "return value.producerEpoch() == asked.producerEpoch() ? Errors.NONE : Errors.PRODUCER_FENCED;",
+                        "return isCurrent ? Errors.NONE : Errors.PRODUCER_FENCED;",
                         "return Errors.NONE;"),
                 Arguments.of("a late end ends the next transaction (B11)", "Endings",
                         "if (!valid) return refuse(Errors.PRODUCER_FENCED);", ""),
