@@ -7,6 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import software.amazon.awssdk.auth.credentials.AnonymousCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
@@ -22,6 +23,7 @@ import software.amazon.awssdk.profiles.ProfileFileSystemSetting;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.sts.StsClient;
 import software.amazon.awssdk.services.sts.auth.StsWebIdentityTokenFileCredentialsProvider;
+import software.amazon.awssdk.utils.SdkAutoCloseable;
 import software.amazon.awssdk.utils.SystemSetting;
 
 /// Chooses where the credentials for a bucket come from. The choice is made once, from settings and environment
@@ -105,7 +107,23 @@ final class BucketCredentials {
                 .build();
         LOG.info("Remote storage uses the role {} through a web identity",
                 SdkSystemSetting.AWS_ROLE_ARN.getStringValueOrThrow());
-        return StsWebIdentityTokenFileCredentialsProvider.builder().stsClient(tokens).build();
+        return new WebIdentity(StsWebIdentityTokenFileCredentialsProvider.builder().stsClient(tokens).build(), tokens);
+    }
+
+    /// The S3 client closes its provider of credentials. The SDK's provider does not close a client that it was given,
+    /// whose threads would then stay.
+    private record WebIdentity(StsWebIdentityTokenFileCredentialsProvider provider, StsClient tokens)
+            implements AwsCredentialsProvider, SdkAutoCloseable {
+        @Override
+        public AwsCredentials resolveCredentials() {
+            return provider.resolveCredentials();
+        }
+
+        @Override
+        public void close() {
+            provider.close();
+            tokens.close();
+        }
     }
 
     private static boolean hasContainerRole() {

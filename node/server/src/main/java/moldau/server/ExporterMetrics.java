@@ -4,14 +4,13 @@ import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.broker.Vitals;
 import moldau.broker.metrics.PartitionFigures;
-import moldau.server.watch.Speaker;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
 
 /// Topics and brokers under the names of kafka_exporter. Its boards add up what they find, so each series is told by
-/// one node only: a partition by its leader, and all else by the [Speaker].
+/// one node only: a partition by its leader, and all else by the broker in charge.
 final class ExporterMetrics {
     private static final Metric BROKERS = Metric.attribute("kafka", "", "brokers", "Active brokers in the cluster");
     private static final Metric BROKER = Metric.attribute("kafka", "broker", "info", "1 for each active broker");
@@ -43,16 +42,16 @@ final class ExporterMetrics {
             to.value(END, each.log().highWatermark(), tags(each.topic(), each.partition()));
             to.value(START, each.log().start(), tags(each.topic(), each.partition()));
         }
-        boolean speaks = Speaker.of(image) == nodeId;
+        boolean isInCharge = image.brokerInCharge() == nodeId;
         for (var entry : image.topics()) {
             TopicImage topic = entry.getValue();
-            if (speaks) to.value(PARTITIONS, topic.partitionCount(), "topic", topic.name());
+            if (isInCharge) to.value(PARTITIONS, topic.partitionCount(), "topic", topic.name());
             for (int i = 0; i < topic.partitionCount(); i++) {
                 PartitionImage each = topic.partition(i);
-                if (each.hasLeader() ? each.leader() == nodeId : speaks) tell(each, tags(topic.name(), i), to);
+                if (each.hasLeader() ? each.leader() == nodeId : isInCharge) tell(each, tags(topic.name(), i), to);
             }
         }
-        if (!speaks) return;
+        if (!isInCharge) return;
         for (var entry : image.brokers()) {
             BrokerImage each = entry.getValue();
             if (each.fenced() || each.listeners().isEmpty()) continue;

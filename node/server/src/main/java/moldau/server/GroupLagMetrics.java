@@ -1,6 +1,7 @@
 package moldau.server;
 
 import java.util.Arrays;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -9,10 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import moldau.base.Containment;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.client.Refused;
-import moldau.http.CallerClients;
+import moldau.server.client.NodeConnection;
+import moldau.server.client.NodeConnection.Job;
 import moldau.status.GroupLag;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,15 +49,14 @@ final class GroupLagMetrics {
     /// The last answer was late: nobody waits for the next one, and who comes after it has it.
     private volatile boolean isLate;
 
-    GroupLagMetrics(CallerClients cluster, int broker) {
-        var lag = new GroupLag(broker, cluster::consumer);
+    GroupLagMetrics(NodeConnection cluster, int broker, Containment containment) {
+        var groups = new GroupLag(broker, () -> cluster.consumer(Job.LAG_METRICS, Map.of()));
         this.lag = () -> {
             try {
-                return lag.lags(cluster.admin());
-            } catch (Refused refused) {
-                // Keys and passwords change while a node runs.
-                cluster.forget();
-                throw refused;
+                return cluster.ask(Job.LAG_METRICS, groups::lags);
+            } catch (RuntimeException | Error e) {
+                if (!NodeConnection.isExpected(e)) containment.report(Containment.Part.JOB, "lag metrics", e);
+                throw e;
             }
         };
     }

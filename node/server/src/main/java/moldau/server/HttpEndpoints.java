@@ -24,6 +24,7 @@ import moldau.http.Callers;
 import moldau.http.HttpListener;
 import moldau.http.Routes;
 import moldau.http.Sessions;
+import moldau.server.client.NodeConnection;
 import moldau.server.watch.NodeWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -143,16 +144,14 @@ final class HttpEndpoints implements AutoCloseable {
     }
 
     /// Begins to answer, if the settings want it. The node may still be starting.
-    static HttpEndpoints start(Node node, NodeWatch watch, NodeRegistry registry, Callers callers) {
+    static HttpEndpoints start(Node node, NodeConnection own, NodeWatch watch, NodeRegistry registry, Callers callers) {
         Settings settings = node.settings().settings();
         var clients = new NodeClients(node.settings());
         var parts = new ArrayList<AutoCloseable>();
-        var own = new CallerClients(() -> clients.ofOwnWork(node), null);
-        parts.add(own);
         boolean isBroker = node.settings().isBroker();
         var monitoring = new MonitoringRoutes(node, watch,
-                isBroker ? new GroupLagMetrics(own, node.settings().nodeId()) : null);
-        parts.addFirst(JmxMetrics.offer(monitoring::readings));
+                isBroker ? new GroupLagMetrics(own, node.settings().nodeId(), node.containment()) : null);
+        parts.addFirst(new JmxMetrics(monitoring::readings, node.containment()));
         String pages = null;
         String wanted = settings.get(BrokerSettings.MOLDAU_HTTP_LISTENERS);
         if (!wanted.isEmpty()) {

@@ -1,12 +1,10 @@
 package moldau.server;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.management.JMException;
@@ -14,16 +12,19 @@ import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.MalformedObjectNameException;
 import javax.management.ObjectName;
+import moldau.base.Containment;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Reading;
 import moldau.base.metrics.Readings;
 import moldau.base.metrics.Recent;
+import moldau.base.os.JobGuard;
+import moldau.base.os.Periodic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// All metrics as MBeans under the names that Apache Kafka gives them, for boards and tools that read JMX. They
 /// are made when somebody wants MBeans of this process, however that comes about, and cost nothing before.
-final class JmxMetrics {
+final class JmxMetrics implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(JmxMetrics.class);
     /// Rates are means of what was seen this often.
     private static final long EVERY_MS = 5_000;
@@ -34,64 +35,53 @@ final class JmxMetrics {
     private static final Semaphore NAMES = new Semaphore(1);
 
     private final Supplier<Readings> source;
-    private final MBeanServer server;
+    private final Periodic updates;
     private final Recent recent = new Recent();
-    private final long startNanos = System.nanoTime();
     private final Map<ObjectName, MetricBean> beans = new HashMap<>();
+    /// Null unless the names are this node's.
+    private MBeanServer server;
+    private boolean hasTried;
+    private long startNanos;
     private long seenNanos;
 
-    private JmxMetrics(Supplier<Readings> source, MBeanServer server) {
+    /// Offers the beans soon after there is a server for them, until this is closed.
+    JmxMetrics(Supplier<Readings> source, Containment containment) {
         this.source = source;
-        this.server = server;
+        this.updates = new Periodic(new JobGuard("mbeans", containment), () -> hasTried ? EVERY_MS : 0, this::update);
+        updates.start();
     }
 
-    /// From now on, or soon after there is a server for them, until the result is closed.
-    static AutoCloseable offer(Supplier<Readings> source) {
-        Thread keeper = Thread.ofVirtual().name("mbeans").start(() -> {
-            try {
-                keep(source);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } catch (RuntimeException e) {
-                LOG.warn("Could not update the JMX MBeans", e);
-            }
-        });
-        return () -> {
-            keeper.interrupt();
-            keeper.join(Duration.ofMillis(EVERY_MS));
-        };
-    }
-
-    private static void keep(Supplier<Readings> source) throws InterruptedException {
-        List<MBeanServer> servers;
-        // The JDK makes one for an agent, a remote port or a tool that looks into the process, and tells nobody.
-        while ((servers = MBeanServerFactory.findMBeanServer(null)).isEmpty()) sleep();
-        // The names have no room for a node's id, so of two servers in one process the second waits for its turn.
-        NAMES.acquire();
-        var beans = new JmxMetrics(source, servers.getFirst());
-        try {
-            while (true) {
-                beans.look();
-                sleep();
-            }
-        } finally {
-            beans.withdraw();
-            NAMES.release();
+    private synchronized void update() {
+        hasTried = true;
+        if (updates.isClosed()) return;
+        if (server == null) {
+            // The JDK makes one for an agent, a remote port or a tool that looks into the process, and tells nobody.
+            List<MBeanServer> servers = MBeanServerFactory.findMBeanServer(null);
+            // The names have no room for a node's id, so of two servers in one process the second waits for its turn.
+            if (servers.isEmpty() || !NAMES.tryAcquire()) return;
+            server = servers.getFirst();
+            startNanos = System.nanoTime();
         }
+        look();
+    }
+
+    @Override
+    public void close() {
+        updates.close();
+        withdraw();
     }
 
     private synchronized void withdraw() {
+        if (server == null) return;
         for (ObjectName each : beans.keySet()) register(() -> server.unregisterMBean(each));
         beans.clear();
-    }
-
-    private static void sleep() throws InterruptedException {
-        TimeUnit.MILLISECONDS.sleep(EVERY_MS);
+        server = null;
+        NAMES.release();
     }
 
     /// Reads all metrics anew, unless that was just done.
     synchronized void refresh() {
-        if (System.nanoTime() - seenNanos > FRESH_NANOS) look();
+        if (server != null && System.nanoTime() - seenNanos > FRESH_NANOS) look();
     }
 
     private synchronized void look() {

@@ -1,7 +1,5 @@
 package moldau.server;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -10,46 +8,32 @@ import moldau.broker.Node;
 import moldau.broker.api.SchemaIds;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
-import moldau.client.Admin;
-import moldau.client.Unreachable;
 import moldau.http.CallerClients;
 import moldau.registry.rest.LocalRegistry;
 import moldau.registry.rest.Registry;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.rest.SchemaImport;
 import moldau.registry.store.SchemaStore;
+import moldau.server.client.NodeConnection;
+import moldau.server.client.NodeConnection.Job;
 
 /// The schema registry of a node: one copy of the subjects for all who ask, read and written with the node's own
 /// rights. Nothing of it is loaded or connected before somebody asks.
-final class NodeRegistry implements SchemaIds.Source, AutoCloseable {
-    /// For one question to the cluster; the store asks again.
-    private static final String PATIENCE_MS = "5000";
-
+final class NodeRegistry implements SchemaIds.Source {
     private final Node node;
+    private final NodeConnection cluster;
     /// Null until somebody asks.
     private volatile SchemaStore store;
     private LocalRegistry registry;
-    private Admin admin;
-    private boolean isClosed;
 
-    NodeRegistry(Node node) {
+    NodeRegistry(Node node, NodeConnection cluster) {
         this.node = node;
+        this.cluster = cluster;
     }
 
     private synchronized SchemaStore store() {
-        if (store == null) store = new SchemaStore(this::admin);
+        if (store == null) store = new SchemaStore(() -> cluster.admin(Job.REGISTRY));
         return store;
-    }
-
-    private synchronized Admin admin() {
-        if (isClosed) throw new Unreachable("the node is shutting down");
-        if (admin != null) return admin;
-        Map<String, String> own = new NodeClients(node.settings()).ofOwnWork(node);
-        if (own == null) throw new Unreachable("the node is starting");
-        var settings = new HashMap<>(own);
-        settings.putAll(Map.of("client.id", "registry", "request.timeout.ms", PATIENCE_MS,
-                "default.api.timeout.ms", PATIENCE_MS));
-        return admin = Admin.open(settings);
     }
 
     /// As somebody may use it who comes to the cluster so.
@@ -88,11 +72,5 @@ final class NodeRegistry implements SchemaIds.Source, AutoCloseable {
     CompletableFuture<?> importFrom(String url) {
         return CompletableFuture.runAsync(
                 () -> SchemaImport.run(new RemoteRegistry(url), store()), Thread.ofVirtual().name("registry")::start);
-    }
-
-    @Override
-    public synchronized void close() {
-        isClosed = true;
-        if (admin != null) admin.close();
     }
 }

@@ -13,9 +13,8 @@ import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.server.backup.BackupSchedule;
+import moldau.server.client.NodeConnection;
 import moldau.server.watch.NodeWatch;
-import moldau.server.watch.Speaker;
-import moldau.state.cluster.ClusterImage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +36,7 @@ public final class Server implements AutoCloseable {
     private final OsWorld world;
     private final Node node;
     private final PluginFolder folder;
+    private final NodeConnection connection;
     private final NodeRegistry registry;
     /// Null until they are opened.
     private HttpEndpoints endpoints;
@@ -49,7 +49,8 @@ public final class Server implements AutoCloseable {
         this.world = world;
         this.folder = folder;
         this.node = node;
-        this.registry = new NodeRegistry(node);
+        this.connection = new NodeConnection(() -> new NodeClients(node.settings()).ofOwnWork(node));
+        this.registry = new NodeRegistry(node, connection);
         node.knowSchemasBy(registry);
         node.importSchemasBy(registry::importFrom);
     }
@@ -132,22 +133,15 @@ public final class Server implements AutoCloseable {
 
     private synchronized void openEndpoints() {
         if (endpoints != null || isClosed) return;
-        watch = new NodeWatch(node, () -> new NodeClients(node.settings()).ofOwnWork(node));
-        if (hasBackups(node.settings())) watch.backups(backups = startBackups());
+        watch = new NodeWatch(node, connection);
+        if (hasBackups(node.settings())) watch.backups(backups = new BackupSchedule(world, node, connection).start());
         watch.start();
-        endpoints = HttpEndpoints.start(node, watch, registry,
+        endpoints = HttpEndpoints.start(node, connection, watch, registry,
                 new CallerAddresses(node, folder.plugins().authorizer() != null));
     }
 
     private static boolean hasBackups(NodeSettings settings) {
         return settings.isBroker() && !settings.settings().get(BrokerSettings.MOLDAU_BACKUP_TO).isEmpty();
-    }
-
-    private BackupSchedule startBackups() {
-        NodeSettings settings = node.settings();
-        return new BackupSchedule(world, settings.settings(), () -> new NodeClients(settings).ofOwnWork(node),
-                () -> node.vitals().image() instanceof ClusterImage image && Speaker.of(image) == settings.nodeId())
-                .start();
     }
 
     public Node node() {
@@ -184,7 +178,7 @@ public final class Server implements AutoCloseable {
             if (backups != null) backups.close();
             if (watch != null) watch.close();
             if (endpoints != null) endpoints.close();
-            registry.close();
+            connection.close();
             node.stop();
         } finally {
             world.close();

@@ -2,8 +2,8 @@ package moldau.backup;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import moldau.base.os.JobGuard;
+import moldau.base.os.Periodic;
 import moldau.log.tier.StoreFault;
 
 /// Lets one backup at a time write to a location, so that pruning never deletes what another backup builds on.
@@ -17,14 +17,18 @@ final class BackupLock implements AutoCloseable {
 
     private final BackupStore store;
     private final String id;
-    private final CountDownLatch closed = new CountDownLatch(1);
-    private final Thread renewer = Thread.ofVirtual().name("backup-lock").unstarted(this::keepRenewing);
+    private final Periodic renewer;
+    /// A bug in a renewal fails the backup.
+    private volatile Throwable renewalBug;
     private volatile long renewedMs;
     private volatile boolean hasLapsed;
 
     private BackupLock(BackupStore store, String id) {
         this.store = store;
         this.id = id;
+        // After a fault of the store the next renewal may succeed, and checkHeld notices if none does.
+        var guard = new JobGuard("backup-lock", bug -> renewalBug = bug).expecting(StoreFault.class::isInstance, 0);
+        this.renewer = new Periodic(guard, RENEW::toMillis, this::renew);
     }
 
     static BackupLock take(BackupStore store, String id) {
@@ -73,22 +77,9 @@ final class BackupLock implements AutoCloseable {
         renewedMs = nowMs;
     }
 
-    private void keepRenewing() {
-        try {
-            while (!closed.await(RENEW.toMillis(), TimeUnit.MILLISECONDS)) {
-                try {
-                    renew();
-                } catch (StoreFault _) {
-                    // The next attempt may succeed, and checkHeld notices if none does.
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     /// Throws if another backup may have taken this one for dead and removed its files.
     void checkHeld() {
+        if (renewalBug != null) throw new IllegalStateException("the backup's lock was not renewed", renewalBug);
         if (hasLapsed || System.currentTimeMillis() - renewedMs >= STALE_MS - RENEW.toMillis()) {
             throw BackupFailure.refused("the backup could not write to " + store + " for two minutes. Run it again");
         }
@@ -96,12 +87,9 @@ final class BackupLock implements AutoCloseable {
 
     @Override
     public void close() {
-        closed.countDown();
+        renewer.close();
         try {
-            renewer.join();
-            release(id);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            if (!Thread.currentThread().isInterrupted()) release(id);
         } catch (StoreFault _) {
             // The next backup finds the marker and cleans up.
         }

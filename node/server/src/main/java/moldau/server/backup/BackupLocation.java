@@ -31,8 +31,8 @@ public final class BackupLocation {
             World world, String location, Map<String, String> settings, Map<String, String> environment,
             boolean creates) {
         String bare = location.replaceAll("(?<=[^/:])/+$", "");
-        if (!bare.startsWith(S3)) {
-            if (bare.isBlank() || bare.contains("://")) {
+        if (!isBucket(bare)) {
+            if (bare.isBlank() || bare.contains("://") || bare.contains("\0")) {
                 throw BackupFailure.refused("'" + location + "' is neither a directory nor s3://bucket/prefix");
             }
             return new BackupStore(new FolderStore(world.disk(new LogDir(directory(bare, creates)))), "", bare);
@@ -43,6 +43,10 @@ public final class BackupLocation {
         all.putIfAbsent(TierStoreSettings.REGION.key(), environment.getOrDefault("AWS_REGION", "us-east-1"));
         all.computeIfAbsent(TierStoreSettings.ENDPOINT.key(), _ -> environment.get("AWS_ENDPOINT_URL"));
         return new BackupStore(bucket(world, all), parts.length == 1 ? "" : parts[1] + "/", bare);
+    }
+
+    static boolean isBucket(String location) {
+        return location.startsWith(S3);
     }
 
     private static ObjectStore bucket(World world, Map<String, String> texts) {

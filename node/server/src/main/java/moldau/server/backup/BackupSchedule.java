@@ -3,15 +3,11 @@ package moldau.server.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Properties;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
@@ -20,18 +16,26 @@ import moldau.backup.BackupFailure;
 import moldau.backup.BackupStore;
 import moldau.backup.Manifest;
 import moldau.base.World;
+import moldau.base.fault.DiskFault;
+import moldau.base.fault.Malformed;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
+import moldau.base.os.JobGuard;
+import moldau.base.os.Periodic;
 import moldau.base.settings.Settings;
+import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.SettingsRefused;
-import moldau.client.Admin;
+import moldau.log.tier.StoreFault;
+import moldau.server.client.NodeConnection;
+import moldau.server.client.NodeConnection.Job;
+import moldau.state.cluster.ClusterImage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Backs the cluster up from a broker, whenever the newest backup in the location is older than the interval.
 ///
-/// Every broker with `moldau.backup.to` reads the location. One of them is chosen to write, and the others step in when
+/// Every broker with `moldau.backup.to` reads the location. The broker in charge writes, and the others step in when
 /// a backup is late. The location is the only state, so a restart or another broker goes on with the same schedule.
 public final class BackupSchedule implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
@@ -45,21 +49,24 @@ public final class BackupSchedule implements AutoCloseable {
     private static final long FIRST_LOOK_MS = 1_000;
     private static final int SHOWN_MAX = 50;
     private static final int THREADS = 2;
-    private static final Duration CLOSING = Duration.ofSeconds(5);
 
     private final World world;
     private final Settings settings;
     private final String location;
     private final long intervalMs;
-    private final Supplier<Map<String, String>> connection;
-    private final BooleanSupplier isChosen;
-    private final Thread thread = Thread.ofPlatform().name("backup").daemon().unstarted(this::keepUp);
+    private final Node node;
+    private final NodeConnection cluster;
+    private final Periodic looks;
     private final long sinceMs = System.currentTimeMillis();
     private volatile List<Manifest.Summary> newest = List.of();
     private volatile String failure;
     private volatile long failureCount;
     private volatile boolean isRunning;
-    private volatile boolean isClosed;
+    private boolean hasLooked;
+    /// A bucket's client stays open between looks, because opening it may cost a request for credentials. It is null
+    /// before the first look, and after a failure.
+    private volatile BackupStore store;
+    private Map<String, String> storeSettings;
 
     /// @param backups the newest first
     /// @param failure why the last attempt of this broker failed; null if it did not
@@ -74,16 +81,16 @@ public final class BackupSchedule implements AutoCloseable {
         }
     }
 
-    /// @param connection by which the node reaches its own cluster; gives null until the node is ready
-    /// @param isChosen whether this broker is the one that writes
-    public BackupSchedule(
-            World world, Settings settings, Supplier<Map<String, String>> connection, BooleanSupplier isChosen) {
+    public BackupSchedule(World world, Node node, NodeConnection cluster) {
         this.world = world;
-        this.settings = settings;
+        this.node = node;
+        this.cluster = cluster;
+        this.settings = node.settings().settings();
         this.location = settings.get(BrokerSettings.MOLDAU_BACKUP_TO);
         this.intervalMs = settings.get(BrokerSettings.MOLDAU_BACKUP_INTERVAL_MS);
-        this.connection = connection;
-        this.isChosen = isChosen;
+        var guard = new JobGuard("backup", node.containment()).expecting(BackupSchedule::isExpected, Long.MAX_VALUE);
+        this.looks = new Periodic(
+                guard, () -> hasLooked ? Math.min(LOOK_MS_MAX, intervalMs / 4) : FIRST_LOOK_MS, this::look);
     }
 
     /// Before the node starts.
@@ -97,75 +104,94 @@ public final class BackupSchedule implements AutoCloseable {
     }
 
     public BackupSchedule start() {
-        thread.start();
+        looks.start();
         return this;
     }
 
-    private void keepUp() {
-        long pauseMs = FIRST_LOOK_MS;
-        while (!isClosed) {
-            try {
-                Thread.sleep(pauseMs);
-                Map<String, String> own = connection.get();
-                if (own == null) continue;
-                pauseMs = Math.min(LOOK_MS_MAX, intervalMs / 4);
-                look(own);
-                failure = null;
-            } catch (InterruptedException _) {
-                return;
-            } catch (RuntimeException | OutOfMemoryError e) {
-                if (!isClosed) failed(e);
+    private void look() {
+        if (!node.ready().isDone()) return;
+        hasLooked = true;
+        try {
+            openStore();
+            list();
+            if (isDue()) {
+                backUp();
+                list();
             }
+            failure = null;
+        } catch (RuntimeException | Error e) {
+            if (!looks.isClosed()) failed(e);
+            closeStore();
+            throw e;
         }
     }
 
+    private static boolean isExpected(Throwable e) {
+        return e instanceof BackupFailure || e instanceof StoreFault || e instanceof DiskFault || e instanceof Malformed
+                || NodeConnection.isExpected(e);
+    }
+
     private void failed(Throwable e) {
-        String why = Objects.requireNonNullElse(e.getMessage(), e.toString());
+        String why = isExpected(e) && e.getMessage() != null ? e.getMessage() : e.toString();
         if (!why.equals(failure)) LOG.error("The backup to {} failed and will be retried: {}", location, why);
         failure = why;
         failureCount++;
     }
 
-    private void look(Map<String, String> own) {
-        try (BackupStore store = BackupLocation.open(world, location, storeSettings(), System.getenv(), true)) {
-            list(store);
-            if (!isDue()) return;
-            var client = new HashMap<>(own);
-            client.put("client.id", Backup.CLIENT_ID);
-            var options = new Backup.Options(Pattern.compile(settings.get(BrokerSettings.MOLDAU_BACKUP_TOPICS)), false,
-                    settings.get(BrokerSettings.MOLDAU_BACKUP_KEEP), THREADS);
-            isRunning = true;
-            try (Admin admin = Admin.open(client)) {
-                Manifest.Summary done = new Backup(admin, store, options, note -> LOG.warn("{}", note)).run().summary();
-                LOG.info("Wrote backup {} to {}: {} topics, {} bytes, {} of them new", done.id(), location,
-                        done.topicCount(), done.bytes(), done.newBytes());
-            } catch (BackupFailure e) {
-                if (e.kind() != BackupFailure.Kind.BUSY) throw e;
-            } finally {
-                isRunning = false;
-            }
-            list(store);
+    /// The file of settings is read at each look, so that an operator can replace the keys in it. A directory is opened
+    /// at each look, so that one whose mount has gone is noticed.
+    private void openStore() {
+        Map<String, String> now = readStoreSettings();
+        if (store != null && now.equals(storeSettings) && BackupLocation.isBucket(location)) return;
+        closeStore();
+        store = BackupLocation.open(world, location, now, System.getenv(), true);
+        storeSettings = now;
+    }
+
+    private void closeStore() {
+        BackupStore open = store;
+        store = null;
+        if (open != null) open.close();
+    }
+
+    private void backUp() {
+        var options = new Backup.Options(Pattern.compile(settings.get(BrokerSettings.MOLDAU_BACKUP_TOPICS)), false,
+                settings.get(BrokerSettings.MOLDAU_BACKUP_KEEP), THREADS);
+        isRunning = true;
+        try {
+            var backup = new Backup(cluster.admin(Job.BACKUP), store, options, note -> LOG.warn("{}", note));
+            Manifest.Summary done = backup.run().summary();
+            LOG.info("Wrote backup {} to {}: {} topics, {} bytes, {} of them new", done.id(), location,
+                    done.topicCount(), done.bytes(), done.newBytes());
+        } catch (BackupFailure e) {
+            if (e.kind() != BackupFailure.Kind.BUSY) throw e;
+        } finally {
+            isRunning = false;
+            // The next backup is hours away, and the client holds the buffers of its fetches.
+            cluster.disconnect(Job.BACKUP);
         }
     }
 
     private boolean isDue() {
-        if (isChosen.getAsBoolean()) return ageMs() >= intervalMs;
-        return ageMs() >= intervalMs * 3 / 2 && System.currentTimeMillis() - sinceMs >= intervalMs / 2;
+        if (node.vitals().image() instanceof ClusterImage image && image.brokerInCharge() == node.settings().nodeId()) {
+            return ageMs() >= intervalMs;
+        }
+        return ageMs() - intervalMs / 2 >= intervalMs && System.currentTimeMillis() - sinceMs >= intervalMs / 2;
     }
 
-    private Map<String, String> storeSettings() {
+    private Map<String, String> readStoreSettings() {
         String file = settings.get(BrokerSettings.MOLDAU_BACKUP_STORE_CONFIG);
         if (file.isEmpty()) return Map.of();
         var properties = new Properties();
         try (var in = Files.newBufferedReader(Path.of(file))) {
             properties.load(in);
-        } catch (IOException e) {
+        } catch (IOException | IllegalArgumentException e) {
             throw BackupFailure.refused("cannot read " + file + ": " + e);
         }
         return properties.stringPropertyNames().stream().collect(Collectors.toMap(key -> key, properties::getProperty));
     }
 
-    private void list(BackupStore store) {
+    private void list() {
         Map<String, Manifest.Summary> known = new HashMap<>();
         newest.forEach(each -> known.put(each.id(), each));
         var found = new ArrayList<Manifest.Summary>();
@@ -186,7 +212,7 @@ public final class BackupSchedule implements AutoCloseable {
     }
 
     public Status status() {
-        boolean isLate = Math.min(ageMs(), System.currentTimeMillis() - sinceMs) > 2 * intervalMs;
+        boolean isLate = Math.min(ageMs(), System.currentTimeMillis() - sinceMs) / 2 > intervalMs;
         return new Status(location, intervalMs, newest, failure, isRunning, isLate);
     }
 
@@ -201,12 +227,7 @@ public final class BackupSchedule implements AutoCloseable {
     /// A backup that is running is given up.
     @Override
     public void close() {
-        isClosed = true;
-        thread.interrupt();
-        try {
-            thread.join(CLOSING);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        looks.close();
+        closeStore();
     }
 }

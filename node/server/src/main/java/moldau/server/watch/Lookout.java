@@ -10,18 +10,24 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import moldau.base.Containment;
+import moldau.base.os.JobGuard;
 import moldau.broker.Vitals;
 import moldau.broker.config.NodeSettings;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
-import moldau.http.CallerClients;
+import moldau.server.client.NodeConnection;
+import moldau.server.client.NodeConnection.Job;
 import moldau.server.watch.Observation.DiskRoom;
 import moldau.server.watch.Observation.MissingReplicas;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Ids;
 import moldau.state.cluster.PartitionImage;
+import moldau.state.cluster.TopicImage;
 import moldau.status.GroupSurvey;
 import moldau.status.GroupSurvey.Fares;
 import moldau.wire.message.DescribeLogDirsRequest;
@@ -31,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /// Gathers an [Observation]. What takes questions to brokers is left unknown where they are slow, and a lone node
 /// without groups asks none.
-final class Lookout {
+final class Lookout implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lookout.class);
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
     private static final long PATIENCE_MS = 5_000;
@@ -41,15 +47,17 @@ final class Lookout {
     }
 
     private final NodeSettings settings;
-    private final CallerClients cluster;
+    private final NodeConnection cluster;
+    private final JobGuard guard;
     private final GroupSurvey survey;
     private final List<String> directories;
     private CompletableFuture<Answers> asked = CompletableFuture.completedFuture(Answers.NONE);
 
-    Lookout(NodeSettings settings, CallerClients cluster) {
+    Lookout(NodeSettings settings, NodeConnection cluster, Containment containment) {
         this.settings = settings;
         this.cluster = cluster;
-        this.survey = new GroupSurvey(cluster::consumer);
+        this.survey = new GroupSurvey(changes -> cluster.consumer(Job.WATCH, changes));
+        this.guard = new JobGuard("group survey", containment).expecting(NodeConnection::isExpected, 0);
         var all = new LinkedHashSet<>(settings.isBroker() ? settings.logDirs() : List.of());
         all.add(settings.metadataLogDir());
         this.directories = List.copyOf(all);
@@ -60,7 +68,7 @@ final class Lookout {
         Answers answers = image == null ? Answers.NONE : ask(image);
         var disks = new ArrayList<>(ownDisks());
         disks.addAll(answers.disks);
-        return new Observation(atMs, image == null ? Speaker.NOBODY : Speaker.of(image),
+        return new Observation(atMs, image == null ? ClusterImage.NO_BROKER : image.brokerInCharge(),
                 image == null ? null : missing(image), answers.groups, disks, glance.certificateSeconds(),
                 glance.queues(), glance.mirrors());
     }
@@ -71,21 +79,33 @@ final class Lookout {
         var offsets = image.topic(OFFSETS_TOPIC);
         if (offsets == null && brokers.size() <= 1) return new Answers(Fares.NONE, List.of());
         if (!asked.isDone()) return Answers.NONE;
-        asked = CompletableFuture.supplyAsync(() -> {
-            Fares groups = offsets == null ? Fares.NONE : survey.look(cluster.admin(), brokers);
-            // Groups whose coordinator is away are in nobody's list.
-            boolean isWhole = groups.isWhole();
-            for (int i = 0; offsets != null && i < offsets.partitionCount(); i++) {
-                isWhole &= offsets.partition(i).hasLeader();
+        var answers = new CompletableFuture<Answers>();
+        Thread.ofVirtual().name("lookout").start(() -> {
+            try {
+                guard.attempt(() -> answers.complete(cluster.ask(Job.WATCH, admin ->
+                        new Answers(groups(admin, offsets, brokers), disksOf(admin, brokers)))));
+            } finally {
+                answers.complete(Answers.NONE);
             }
-            return new Answers(new Fares(groups.all(), isWhole), disksOf(brokers));
-        }, task -> Thread.ofVirtual().name("lookout").start(task)).exceptionally(fault -> {
-            LOG.debug("The groups are not known", fault);
-            // Keys and passwords change while a node runs.
-            if (fault.getCause() instanceof Refused) cluster.forget();
-            return Answers.NONE;
         });
-        return asked.copy().completeOnTimeout(Answers.NONE, PATIENCE_MS, TimeUnit.MILLISECONDS).join();
+        asked = answers;
+        try {
+            return answers.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException | ExecutionException _) {
+            return Answers.NONE;
+        } catch (InterruptedException _) {
+            throw Unreachable.interrupted();
+        }
+    }
+
+    /// @param offsets null if the cluster has no groups yet
+    private Fares groups(Admin admin, TopicImage offsets, List<Integer> brokers) {
+        if (offsets == null) return Fares.NONE;
+        Fares groups = survey.look(admin, brokers);
+        // Groups whose coordinator is away are in nobody's list.
+        boolean isWhole = groups.isWhole();
+        for (int i = 0; i < offsets.partitionCount(); i++) isWhole &= offsets.partition(i).hasLeader();
+        return new Fares(groups.all(), isWhole);
     }
 
     /// Directories that share a disk count once.
@@ -106,12 +126,11 @@ final class Lookout {
         return disks;
     }
 
-    private List<DiskRoom> disksOf(List<Integer> brokers) {
+    private List<DiskRoom> disksOf(Admin admin, List<Integer> brokers) {
         var disks = new ArrayList<DiskRoom>();
         for (int broker : brokers) {
             if (broker == settings.nodeId()) continue;
             try {
-                Admin admin = cluster.admin();
                 var answer = (DescribeLogDirsResponse) admin.links().await(admin.links()
                         .ask(admin.links().broker(broker), DescribeLogDirsRequest.DEFAULT.withTopics(List.of())));
                 for (DescribeLogDirsResponse.LogDir each : answer.results()) {
@@ -142,5 +161,10 @@ final class Lookout {
             }
         }
         return new MissingReplicas(partitions, leaderless, nodes);
+    }
+
+    @Override
+    public void close() {
+        guard.close();
     }
 }

@@ -1,14 +1,9 @@
 package moldau.server.watch;
 
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.function.Supplier;
 import moldau.balance.BalanceClient;
 import moldau.balance.BalanceStatus;
 import moldau.balance.BalanceStatus.State;
@@ -23,12 +18,13 @@ import moldau.balance.plan.PlannedMove;
 import moldau.base.Printable;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
+import moldau.base.os.JobGuard;
+import moldau.base.os.Periodic;
 import moldau.broker.Node;
-import moldau.client.Refused;
-import moldau.client.Unreachable;
+import moldau.client.Admin;
 import moldau.client.net.Links;
-import moldau.http.CallerClients;
-import moldau.state.cluster.BrokerImage;
+import moldau.server.client.NodeConnection;
+import moldau.server.client.NodeConnection.Job;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.status.Warning;
@@ -52,7 +48,6 @@ public final class NodeBalancer implements AutoCloseable {
     private static final long PATIENCE_MS = 120_000;
     private static final long FAILING_MS = 60_000;
     private static final long NEVER = Long.MAX_VALUE;
-    private static final Duration CLOSING = Duration.ofSeconds(1);
 
     private static final Metric STATE = Metric.attribute(
             "moldau", "", "balancer_state", "1 for the state of the balancer, on the broker that runs it");
@@ -67,15 +62,17 @@ public final class NodeBalancer implements AutoCloseable {
 
     private final Node node;
     private final int id;
-    private final CallerClients cluster;
-    private final CountDownLatch closed = new CountDownLatch(1);
-    private final Thread thread = Thread.ofVirtual().name("balancer").unstarted(this::run);
+    private final NodeConnection cluster;
+    private final Periodic ticks;
+    /// The ticks go on while a survey waits for its retry, because they measure how long brokers are away.
+    private final JobGuard surveyGuard;
     private final AtomicLongArray done = new AtomicLongArray(MoveReason.values().length);
     private final SurveyCost cost = new SurveyCost();
     /// Null until the first tick, as `client` is until the first survey.
     private Balancer balancer;
     private BalanceClient client;
-    private long surveyedMs;
+    private Admin clientAdmin;
+    private long surveyedMs = nowMs();
     private long failingSinceMs = NEVER;
     private State loggedState = State.BALANCED;
     private List<String> loggedProblems = List.of();
@@ -83,45 +80,23 @@ public final class NodeBalancer implements AutoCloseable {
     private volatile boolean isInCharge;
     private volatile BalanceStatus status;
 
-    /// @param connection by which the node reaches its own cluster
-    NodeBalancer(Node node, Supplier<Map<String, String>> connection) {
+    NodeBalancer(Node node, NodeConnection cluster) {
         this.node = node;
         this.id = node.settings().nodeId();
-        this.cluster = new CallerClients(connection, null);
-    }
-
-    /// The broker that runs the balancer: of Moldau's active brokers, the one that registered first. It has watched the
-    /// others for the longest time. Returns -1 if there is none.
-    public static int inCharge(ClusterImage image) {
-        BrokerImage first = null;
-        for (var entry : image.brokers()) {
-            BrokerImage each = entry.getValue();
-            if (each.isActive() && each.isMoldau() && (first == null || each.epoch() < first.epoch())) first = each;
-        }
-        return first == null ? -1 : first.id();
+        this.cluster = cluster;
+        this.ticks = new Periodic(new JobGuard("balancer", node.containment()), () -> TICK_MS, () -> {
+            if (node.ready().isDone() && node.vitals().image() instanceof ClusterImage image) tick(image);
+        });
+        this.surveyGuard = new JobGuard("balancer", node.containment())
+                .expecting(NodeConnection::isExpected, SURVEY_MS_FOR_ADVICE);
     }
 
     void start() {
-        if (node.settings().isBroker()) thread.start();
+        if (node.settings().isBroker()) ticks.start();
     }
 
     private static long nowMs() {
         return Math.floorDiv(System.nanoTime(), 1_000_000);
-    }
-
-    private void run() {
-        surveyedMs = nowMs();
-        try {
-            while (!closed.await(TICK_MS, TimeUnit.MILLISECONDS)) {
-                try {
-                    if (node.ready().isDone() && node.vitals().image() instanceof ClusterImage image) tick(image);
-                } catch (RuntimeException | AssertionError | OutOfMemoryError e) {
-                    if (closed.getCount() > 0) failed(e);
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private void tick(ClusterImage image) {
@@ -133,7 +108,7 @@ public final class NodeBalancer implements AutoCloseable {
             if (!each.getValue().fenced()) running.add(each.getKey());
         }
         balancer.seeBrokers(running, registered, nowMs());
-        isInCharge = inCharge(image) == id;
+        isInCharge = image.brokerInCharge() == id;
         BalancePolicy policy = BalancePolicy.of(key -> setting(image, key));
         boolean hasChoice = registered.size() > 1 || node.settings().logDirs().size() > 1;
         boolean hasWork = isInCharge
@@ -143,7 +118,7 @@ public final class NodeBalancer implements AutoCloseable {
             balancer.rest();
             status = null;
         } else if (nowMs() - surveyedMs >= pauseMs(policy, isViewed, hasLeftovers(image, policy))) {
-            survey(policy);
+            surveyGuard.attempt(() -> survey(policy));
         }
     }
 
@@ -168,25 +143,34 @@ public final class NodeBalancer implements AutoCloseable {
     }
 
     private void survey(BalancePolicy policy) {
-        long beganMs = nowMs();
         try {
-            if (client == null) client = new BalanceClient(cluster.admin().links(), true);
-            ClusterLayout layout = await(client.survey());
-            MoveOrders orders = balancer.see(layout, policy, isInCharge, nowMs());
-            status = balancer.status();
-            if (isInCharge) report(orders);
-            BalanceClient.Refusals refusals = await(client.deliver(orders));
-            refusals.moves().forEach((partition, why) -> balancer.refused(partition, why.getMessage()));
-            if (refusals.moves().isEmpty() && !refusals.others().isEmpty()) throw refusals.others().getFirst();
+            cluster.ask(Job.BALANCER, admin -> surveyAndOrder(admin, policy));
             failingSinceMs = NEVER;
-            cost.add(nowMs() - beganMs, layout.brokers().values());
+        } catch (RuntimeException | Error e) {
+            failed(e);
+            throw e;
         } finally {
             surveyedMs = nowMs();
         }
     }
 
+    private MoveOrders surveyAndOrder(Admin admin, BalancePolicy policy) {
+        long beganMs = nowMs();
+        if (admin != clientAdmin) client = new BalanceClient(admin.links(), true);
+        clientAdmin = admin;
+        ClusterLayout layout = await(client.survey());
+        MoveOrders orders = balancer.see(layout, policy, isInCharge, nowMs());
+        status = balancer.status();
+        if (isInCharge) report(orders);
+        BalanceClient.Refusals refusals = await(client.deliver(orders));
+        refusals.moves().forEach((partition, why) -> balancer.refused(partition, why.getMessage()));
+        if (refusals.moves().isEmpty() && !refusals.others().isEmpty()) throw refusals.others().getFirst();
+        cost.add(nowMs() - beganMs, layout.brokers().values());
+        return orders;
+    }
+
     private <T> T await(CompletableFuture<T> answer) {
-        Links links = cluster.admin().links();
+        Links links = clientAdmin.links();
         return links.await(answer, links.nowMs() + PATIENCE_MS);
     }
 
@@ -194,12 +178,17 @@ public final class NodeBalancer implements AutoCloseable {
     private void failed(Throwable why) {
         LOG.debug("The balancer could not survey the cluster, or deliver its orders", why);
         failingSinceMs = Math.min(failingSinceMs, nowMs());
-        boolean isExpected = why instanceof Unreachable || why instanceof Refused;
+        boolean isExpected = NodeConnection.isExpected(why);
         if (isExpected && nowMs() - failingSinceMs < FAILING_MS) return;
+        if (!isExpected) {
+            // The bug may have left its state half changed. A new balancer takes the moves over, as after a restart.
+            balancer = null;
+            clientAdmin = null;
+        }
         String problem = "The balancer's requests fail: " + (isExpected ? why.getMessage() : why.toString());
         status = new BalanceStatus(status == null ? BalancePolicy.Mode.ADVISE : status.mode(), State.STALLED,
                 "The balancer cannot work.", List.of(problem), new BalanceStatus.Work(List.of(), 0, 0, -1, -1));
-        if (!loggedProblems.contains(problem)) LOG.warn(Printable.escape(problem), isExpected ? null : why);
+        if (isExpected && !loggedProblems.contains(problem)) LOG.warn(Printable.escape(problem));
         loggedProblems = List.of(problem);
     }
 
@@ -260,12 +249,7 @@ public final class NodeBalancer implements AutoCloseable {
     /// Moves that are running go on, and the next broker in charge takes them over.
     @Override
     public void close() {
-        closed.countDown();
-        cluster.close();
-        try {
-            if (thread.isAlive()) thread.join(CLOSING);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        surveyGuard.close();
+        ticks.close();
     }
 }

@@ -2,17 +2,16 @@ package moldau.server.watch;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import moldau.base.Printable;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
+import moldau.base.os.JobGuard;
+import moldau.base.os.Periodic;
 import moldau.base.settings.Settings;
 import moldau.broker.Node;
 import moldau.broker.Vitals;
@@ -22,8 +21,8 @@ import moldau.broker.metrics.LastingFailure;
 import moldau.broker.metrics.QuorumFigures;
 import moldau.console.api.NodeMemory;
 import moldau.history.NodeHistory;
-import moldau.http.CallerClients;
 import moldau.server.backup.BackupSchedule;
+import moldau.server.client.NodeConnection;
 import moldau.status.QuorumState;
 import moldau.status.Warning;
 import org.slf4j.Logger;
@@ -38,7 +37,6 @@ import org.slf4j.LoggerFactory;
 /// ```
 public final class NodeWatch implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
-    private static final Duration CLOSING = Duration.ofSeconds(1);
     /// Alertmanager resolves an alert that is not repeated, by default after five minutes.
     private static final long REPEAT_MS = 60_000;
 
@@ -57,7 +55,6 @@ public final class NodeWatch implements AutoCloseable {
     private final Node node;
     private final int id;
     private final WarningSettings settings;
-    private final CallerClients cluster;
     private final NodeHistory history;
     private final WarningsFile file;
     private final Lookout lookout;
@@ -67,34 +64,43 @@ public final class NodeWatch implements AutoCloseable {
     private final List<NoticePost> posts = new ArrayList<>();
     /// Null unless the webhook is Alertmanager's API.
     private final NoticePost alertmanager;
-    private final CountDownLatch closed = new CountDownLatch(1);
-    private final Thread thread = Thread.ofVirtual().name("watch").unstarted(this::watch);
+    private final Periodic looks;
+    /// Warnings go on while the history fails, and the other way round.
+    private final JobGuard warningsGuard;
+    private final JobGuard historyGuard;
     /// Null before the first look, so that a start waits for no file.
     private OpenWarnings warnings;
     private Set<String> savedIds;
-    private boolean isDiskRefusing;
+    /// The files whose last write failed.
+    private final Set<String> unwritable = new HashSet<>();
     private long repeatedMs;
     private volatile Seen seen;
     /// Null if the node has no schedule.
     private BackupSchedule backups;
 
-    /// @param connection by which the node comes to its own cluster; gives null until it is ready
-    public NodeWatch(Node node, Supplier<Map<String, String>> connection) {
+    public NodeWatch(Node node, NodeConnection cluster) {
         Path directory = Path.of(node.settings().metadataLogDir());
         this.node = node;
         this.id = node.settings().nodeId();
         this.settings = WarningSettings.of(node.settings().settings());
-        this.cluster = new CallerClients(connection, null);
         this.history = new NodeHistory(directory);
         this.file = new WarningsFile(directory);
-        this.lookout = new Lookout(node.settings(), cluster);
+        this.lookout = new Lookout(node.settings(), cluster, node.containment());
         this.sampler = new Sampler(id);
         this.findings = new Findings(id, settings.diskHours());
-        this.balancer = new NodeBalancer(node, connection);
-        this.alertmanager = settings.isForAlertmanager() ? NoticePost.to(settings.url()) : null;
-        if (settings.url() != null && alertmanager == null) posts.add(NoticePost.to(settings.url()));
-        if (!settings.topic().isEmpty()
-                && node.settings().isBroker()) posts.add(NoticePost.to(cluster, settings.topic()));
+        this.balancer = new NodeBalancer(node, cluster);
+        this.looks = new Periodic(new JobGuard("watch", node.containment()), NodeWatch::untilNextLookMs, () -> {
+            if (node.ready().isDone()) look(System.currentTimeMillis());
+        });
+        this.warningsGuard = new JobGuard("warnings", node.containment());
+        this.historyGuard = new JobGuard("history", node.containment());
+        this.alertmanager = settings.isForAlertmanager() ? NoticePost.to(settings.url(), node.containment()) : null;
+        if (settings.url() != null && alertmanager == null) {
+            posts.add(NoticePost.to(settings.url(), node.containment()));
+        }
+        if (!settings.topic().isEmpty() && node.settings().isBroker()) {
+            posts.add(NoticePost.to(cluster, settings.topic(), node.containment()));
+        }
     }
 
     /// Before the node starts.
@@ -119,24 +125,9 @@ public final class NodeWatch implements AutoCloseable {
         Settings all = node.settings().settings();
         boolean isAsked = !all.get(BrokerSettings.MOLDAU_HTTP_LISTENERS).isEmpty()
                 || !all.get(BrokerSettings.MOLDAU_METRICS_LISTENERS).isEmpty();
-        if (isAsked || !posts.isEmpty() || alertmanager != null) thread.start();
+        if (isAsked || !posts.isEmpty() || alertmanager != null) looks.start();
         balancer.start();
         return this;
-    }
-
-    private void watch() {
-        try {
-            while (!closed.await(untilNextLookMs(), TimeUnit.MILLISECONDS)) {
-                try {
-                    if (node.ready().isDone()) look(System.currentTimeMillis());
-                } catch (RuntimeException | AssertionError | OutOfMemoryError e) {
-                    if (closed.getCount() > 0) LOG.warn(
-                            "Could not sample the node's state, so its history has a gap", e);
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /// Just after a slot of the clock has ended: a timer may be a little early.
@@ -147,24 +138,33 @@ public final class NodeWatch implements AutoCloseable {
     void look(long nowMs) {
         Vitals.Glance glance = node.vitals().glance();
         Observation found = lookout.look(nowMs, glance);
-        if (closed.getCount() == 0) return;
-        warn(found);
-        IOException refusal = null;
+        if (looks.isClosed()) return;
+        warningsGuard.attempt(() -> {
+            warn(found);
+            saveWarnings();
+        });
+        historyGuard.attempt(() -> write("history", () -> history.add(sampler.next(glance, found))));
+    }
+
+    private void saveWarnings() {
+        if (warnings.openIds().equals(savedIds)) return;
+        if (write("warnings", () -> file.write(warnings.open()))) savedIds = warnings.openIds();
+    }
+
+    private interface FileWrite {
+        void run() throws IOException;
+    }
+
+    /// Returns whether the disk took it. Of several failures in a row, only the first is logged.
+    private boolean write(String what, FileWrite write) {
         try {
-            history.add(sampler.next(glance, found));
+            write.run();
+            unwritable.remove(what);
+            return true;
         } catch (IOException e) {
-            refusal = e;
+            if (unwritable.add(what)) LOG.warn("Could not write {} to disk, and will retry: {}", what, e.getMessage());
+            return false;
         }
-        try {
-            if (!warnings.openIds().equals(savedIds)) file.write(warnings.open());
-            savedIds = warnings.openIds();
-        } catch (IOException e) {
-            refusal = e;
-        }
-        if (refusal != null && !isDiskRefusing) {
-            LOG.warn("Could not write history and warnings to disk, and will retry: {}", refusal.getMessage());
-        }
-        isDiskRefusing = refusal != null;
     }
 
     private void warn(Observation found) {
@@ -174,7 +174,7 @@ public final class NodeWatch implements AutoCloseable {
         verdict.found().addAll(balancer.warnings());
         if (backups != null) verdict.found().addAll(Findings.of(backups.status(), id));
         verdict.found().removeIf(settings::isOff);
-        for (Notice each : warnings.next(verdict, found.speaker(), found.atMs())) {
+        for (Notice each : warnings.next(verdict, found.inCharge(), found.atMs())) {
             if (each.isEnd()) LOG.info("{}", Printable.escape(each.text()));
             else LOG.warn("{}", Printable.escape(each.text()));
             for (NoticePost post : posts) post.send(each.warning().id(), each.json(node.clusterId(), id));
@@ -226,15 +226,10 @@ public final class NodeWatch implements AutoCloseable {
     /// A look that is under way writes nothing any more, or is waited for a moment.
     @Override
     public void close() {
-        closed.countDown();
+        lookout.close();
+        looks.close();
         balancer.close();
         posts.forEach(NoticePost::close);
         if (alertmanager != null) alertmanager.close();
-        cluster.close();
-        try {
-            if (thread.isAlive()) thread.join(CLOSING);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

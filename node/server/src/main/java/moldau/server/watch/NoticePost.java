@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
+import moldau.base.Containment;
 import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Refused;
-import moldau.http.CallerClients;
+import moldau.server.client.NodeConnection;
+import moldau.server.client.NodeConnection.Job;
 import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,24 +37,26 @@ final class NoticePost implements AutoCloseable {
     private record Letter(String id, byte[] json) {}
 
     private final String name;
+    private final Containment containment;
     private final Receiver receiver;
     private final BlockingQueue<Letter> waiting = new LinkedBlockingQueue<>(WAITING_MAX);
     private final Thread thread;
     private volatile boolean isClosed;
 
-    private NoticePost(String name, Receiver receiver) {
+    private NoticePost(String name, Containment containment, Receiver receiver) {
+        this.containment = containment;
         this.name = name;
         this.receiver = receiver;
         this.thread = Thread.ofVirtual().name("warnings").start(this::deliver);
     }
 
     /// Only its host is ever logged: the rest may be a secret.
-    static NoticePost to(URI url) {
-        return new NoticePost(url.getHost(), letter -> post(url, letter));
+    static NoticePost to(URI url, Containment containment) {
+        return new NoticePost(url.getHost(), containment, letter -> post(url, letter));
     }
 
-    static NoticePost to(CallerClients cluster, String topic) {
-        return new NoticePost("topic " + topic, letter -> write(cluster, topic, letter));
+    static NoticePost to(NodeConnection cluster, String topic, Containment containment) {
+        return new NoticePost("topic " + topic, containment, letter -> write(cluster, topic, letter));
     }
 
     private static void post(URI url, Letter letter) throws IOException {
@@ -80,11 +84,11 @@ final class NoticePost implements AutoCloseable {
         }
     }
 
-    private static void write(CallerClients cluster, String topic, Letter letter)
+    private static void write(NodeConnection cluster, String topic, Letter letter)
             throws InterruptedException, ExecutionException {
         try {
             if (!cluster.producer().knows(topic)) {
-                cluster.admin().createTopic(new Admin.NewTopic(topic, 1, (short) -1, Map.of()), false);
+                cluster.admin(Job.WATCH).createTopic(new Admin.NewTopic(topic, 1, (short) -1, Map.of()), false);
             }
         } catch (Refused e) {
             if (e.code() != Errors.TOPIC_ALREADY_EXISTS) LOG.debug("The topic {} was not made", topic, e);
@@ -122,9 +126,11 @@ final class NoticePost implements AutoCloseable {
         try {
             receiver.take(letter);
             return true;
-        } catch (IOException | ExecutionException | RuntimeException e) {
-            if (isFirstTry && !isClosed) LOG.warn("Could not send a warning to {}, and will retry: {}", name,
-                    e.getMessage());
+        } catch (IOException | ExecutionException | RuntimeException | Error e) {
+            if (isClosed) return false;
+            boolean isBug = (e instanceof RuntimeException || e instanceof Error) && !NodeConnection.isExpected(e);
+            if (isBug) containment.report(Containment.Part.JOB, "warnings to " + name, e);
+            else if (isFirstTry) LOG.warn("Could not send a warning to {}, and will retry: {}", name, e.getMessage());
             return false;
         }
     }

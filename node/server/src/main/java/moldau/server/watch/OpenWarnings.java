@@ -7,14 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import moldau.state.cluster.ClusterImage;
 import moldau.status.Warning;
 
 /// When warnings begin and end, and which of that this node is to tell. Every broker keeps track of all; a node tells
-/// its own matters, and the [Speaker] those of the cluster. No I/O.
+/// its own matters, and the broker in charge those of the cluster. No I/O.
 final class OpenWarnings {
     /// A warning ends when its condition has not held for so long.
     static final long CALM_MS = 5 * 60_000;
-    /// A speaker that was killed is taken for alive for a while: what it should have told then, the next one tells.
+    /// A broker in charge that was killed is taken for alive for a while. The next one tells what it missed then.
     private static final long HANDOVER_MS = 30_000;
 
     private static final class Tracked {
@@ -33,7 +34,7 @@ final class OpenWarnings {
     private final int node;
     private final Map<String, Tracked> tracked = new HashMap<>();
     private final List<Notice> untold = new ArrayList<>();
-    private int speaker = Speaker.NOBODY;
+    private int inCharge = ClusterImage.NO_BROKER;
 
     /// @param open when the node ran last
     OpenWarnings(int node, List<Warning> open, long nowMs) {
@@ -42,9 +43,9 @@ final class OpenWarnings {
     }
 
     /// @return what this node is to tell
-    List<Notice> next(Findings.Verdict verdict, int speakerNow, long nowMs) {
+    List<Notice> next(Findings.Verdict verdict, int inChargeNow, long nowMs) {
         // Where it is not known who speaks, the one goes on who did.
-        if (speakerNow != Speaker.NOBODY) speaker = speakerNow;
+        if (inChargeNow != ClusterImage.NO_BROKER) inCharge = inChargeNow;
         untold.removeIf(each -> nowMs - each.atMs() > HANDOVER_MS);
         for (Tracked each : tracked.values()) each.holds = false;
         for (Warning found : verdict.found()) {
@@ -71,7 +72,7 @@ final class OpenWarnings {
 
     /// Whether this node is the one to tell of it.
     boolean isOurs(Warning warning) {
-        return (warning.node() == Warning.CLUSTER ? speaker : warning.node()) == node;
+        return (warning.node() == Warning.CLUSTER ? inCharge : warning.node()) == node;
     }
 
     /// Those that have begun and not ended, the gravest first.

@@ -16,6 +16,7 @@ import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
 import moldau.client.Admin;
+import moldau.server.client.NodeConnection;
 import moldau.status.Warning;
 import moldau.wire.message.FindCoordinatorRequest;
 import moldau.wire.message.FindCoordinatorResponse;
@@ -56,7 +57,8 @@ class LastingFailuresTest {
     private static void watch(Node node, BlockingQueue<String> posted) throws InterruptedException {
         var connection = Map.of("bootstrap.servers", node.listeners().stream().filter(each -> !each.controller())
                 .findFirst().orElseThrow().bound().toString());
-        try (Admin admin = Admin.open(connection); var watch = new NodeWatch(node, () -> connection)) {
+        try (Admin admin = Admin.open(connection); var own = new NodeConnection(() -> connection);
+                var watch = new NodeWatch(node, own)) {
             assertEquals(List.of(), node.vitals().ailments());
             while (node.vitals().ailments().isEmpty()) {
                 admin.links().askAny(FindCoordinatorRequest.DEFAULT.withCoordinatorKeys(List.of("app")),

@@ -31,6 +31,7 @@ import moldau.history.HistorySample;
 import moldau.history.Measure;
 import moldau.history.Measured;
 import moldau.history.NodeHistory;
+import moldau.server.client.NodeConnection;
 import moldau.status.Warning;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -89,7 +90,7 @@ class NodeWatchTest {
             for (String each : List.of("bill \"ing\"", "test-1")) admin.groups().commit(each, Map.of(ORDERS, 0L));
             String begin;
             int written = 0;
-            try (var watch = new NodeWatch(node, () -> connection)) {
+            try (var own = new NodeConnection(() -> connection); var watch = new NodeWatch(node, own)) {
                 for (; watch.memory().warnings().get().isEmpty(); now += STEP, written += 20) {
                     for (int i = 0; i < 20; i++) producer.send(new Event("orders", 0, began - HOUR, null, null,
                             List.of()));
@@ -109,7 +110,7 @@ class NodeWatchTest {
             assertTrue(last.get(Measured.NODE, Measure.WRITE_MS) > 0);
             assertEquals(0, last.get(Measured.group("test-1"), Measure.RECORDS_READ));
 
-            try (var again = new NodeWatch(node, () -> connection)) {
+            try (var own = new NodeConnection(() -> connection); var again = new NodeWatch(node, own)) {
                 again.look(now);
                 again.look(now += STEP);
                 admin.groups().commit("bill \"ing\"", Map.of(ORDERS, (long) written));

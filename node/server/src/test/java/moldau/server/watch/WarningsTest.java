@@ -39,7 +39,7 @@ class WarningsTest {
         }
 
         void look(Observation seen) {
-            for (Notice each : warnings.next(findings.of(seen, warnings.openIds()), seen.speaker(), seen.atMs())) {
+            for (Notice each : warnings.next(findings.of(seen, warnings.openIds()), seen.inCharge(), seen.atMs())) {
                 told.add(seen.atMs() / MINUTE + " " + id + (each.isEnd() ? " end " : " begin ") + each.warning().id());
                 texts.add(each.text());
             }
@@ -59,8 +59,8 @@ class WarningsTest {
                 List.of(), Map.of(), List.of());
     }
 
-    private static Observation missing(long atMs, int speaker, int partitions) {
-        return new Observation(atMs, speaker, new MissingReplicas(partitions, 0, new TreeSet<>(List.of(3))),
+    private static Observation missing(long atMs, int inCharge, int partitions) {
+        return new Observation(atMs, inCharge, new MissingReplicas(partitions, 0, new TreeSet<>(List.of(3))),
                 Fares.NONE, List.of(), Map.of(), List.of());
     }
 
@@ -108,7 +108,7 @@ class WarningsTest {
     }
 
     @Test
-    void theNextSpeakerTellsWhatOneThatWasKilledCouldNotAndNothingElse() {
+    void theNextBrokerInChargeTellsWhatOneThatWasKilledCouldNotAndNothingElse() {
         Watcher first = watcher(1);
         Watcher second = watcher(2);
         Watcher third = watcher(3);

@@ -26,6 +26,8 @@ public record ClusterImage(
         Sorted<Scram.Key, Scram> scrams,
         Sorted<String, DelegationToken> tokens) {
 
+    public static final int NO_BROKER = -1;
+
     /// Before the first record.
     public static final ClusterImage EMPTY = new ClusterImage(Sorted.empty(), Sorted.empty(),
             Sorted.empty(), Sorted.empty(), Sorted.empty(), Sorted.empty(), Sorted.empty(), 0,
@@ -56,6 +58,20 @@ public record ClusterImage(
     public boolean isActive(int broker) {
         BrokerImage image = brokers.get(broker);
         return image != null && image.isActive();
+    }
+
+    /// The broker that does the work of the whole cluster: its warnings, its metrics, backups and the balancer. Of
+    /// Moldau's active brokers it is the one that registered first. That one has watched the others for the longest
+    /// time, and a broker that comes back does not take over from it. Apache Kafka's brokers do none of this work.
+    ///
+    /// @return [#NO_BROKER] if there is none
+    public int brokerInCharge() {
+        BrokerImage first = null;
+        for (var entry : brokers) {
+            BrokerImage each = entry.getValue();
+            if (each.isActive() && each.isMoldau() && (first == null || each.epoch() < first.epoch())) first = each;
+        }
+        return first == null ? NO_BROKER : first.id();
     }
 
     /// The configs set on a resource, nothing inherited; empty if there are none.
