@@ -23,6 +23,7 @@ import moldau.backup.Manifest.Topic;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.net.PartitionLeader;
 import moldau.log.tier.StoreFault;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;

@@ -9,31 +9,28 @@ import moldau.backup.Manifest.RecordFile;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.net.Links;
+import moldau.client.net.PartitionLeader;
+import moldau.client.net.StoredBatches;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
-import moldau.wire.message.FetchRequest;
-import moldau.wire.message.FetchResponse;
 import moldau.wire.message.OffsetForLeaderEpochRequest;
 import moldau.wire.message.OffsetForLeaderEpochResponse;
 
-/// Copies the batches of one partition that the last backup does not have. It fetches as a consumer does, so batches
-/// stay compressed, records in remote storage come the same way, and quotas apply.
+/// Copies the batches of one partition that the last backup does not have. Records in remote storage come the
+/// same way as local ones.
 final class PartitionBackup {
-    private static final int FETCH_BYTES = 2 << 20;
-    private static final int FETCH_WAIT_MS = 500;
     /// A last file below this size is written again with the new batches, so that slow partitions have few files.
     private static final int SMALL_FILE_BYTES = 1 << 20;
     /// A backup that is slower than the compaction must end all the same.
     private static final int EXTENSIONS_MAX = 10;
 
     private final BackupStore store;
-    private final Links links;
+    private final Admin admin;
+    private final StoredBatches log;
     private final PartitionLeader leader;
     private final TopicPartition name;
-    private final Uuid topicId;
     private final Consumer<String> notes;
     private final List<RecordFile> files = new ArrayList<>();
     private long start;
@@ -44,10 +41,10 @@ final class PartitionBackup {
 
     PartitionBackup(BackupStore store, Admin admin, TopicPartition name, Uuid topicId, Consumer<String> notes) {
         this.store = store;
-        this.links = admin.links();
+        this.admin = admin;
+        this.log = new StoredBatches(admin, name, topicId);
         this.leader = new PartitionLeader(admin, name, topicId);
         this.name = name;
-        this.topicId = topicId;
         this.notes = notes;
     }
 
@@ -90,11 +87,12 @@ final class PartitionBackup {
         var request = OffsetForLeaderEpochRequest.DEFAULT.withReplicaId(-1).withTopics(List.of(
                 new OffsetForLeaderEpochRequest.Topic(name.topic(),
                         List.of(new OffsetForLeaderEpochRequest.Partition(name.partition(), -1, epoch)))));
-        var answer = leader.ask(request,
-                it -> ((OffsetForLeaderEpochResponse) it).topics().getFirst().partitions().getFirst(),
-                OffsetForLeaderEpochResponse.Partition::errorCode);
-        Refused.check(answer.errorCode(), "partition " + name, null);
-        return answer.endOffset();
+        return leader.ask(at -> {
+            var response = (OffsetForLeaderEpochResponse) admin.links().await(admin.links().ask(at, request));
+            var answer = response.topics().getFirst().partitions().getFirst();
+            Refused.check(answer.errorCode(), "partition " + name, null);
+            return answer.endOffset();
+        });
     }
 
     /// @return false if the file is damaged
@@ -131,39 +129,21 @@ final class PartitionBackup {
     }
 
     private void fetchUpTo(long end, RecordFileWriter writer) {
-        long progressMs = links.nowMs();
         while (position < end) {
             long before = position;
-            FetchResponse.Partition answer = fetch();
-            if (answer.errorCode() == Errors.OFFSET_OUT_OF_RANGE) {
+            try {
+                take(log.fetch(position), end, writer);
+            } catch (Refused e) {
+                if (e.code() != Errors.OFFSET_OUT_OF_RANGE) throw e;
                 skipDeleted();
-            } else {
-                Refused.check(answer.errorCode(), "partition " + name, null);
-                if (answer.records() != null) take(answer, end, writer);
             }
-            if (position > before) progressMs = links.nowMs();
-            if (links.nowMs() - progressMs > links.timeoutMs()) {
-                throw BackupFailure.refused("the leader of " + name + " returns no records at offset " + position);
-            }
+            assert position > before : name + " stays at " + position;
         }
-    }
-
-    private FetchResponse.Partition fetch() {
-        var wanted = FetchRequest.Partition.DEFAULT.withPartition(name.partition()).withFetchOffset(position)
-                .withPartitionMaxBytes(FETCH_BYTES);
-        var request = FetchRequest.DEFAULT.withMaxWaitMs(FETCH_WAIT_MS).withMinBytes(1).withMaxBytes(FETCH_BYTES)
-                .withTopics(List.of(new FetchRequest.Topic(name.topic(), topicId, List.of(wanted))));
-        return leader.ask(request, response -> {
-            var it = (FetchResponse) response;
-            // A client that is over its quota gets no topics at all.
-            return it.responses().isEmpty() ? FetchResponse.Partition.DEFAULT.withErrorCode(it.errorCode())
-                    : it.responses().getFirst().partitions().getFirst();
-        }, FetchResponse.Partition::errorCode);
     }
 
     /// Retention has overtaken the copy. The backup then begins where the log begins now.
     private void skipDeleted() {
-        long first = new Admin(links).offsets(List.of(name), Admin.EARLIEST).get(name);
+        long first = admin.offsets(List.of(name), Admin.EARLIEST).get(name);
         if (first <= position) {
             throw BackupFailure.refused(name + " was truncated during the backup. Run the backup again");
         }
@@ -172,9 +152,9 @@ final class PartitionBackup {
         position = first;
     }
 
-    private void take(FetchResponse.Partition answer, long end, RecordFileWriter writer) {
-        ByteBuffer records = answer.records();
-        Batches batches = new Batches().over(records);
+    private void take(StoredBatches.Fetched answer, long end, RecordFileWriter writer) {
+        ByteBuffer records = answer.bytes();
+        Batches batches = answer.batches();
         int from = -1;
         int to = 0;
         long written = position;

@@ -10,6 +10,8 @@ import moldau.base.fault.Malformed;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.net.Links;
+import moldau.client.net.PartitionLeader;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
@@ -31,6 +33,7 @@ final class PartitionRestore {
     private static final long PRODUCER_ID_SHIFT = 1L << 48;
 
     private final BackupStore store;
+    private final Links links;
     private final PartitionLeader leader;
     private final TopicPartition name;
     private final Uuid topicId;
@@ -52,6 +55,7 @@ final class PartitionRestore {
     PartitionRestore(
             BackupStore store, Admin admin, TopicPartition name, Uuid topicId, Partition partition, long untilMs) {
         this.store = store;
+        this.links = admin.links();
         this.leader = new PartitionLeader(admin, name, topicId);
         this.name = name;
         this.topicId = topicId;
@@ -152,12 +156,14 @@ final class PartitionRestore {
 
     private WriteTxnMarkersResponse.Restored ask(WriteTxnMarkersRequest.Restore restore) {
         var request = WriteTxnMarkersRequest.DEFAULT.withRestores(List.of(restore));
-        WriteTxnMarkersResponse.Restored answer = leader.ask(request, response -> {
-            List<WriteTxnMarkersResponse.Restored> all = ((WriteTxnMarkersResponse) response).restored();
-            if (all.isEmpty()) throw BackupFailure.refused("the leader of " + name + " cannot restore records");
-            return all.getFirst();
-        }, WriteTxnMarkersResponse.Restored::errorCode);
-        Refused.check(answer.errorCode(), "partition " + name, answer.errorMessage());
-        return answer;
+        return leader.ask(at -> {
+            var response = (WriteTxnMarkersResponse) links.await(links.ask(at, request));
+            if (response.restored().isEmpty()) {
+                throw BackupFailure.refused("the leader of " + name + " cannot restore records");
+            }
+            WriteTxnMarkersResponse.Restored answer = response.restored().getFirst();
+            Refused.check(answer.errorCode(), "partition " + name, answer.errorMessage());
+            return answer;
+        });
     }
 }

@@ -15,6 +15,7 @@ import moldau.base.Printable;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.net.PartitionLeader;
 import moldau.status.MirrorStatus;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;

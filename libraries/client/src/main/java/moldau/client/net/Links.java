@@ -186,6 +186,10 @@ public final class Links implements AutoCloseable {
         return timeoutMs;
     }
 
+    int requestTimeoutMs() {
+        return requestTimeoutMs;
+    }
+
     public Loop loop() {
         return loop;
     }

@@ -11,6 +11,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
+import moldau.client.net.StoredBatches;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.BatchBuilder;
@@ -19,8 +20,6 @@ import moldau.wire.batch.ConditionalBatch;
 import moldau.wire.batch.Head;
 import moldau.wire.batch.Records;
 import moldau.wire.conversation.BatchWrite;
-import moldau.wire.message.FetchRequest;
-import moldau.wire.message.FetchResponse;
 import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.ProduceResponse;
@@ -33,7 +32,6 @@ final class SchemaLog {
     static final String TOPIC = ConditionalBatch.TOPIC;
 
     private static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
-    private static final int FETCH_BYTES = 1 << 20;
     /// For one request, so that a leader that hangs is left for the next one.
     private static final int ANSWER_MS = 5_000;
     private static final int REPLICAS = 3;
@@ -103,15 +101,10 @@ final class SchemaLog {
     }
 
     Stretch read(Place place, long from) {
-        var wanted = FetchRequest.Partition.DEFAULT.withFetchOffset(from).withPartitionMaxBytes(FETCH_BYTES);
-        var answer = (FetchResponse) ask(place, FetchRequest.DEFAULT
-                .withTopics(List.of(new FetchRequest.Topic(TOPIC, place.topicId, List.of(wanted)))));
-        Refused.check(answer.errorCode(), "topic " + TOPIC, null);
-        FetchResponse.Partition found = answer.responses().getFirst().partitions().getFirst();
-        Refused.check(found.errorCode(), "topic " + TOPIC, null);
+        Batches batches = new StoredBatches(admin.get(), PARTITION, place.topicId)
+                .fetchOnce(place.leader, from, ANSWER_MS).batches();
         var read = new ArrayList<SchemaRecord>();
         long next = from;
-        Batches batches = new Batches().over(found.records() == null ? ByteBuffer.allocate(0) : found.records());
         try (var records = new Records()) {
             while (batches.next()) {
                 if (!batches.batch().isIntact()) throw new Refused(Errors.CORRUPT_MESSAGE, "topic " + TOPIC, null);

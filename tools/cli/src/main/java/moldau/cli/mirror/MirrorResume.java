@@ -18,7 +18,9 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.client.net.StoredBatches;
 import moldau.status.MirrorStatus;
+import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;
@@ -80,10 +82,10 @@ final class MirrorResume {
         Path file = directory.resolve(stopped.name()).resolve(segment);
         for (int i = 2; Files.exists(file); i++) file = directory.resolve(stopped.name() + '.' + i).resolve(segment);
         Files.createDirectories(file.getParent());
-        var cursor = new BatchCursor(
-                admin, new TopicPartition(stopped.topic(), stopped.partition()), from, stopped.end());
+        var cursor = new StoredBatches(admin, new TopicPartition(stopped.topic(), stopped.partition()), Uuid.ZERO)
+                .between(from, stopped.end());
         try (FileChannel out = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-            for (Batch batch = cursor.next(); batch != null; batch = cursor.next()) {
+            for (Batch batch = cursor.get(); batch != null; batch = cursor.get()) {
                 ByteBuffer bytes = batch.buffer().slice(batch.position(), batch.size());
                 while (bytes.hasRemaining()) out.write(bytes);
             }

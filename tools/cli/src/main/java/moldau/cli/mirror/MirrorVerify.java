@@ -15,8 +15,10 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.net.StoredBatches;
 import moldau.status.MirrorStatus;
 import moldau.wire.Errors;
+import moldau.wire.Uuid;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.OffsetForLeaderEpochRequest;
 import moldau.wire.message.OffsetForLeaderEpochResponse;
@@ -107,8 +109,8 @@ final class MirrorVerify {
         long theirEnd = offset(source, partition, Admin.LATEST);
         long end = Math.min(ourEnd, theirEnd);
         long from = Math.max(offset(target, partition, Admin.EARLIEST), offset(source, partition, Admin.EARLIEST));
-        var compared = BatchComparison.of(new BatchCursor(source, partition, from, end)::next,
-                new BatchCursor(target, partition, from, end)::next, isCompacted);
+        var compared = BatchComparison.of(new StoredBatches(source, partition, Uuid.ZERO).between(from, end),
+                new StoredBatches(target, partition, Uuid.ZERO).between(from, end), isCompacted);
         String difference = compared.difference();
         if (difference.isEmpty() && ourEnd > Math.max(theirEnd, from)) {
             difference = "offsets " + theirEnd + " to " + (ourEnd - 1) + " exist only here";
