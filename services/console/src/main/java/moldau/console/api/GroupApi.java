@@ -3,17 +3,14 @@ package moldau.console.api;
 import static moldau.http.CallerClients.explained;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.client.Admin;
 import moldau.client.GroupDescription;
 import moldau.client.Groups;
-import moldau.client.Refused;
 import moldau.client.ShareGroups;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
@@ -22,6 +19,8 @@ import moldau.http.Given;
 import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.status.GroupView;
+import moldau.status.OffsetPlan;
+import moldau.status.OffsetPlan.Target;
 import moldau.status.TopicView;
 import moldau.status.WrittenAt;
 import moldau.wire.message.ShareGroupDescribeResponse;
@@ -171,14 +170,12 @@ final class GroupApi {
     private void reset(Call call) throws IOException {
         String name = call.part("group");
         Given given = Given.of(call.body());
-        Groups groups = cluster.admin().groups();
-        boolean isShared = groups.shares().find(name) != null;
-        Map<TopicPartition, Groups.Committed> now = isShared ? groups.shares().starts(name) : groups.committed(name);
+        OffsetPlan plan = OffsetPlan.of(cluster.admin(), name);
+        Map<TopicPartition, Long> now = plan.current();
         if (now.isEmpty()) throw new Refusal(409, "group " + name + " has no committed offsets");
-        Map<TopicPartition, Long> then = places(now, given);
+        Map<TopicPartition, Long> then = plan.move(now.keySet(), target(given)).planned();
         if (!given.flag("dry")) {
-            if (!isShared) groups.commit(name, then);
-            else for (Refused each : groups.shares().alterOffsets(name, then).values()) throw each;
+            plan.apply();
             views.forget();
         }
         call.json(json -> {
@@ -188,7 +185,7 @@ final class GroupApi {
                 json.writeStartObject();
                 json.writeStringProperty("topic", each.getKey().topic());
                 json.writeNumberProperty("partition", each.getKey().partition());
-                json.writeStringProperty("now", Long.toString(now.get(each.getKey()).offset()));
+                json.writeStringProperty("now", Long.toString(now.get(each.getKey())));
                 json.writeStringProperty("then", Long.toString(each.getValue()));
                 json.writeEndObject();
             }
@@ -197,22 +194,17 @@ final class GroupApi {
         });
     }
 
-    private Map<TopicPartition, Long> places(Map<TopicPartition, Groups.Committed> now, Given given) {
-        Admin admin = cluster.admin();
-        var partitions = new ArrayList<>(now.keySet());
-        Map<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
-        Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
-        var then = new TreeMap<TopicPartition, Long>();
-        switch (given.text("to")) {
-            case "start" -> then.putAll(starts);
-            case "end" -> then.putAll(ends);
-            case "time" -> admin.offsets(partitions, given.number("at", -1)).forEach((each, offset) ->
-                    then.put(each, offset < 0 ? ends.get(each) : offset));
-            case "by" -> now.forEach((each, at) -> then.put(each,
-                    Math.clamp(at.offset() + given.number("by", 0), starts.get(each), ends.get(each))));
+    private static Target target(Given given) {
+        return switch (given.text("to")) {
+            case "start" -> Target.EARLIEST;
+            case "end" -> Target.LATEST;
+            case "time" -> {
+                if (given.number("at", -1) < 0) throw new Refusal(400, "'at' must be a time in ms since 1970");
+                yield new Target.Time(given.number("at", -1));
+            }
+            case "by" -> new Target.Shift(given.number("by", 0));
             default -> throw new Refusal(400, "'to' must be start, end, time or by");
-        }
-        return then;
+        };
     }
 
     private void delete(Call call) throws IOException {

@@ -16,8 +16,9 @@ import moldau.cli.topic.Span;
 import moldau.client.Admin;
 import moldau.client.GroupDescription;
 import moldau.client.Groups;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.status.OffsetPlan;
+import moldau.status.OffsetPlan.Target;
 
 /// `moldau group describe|members|reset|delete NAME`.
 public final class Group {
@@ -103,27 +104,33 @@ public final class Group {
 
     private static int reset(Terminal terminal, Arguments given, ClusterClients cluster, String name, Span span) {
         Admin admin = cluster.admin();
-        Groups groups = admin.groups();
-        boolean isShared = cluster.admin().groups().shares().find(name) != null;
-        Map<TopicPartition, Long> now = offsets(cluster, name, isShared);
+        OffsetPlan plan = OffsetPlan.of(admin, name);
+        Map<TopicPartition, Long> now = plan.current();
         var partitions = new ArrayList<TopicPartition>();
         for (String topic : given.all("--topic")) partitions.addAll(admin.partitions(topic));
         if (partitions.isEmpty()) partitions.addAll(now.keySet());
         if (partitions.isEmpty()) {
-            if (!isShared) groups.describe(name);
+            if (!plan.isShared()) admin.groups().describe(name);
             throw given.grammar().misused("group '" + name + "' has no committed offsets: name a topic with --topic");
         }
-        Map<TopicPartition, Long> then = new TreeMap<>(Span.offsets(admin, partitions, span.from()));
-        admin.offsets(partitions, Admin.LATEST).forEach((each, end) -> then.merge(each, end, Math::min));
+        Map<TopicPartition, Long> then = plan.move(partitions, target(span.from())).planned();
         var table = new Table("TOPIC", "PARTITION", "CURRENT", "NEW");
         then.forEach((each, offset) -> table.row(each.topic(), each.partition(),
                 now.containsKey(each) ? now.get(each) : "-", offset));
         table.print(terminal.out());
         if (given.has("--dry-run")) return Exit.OK;
         if (!Session.isConfirmed(terminal, given, "This will set these offsets of group " + name)) return Exit.FAILED;
-        if (!isShared) groups.commit(name, then);
-        else for (Refused each : groups.shares().alterOffsets(name, then).values()) throw each;
+        plan.apply();
         return Exit.OK;
+    }
+
+    private static Target target(Span.Point point) {
+        return switch (point) {
+            case Span.Point.Start(long plus) -> new Target.AfterStart(plus);
+            case Span.Point.End(long minus) -> new Target.BeforeEnd(minus);
+            case Span.Point.At(long offset) -> new Target.Offset(offset);
+            case Span.Point.Time(long ms) -> new Target.Time(ms);
+        };
     }
 
     private static Map<TopicPartition, Long> offsets(ClusterClients cluster, String name, boolean isShared) {

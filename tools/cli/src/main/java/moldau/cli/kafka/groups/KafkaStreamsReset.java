@@ -181,8 +181,8 @@ public final class KafkaStreamsReset {
     private SortedMap<TopicPartition, Long> targets(List<TopicPartition> partitions) {
         if (SCENARIOS.stream().noneMatch(given::has)) return admin.offsets(partitions, Admin.EARLIEST);
         var reset = new OffsetReset(given, admin, OffsetReset.Kind.STREAMS);
-        if (!given.has("--from-file")) return reset.target(terminal, id, partitions);
-        SortedMap<TopicPartition, Long> offsets = reset.fromFile(id, false);
+        if (!given.has("--from-file")) return reset.fromOptions(terminal, id, partitions).planned();
+        SortedMap<TopicPartition, Long> offsets = reset.fromFile(id, false).planned();
         offsets.keySet().retainAll(partitions);
         return offsets;
     }

@@ -23,6 +23,8 @@ import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.status.OffsetPlan;
+import moldau.status.OffsetPlan.Target;
 import moldau.wire.Errors;
 
 /// `--reset-offsets` of `kafka-consumer-groups.sh`, `kafka-share-groups.sh` and `kafka-streams-groups.sh`:
@@ -102,26 +104,14 @@ final class OffsetReset {
         Map<String, SortedMap<TopicPartition, Long>> then = new TreeMap<>();
         for (String name : names) {
             if (!isInactive(terminal, name)) continue;
-            SortedMap<TopicPartition, Long> offsets = given.has("--from-file")
-                    ? fromFile(name, names.size() > 1) : target(terminal, name, partitions(name));
-            if (given.has("--execute") && !offsets.isEmpty()) set(name, offsets);
-            then.put(name, offsets);
+            OffsetPlan plan = given.has("--from-file")
+                    ? fromFile(name, names.size() > 1) : fromOptions(terminal, name, partitions(name));
+            if (given.has("--execute")) plan.apply();
+            then.put(name, plan.planned());
         }
         if (given.has("--export")) export(terminal, then);
         else table(terminal, then);
         return then.keySet();
-    }
-
-    private void set(String name, SortedMap<TopicPartition, Long> offsets) {
-        if (kind != Kind.SHARE) groups.commit(name, offsets);
-        else for (Refused each : groups.shares().alterOffsets(name, offsets).values()) throw each;
-    }
-
-    private SortedMap<TopicPartition, Long> current(String name) {
-        var now = new TreeMap<TopicPartition, Long>();
-        if (kind == Kind.SHARE) groups.shares().offsets(name, null).forEach((each, at) -> now.put(each, at.start()));
-        else groups.committed(name).forEach((each, at) -> now.put(each, at.offset()));
-        return now;
     }
 
     private void export(Terminal terminal, Map<String, SortedMap<TopicPartition, Long>> then) {
@@ -166,9 +156,9 @@ final class OffsetReset {
     }
 
     /// `topic,partition,offset` lines, for one group, or `group,topic,partition,offset`.
-    SortedMap<TopicPartition, Long> fromFile(String name, boolean isOfMany) {
+    OffsetPlan fromFile(String name, boolean isOfMany) {
         String file = given.get("--from-file", "");
-        var wanted = new TreeMap<TopicPartition, Long>();
+        var wanted = new TreeMap<TopicPartition, Target>();
         int number = 0;
         try {
             for (String line : SavedText.of(Files.readAllBytes(Path.of(file))).lines().toList()) {
@@ -179,7 +169,7 @@ final class OffsetReset {
                 int first = isOfMany || cells.length > 3 ? 1 : 0;
                 if (first == 1 && !cells[0].trim().equals(name)) continue;
                 wanted.put(new TopicPartition(cells[first].trim(), Integer.parseInt(cells[first + 1].trim())),
-                        Long.parseLong(cells[first + 2].trim()));
+                        new Target.Offset(Long.parseLong(cells[first + 2].trim())));
             }
         } catch (IOException e) {
             throw new IllegalArgumentException("Unable to read file " + file);
@@ -187,49 +177,40 @@ final class OffsetReset {
             throw new IllegalArgumentException(file + " has lines that are not topic,partition,offset,"
                     + " the first of them line " + number);
         }
-        Map<TopicPartition, Long> starts = admin.offsets(wanted.keySet(), Admin.EARLIEST);
-        Map<TopicPartition, Long> ends = admin.offsets(wanted.keySet(), Admin.LATEST);
-        wanted.replaceAll((each, offset) -> Math.clamp(offset, starts.get(each), ends.get(each)));
-        return wanted;
+        return new OffsetPlan(admin, name, kind == Kind.SHARE).move(wanted);
     }
 
     /// Where the options want these partitions to be read on.
-    SortedMap<TopicPartition, Long> target(Terminal terminal, String name, List<TopicPartition> partitions) {
-        SortedMap<TopicPartition, Long> now = current(name);
-        now.values().removeIf(offset -> offset < 0);
-        SortedMap<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
-        SortedMap<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
-        if (given.has("--to-earliest")) return starts;
-        if (given.has("--to-latest")) return ends;
-        var then = new TreeMap<TopicPartition, Long>();
-        if (given.has("--to-datetime") || given.has("--by-duration")) {
-            admin.offsets(partitions, time()).forEach((each, offset) -> {
-                if (offset < 0) {
-                    terminal.out().println("\nWarn: Partition " + each.partition() + " from topic " + each.topic()
-                            + " is empty. Falling back to latest known offset.");
-                }
-                then.put(each, offset < 0 ? ends.get(each) : offset);
-            });
-            return then;
-        }
+    OffsetPlan fromOptions(Terminal terminal, String name, List<TopicPartition> partitions) {
+        var plan = new OffsetPlan(admin, name, kind == Kind.SHARE);
         for (TopicPartition each : partitions) {
-            Long current = now.get(each);
-            if (given.has("--shift-by") && current == null) {
-                throw new IllegalArgumentException("Cannot shift offset for partition " + each
-                        + " since there is no current committed offset");
-            }
-            long offset = given.has("--to-offset") ? given.number("--to-offset", 0)
-                    : given.has("--shift-by") ? current + given.number("--shift-by", 0)
-                    : current == null ? ends.get(each) : current;
-            then.put(each, Math.clamp(offset, starts.get(each), ends.get(each)));
+            if (plan.current().containsKey(each) || !given.has("--shift-by")) continue;
+            throw new IllegalArgumentException("Cannot shift offset for partition " + each
+                    + " since there is no current committed offset");
         }
-        return then;
+        for (TopicPartition each : plan.move(partitions, target()).withoutRecordAtTime()) {
+            terminal.out().println("\nWarn: Partition " + each.partition() + " from topic " + each.topic()
+                    + " is empty. Falling back to latest known offset.");
+        }
+        return plan;
+    }
+
+    private Target target() {
+        if (given.has("--to-earliest")) return Target.EARLIEST;
+        if (given.has("--to-latest")) return Target.LATEST;
+        if (given.has("--to-datetime") || given.has("--by-duration")) return new Target.Time(time());
+        if (given.has("--to-offset")) return new Target.Offset(given.number("--to-offset", 0));
+        // A shift by nothing is --to-current.
+        return new Target.Shift(given.has("--shift-by") ? given.number("--shift-by", 0) : 0);
     }
 
     private List<TopicPartition> partitions(String name) {
         if (given.has(kind.all)) {
-            return kind == Kind.STREAMS ? KafkaStreamsGroups.committedInputs(groups, name)
-                    : List.copyOf(current(name).keySet());
+            return switch (kind) {
+                case CONSUMER -> List.copyOf(groups.committed(name).keySet());
+                case SHARE -> List.copyOf(groups.shares().offsets(name, null).keySet());
+                case STREAMS -> KafkaStreamsGroups.committedInputs(groups, name);
+            };
         }
         var missing = new ArrayList<String>();
         List<TopicPartition> named = Topics.named(given, given.all(kind.some), admin, missing);
