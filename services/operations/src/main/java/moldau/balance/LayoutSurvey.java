@@ -161,7 +161,8 @@ final class LayoutSurvey {
     }
 
     private CompletableFuture<Void> describeSettings() {
-        var keys = List.of(PINNED, TIERED, MIN_IN_SYNC, MoveThrottles.LEADER_REPLICAS, MoveThrottles.FOLLOWER_REPLICAS);
+        var keys = List.of(PINNED, TIERED, MIN_IN_SYNC,
+                ThrottleSettings.LEADER_REPLICAS, ThrottleSettings.FOLLOWER_REPLICAS);
         var resources = new ArrayList<>(List.of(new DescribeConfigsRequest.Resource(Admin.BROKER, "", null)));
         for (var each : metadata.topics()) {
             resources.add(new DescribeConfigsRequest.Resource(Admin.TOPIC, each.name(), keys));
@@ -184,8 +185,8 @@ final class LayoutSurvey {
         String minInSync = values.get(MIN_IN_SYNC);
         topics.put(resource.resourceName(), new ClusterLayout.Topic(Boolean.parseBoolean(values.get(PINNED)),
                 Boolean.parseBoolean(values.get(TIERED)), minInSync == null ? 1 : Integer.parseInt(minInSync.strip()),
-                MoveThrottles.entries(values.get(MoveThrottles.LEADER_REPLICAS)),
-                MoveThrottles.entries(values.get(MoveThrottles.FOLLOWER_REPLICAS))));
+                ThrottleSettings.entries(values.get(ThrottleSettings.LEADER_REPLICAS)),
+                ThrottleSettings.entries(values.get(ThrottleSettings.FOLLOWER_REPLICAS))));
     }
 
     private static Map<String, String> values(DescribeConfigsResponse.Resource resource) {

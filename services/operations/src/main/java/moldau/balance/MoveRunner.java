@@ -311,7 +311,7 @@ public final class MoveRunner {
         } else if (isTooSlow && !isCommand && rate > 0 && rate < BOOST_MAX * policy.bytesPerSecond()) {
             // The command that has set this rate may have ended.
             throttles.limit(layout, 2 * rate, orders);
-        } else if (!moving.isEmpty() && !layout.clusterSettings().containsKey(MoveThrottles.LEADER_RATE)) {
+        } else if (!moving.isEmpty() && !layout.clusterSettings().containsKey(ThrottleSettings.LEADER_RATE)) {
             // An undeleted topic brings back its moves and their marks, but the rate was removed meanwhile.
             throttles.limit(layout, policy.bytesPerSecond(), orders);
         } else if (copying.isEmpty() && marks.isEmpty()

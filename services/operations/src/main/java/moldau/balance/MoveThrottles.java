@@ -1,7 +1,13 @@
 package moldau.balance;
 
+import static moldau.balance.ThrottleSettings.FOLLOWER_REPLICAS;
+import static moldau.balance.ThrottleSettings.LEADER_RATE;
+import static moldau.balance.ThrottleSettings.LEADER_REPLICAS;
+import static moldau.balance.ThrottleSettings.RATES;
+import static moldau.balance.ThrottleSettings.entry;
+import static moldau.balance.ThrottleSettings.list;
+
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +33,9 @@ import moldau.wire.message.IncrementalAlterConfigsRequest.Config;
 /// - The rates are set for all brokers, together with [#OWN_RATE]. A rate that an operator has set for one broker
 ///   takes precedence.
 public final class MoveThrottles {
-    public static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
-    public static final String FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
-    public static final String LEADER_RATE = "leader.replication.throttled.rate";
     /// Has the value of the rates that were set for moves, and exists only while they do.
     public static final String OWN_RATE = "moldau.balance.throttle";
 
-    private static final List<String> RATES = List.of(LEADER_RATE, "follower.replication.throttled.rate",
-            "replica.alter.log.dirs.io.max.bytes.per.second");
     private static final int MARK_OF_BALANCER = 2_000_000_000;
     private static final int MARK_OF_COMMAND = 2_000_000_100;
     private static final int CODES = 100;
@@ -60,11 +61,6 @@ public final class MoveThrottles {
         return marks;
     }
 
-    /// @param list the value of a list of throttled replicas, or null
-    public static List<String> entries(String list) {
-        return list == null || list.isBlank() ? List.of() : Arrays.stream(list.split(",")).map(String::strip).toList();
-    }
-
     /// The marks among the entries of one list of throttled replicas.
     public static Map<TopicPartition, Mark> marks(String topic, List<String> entries) {
         var marks = new TreeMap<TopicPartition, Mark>();
@@ -83,7 +79,7 @@ public final class MoveThrottles {
     static boolean covers(ClusterLayout layout, ClusterLayout.Partition partition) {
         List<String> entries = layout.topic(partition.name().topic()).followerThrottles();
         return entries.contains("*") || partition.reassigning().adding().stream()
-                .allMatch(each -> entries.contains(partition.name().partition() + ":" + each));
+                .allMatch(each -> entries.contains(entry(partition.name().partition(), each)));
     }
 
     /// Throttles the old replicas as leaders and the new ones as followers.
@@ -106,16 +102,16 @@ public final class MoveThrottles {
         Set<TopicPartition> marked = marks(topic, present).keySet();
         var entries = new ArrayList<String>();
         for (PlannedMove each : moves) {
-            String prefix = each.partition().partition() + ":";
+            int partition = each.partition().partition();
             boolean isOperators = !marked.contains(each.partition())
-                    && present.stream().anyMatch(entry -> entry.startsWith(prefix));
+                    && present.stream().anyMatch(entry -> entry.startsWith(partition + ":"));
             if (isOperators) continue;
-            for (int broker : brokers.apply(each)) entries.add(prefix + broker);
-            entries.add(prefix + ((isCommand ? MARK_OF_COMMAND : MARK_OF_BALANCER) + each.reason().code()));
+            for (int broker : brokers.apply(each)) entries.add(entry(partition, broker));
+            entries.add(entry(partition, (isCommand ? MARK_OF_COMMAND : MARK_OF_BALANCER) + each.reason().code()));
         }
         if (entries.isEmpty()) return;
         MoveOrders.add(orders.throttle(), Admin.TOPIC, topic,
-                new Config(key, Admin.ConfigOp.APPEND, String.join(",", entries)));
+                new Config(key, Admin.ConfigOp.APPEND, list(entries)));
     }
 
     /// Removes the throttles of marked partitions.
@@ -143,7 +139,7 @@ public final class MoveThrottles {
         if (entries.isEmpty()) return;
         MoveOrders.add(orders.tidy(), Admin.TOPIC, topic, entries.size() == present.size() && !isBusy
                 ? new Config(key, Admin.ConfigOp.DELETE, null)
-                : new Config(key, Admin.ConfigOp.SUBTRACT, String.join(",", entries)));
+                : new Config(key, Admin.ConfigOp.SUBTRACT, list(entries)));
     }
 
     /// The rate that is in force for all brokers, whoever has set it, or 0.

@@ -104,8 +104,8 @@ final class BalancedModel {
     private void checkStarted(PlannedMove move, BalancePolicy policy) {
         Part part = cluster.parts.get(move.partition());
         for (int id : move.adding()) {
-            assertTrue(cluster.isThrottled(part, MoveThrottles.FOLLOWER_REPLICAS, id)
-                    && cluster.isThrottled(part, MoveThrottles.LEADER_REPLICAS, part.leader), () -> "I85: " + move);
+            assertTrue(cluster.isThrottled(part, ThrottleSettings.FOLLOWER_REPLICAS, id)
+                    && cluster.isThrottled(part, ThrottleSettings.LEADER_REPLICAS, part.leader), () -> "I85: " + move);
             int disk = part.copies.get(id).disk;
             long used = cluster.used(id, disk);
             int large = 0;

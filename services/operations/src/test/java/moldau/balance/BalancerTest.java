@@ -141,7 +141,7 @@ class BalancerTest {
     @Test
     void aSuccessorFinishesTheWorkAndRemovesOnlyItsOwnThrottles() {
         found(3, 10 * GB, 0);
-        cluster.settingsOf("t").put(MoveThrottles.FOLLOWER_REPLICAS, "99:1");
+        cluster.settingsOf("t").put(ThrottleSettings.FOLLOWER_REPLICAS, "99:1");
         join();
         model.run(3 * MINUTE_MS);
         assertEquals(State.MOVING, state());
@@ -150,7 +150,7 @@ class BalancerTest {
         model.run(25 * MINUTE_MS);
 
         assertEquals(9, held(4));
-        assertEquals(Map.of("t " + MoveThrottles.FOLLOWER_REPLICAS, "99:1"), model.throttles());
+        assertEquals(Map.of("t " + ThrottleSettings.FOLLOWER_REPLICAS, "99:1"), model.throttles());
     }
 
     @Test
@@ -172,12 +172,12 @@ class BalancerTest {
     @Test
     void anOperatorsRateStays() {
         found(3, GB, 0);
-        cluster.settingsOf("").put(MoveThrottles.LEADER_RATE, "70000000");
+        cluster.settingsOf("").put(ThrottleSettings.LEADER_RATE, "70000000");
         join();
         model.run(10 * MINUTE_MS);
 
         assertEquals(9, held(4));
-        assertEquals(Map.of(" " + MoveThrottles.LEADER_RATE, "70000000"), model.throttles());
+        assertEquals(Map.of(" " + ThrottleSettings.LEADER_RATE, "70000000"), model.throttles());
     }
 
     @Test
@@ -307,7 +307,7 @@ class BalancerTest {
         cluster.parts.putAll(kept);
         cluster.settings.put("t", keptSettings);
         model.step();
-        assertTrue(cluster.isThrottled(part, MoveThrottles.FOLLOWER_REPLICAS, 4));
+        assertTrue(cluster.isThrottled(part, ThrottleSettings.FOLLOWER_REPLICAS, 4));
 
         model.run(25 * MINUTE_MS);
         assertEquals(List.of(1, 2, 4), part.replicas);

@@ -118,8 +118,8 @@ final class ModelCluster {
     }
 
     boolean isThrottled(Part part, String key, int node) {
-        List<String> entries = MoveThrottles.entries(settingsOf(part.name.topic()).get(key));
-        return settingsOf("").containsKey(MoveThrottles.LEADER_RATE)
+        List<String> entries = ThrottleSettings.entries(settingsOf(part.name.topic()).get(key));
+        return settingsOf("").containsKey(ThrottleSettings.LEADER_RATE)
                 && (entries.contains("*") || entries.contains(part.name.partition() + ":" + node));
     }
 
@@ -129,16 +129,17 @@ final class ModelCluster {
         var copying = new HashMap<Integer, Integer>();
         for (Part each : parts.values()) {
             elect(each);
-            if (each.target == null || !isThrottled(each, MoveThrottles.LEADER_REPLICAS, each.leader)) continue;
+            if (each.target == null || !isThrottled(each, ThrottleSettings.LEADER_REPLICAS, each.leader)) continue;
             sent.merge(each.leader, each.bytesPerSecond * (each.replicas.size() - 1), Long::sum);
             copying.merge(each.leader, each.adding().size(), Integer::sum);
         }
         for (Part each : parts.values()) {
             if (each.leader < 0) continue;
             // What the leader sends to its in-sync followers counts against the throttle.
-            long rate = each.target == null || !isThrottled(each, MoveThrottles.LEADER_REPLICAS, each.leader)
+            long rate = each.target == null || !isThrottled(each, ThrottleSettings.LEADER_REPLICAS, each.leader)
                     ? NETWORK_BYTES_PER_SECOND
-                    : Math.max(0, Long.parseLong(settingsOf("").get(MoveThrottles.LEADER_RATE)) - sent.get(each.leader))
+                    : Math.max(0, Long.parseLong(settingsOf("").get(ThrottleSettings.LEADER_RATE))
+                            - sent.get(each.leader))
                             / Math.max(1, copying.get(each.leader));
             replicate(each, ms, rate);
             if (each.target != null && each.adding().stream().allMatch(id -> each.copies.get(id).isInSync)) {
@@ -230,8 +231,8 @@ final class ModelCluster {
     private void alter(IncrementalAlterConfigsRequest.Resource resource) {
         Map<String, String> its = settingsOf(resource.resourceName());
         for (var change : resource.configs()) {
-            var entries = new ArrayList<>(MoveThrottles.entries(its.get(change.name())));
-            entries.removeAll(MoveThrottles.entries(change.value()));
+            var entries = new ArrayList<>(ThrottleSettings.entries(its.get(change.name())));
+            entries.removeAll(ThrottleSettings.entries(change.value()));
             if (change.configOperation() == Admin.ConfigOp.APPEND) entries.add(change.value());
             switch (change.configOperation()) {
                 case Admin.ConfigOp.SET -> its.put(change.name(), change.value());
@@ -254,8 +255,8 @@ final class ModelCluster {
         }
         var topics = new HashMap<String, ClusterLayout.Topic>();
         settings.forEach((name, its) -> topics.put(name, new ClusterLayout.Topic(its.containsKey(BalancePolicy.PINNED),
-                false, 2, MoveThrottles.entries(its.get(MoveThrottles.LEADER_REPLICAS)),
-                MoveThrottles.entries(its.get(MoveThrottles.FOLLOWER_REPLICAS)))));
+                false, 2, ThrottleSettings.entries(its.get(ThrottleSettings.LEADER_REPLICAS)),
+                ThrottleSettings.entries(its.get(ThrottleSettings.FOLLOWER_REPLICAS)))));
         return new ClusterLayout(brokers, parts.values().stream().map(this::describe).toList(), topics,
                 new HashMap<>(settingsOf("")), Map.of(), false);
     }

@@ -18,7 +18,7 @@ class MoveThrottlesTest {
 
     private static Set<String> removedByTheNextCommand(String leaderRate, String otherRates) {
         var settings = new HashMap<>(
-                Map.of(MoveThrottles.LEADER_RATE, leaderRate, FOLLOWER_RATE, otherRates, DISK_RATE, otherRates));
+                Map.of(ThrottleSettings.LEADER_RATE, leaderRate, FOLLOWER_RATE, otherRates, DISK_RATE, otherRates));
         settings.put(MoveThrottles.OWN_RATE, null);
         MoveOrders orders = MoveOrders.empty();
         new MoveThrottles(true)
@@ -29,7 +29,7 @@ class MoveThrottlesTest {
 
     @Test
     void theNextCommandRemovesThem() {
-        assertEquals(Set.of(MoveThrottles.LEADER_RATE, FOLLOWER_RATE, DISK_RATE, MoveThrottles.OWN_RATE),
+        assertEquals(Set.of(ThrottleSettings.LEADER_RATE, FOLLOWER_RATE, DISK_RATE, MoveThrottles.OWN_RATE),
                 removedByTheNextCommand("5000", "5000"));
     }
 

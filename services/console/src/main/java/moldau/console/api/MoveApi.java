@@ -16,6 +16,7 @@ import moldau.balance.BalanceStatus;
 import moldau.balance.CommandedMoves;
 import moldau.balance.MoveRunner;
 import moldau.balance.MoveThrottles;
+import moldau.balance.ThrottleSettings;
 import moldau.balance.plan.BalancePlan;
 import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.Obstacle;
@@ -97,8 +98,8 @@ final class MoveApi {
         for (String topic : moving.stream().limit(SHOWN_MAX).map(TopicPartition::topic).distinct().toList()) {
             try {
                 for (var each : admin.configs(Admin.TOPIC, topic,
-                        List.of(MoveThrottles.LEADER_REPLICAS, MoveThrottles.FOLLOWER_REPLICAS))) {
-                    marks.putAll(MoveThrottles.marks(topic, MoveThrottles.entries(each.value())));
+                        List.of(ThrottleSettings.LEADER_REPLICAS, ThrottleSettings.FOLLOWER_REPLICAS))) {
+                    marks.putAll(MoveThrottles.marks(topic, ThrottleSettings.entries(each.value())));
                 }
             } catch (Refused e) {
                 LOG.debug("The throttles of topic {} are not known", topic, e);

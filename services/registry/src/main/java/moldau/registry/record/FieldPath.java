@@ -49,11 +49,6 @@ public final class FieldPath {
         return new FieldPath(name, Part.VALUE, name);
     }
 
-    /// The name within the value; null if this is not a field of the value.
-    public String valueField() {
-        return part == Part.VALUE ? inner : null;
-    }
-
     /// The part as [moldau.registry.json.PlainJson] represents it; null if the record does not have it.
     public Object in(RecordFields fields) {
         Received record = fields.record();

@@ -76,10 +76,6 @@ final class ClassicMembership {
         return generation;
     }
 
-    boolean knowsCoordinator() {
-        return coordinatorKnown;
-    }
-
     /// Whether the next poll joins.
     boolean isToJoin(long nowMs) {
         return state == State.OUT && coordinatorKnown && !finding && nowMs >= notBeforeMs;

@@ -37,11 +37,6 @@ public record ConsumerMember(String id, Profile profile, Standing standing) {
         boolean hasRegex() {
             return !regex.isEmpty();
         }
-
-        Profile withClassic(ClassicMember classic) {
-            return new Profile(instanceId, rackId, clientId, host, topics, regex,
-                    rebalanceTimeoutMs, assignor, classic);
-        }
     }
 
     /// Where a member stands on its way to its target assignment.

@@ -1,5 +1,13 @@
 package moldau.cli.kafka.reassign;
 
+import static moldau.balance.ThrottleSettings.DIRECTORIES_RATE;
+import static moldau.balance.ThrottleSettings.FOLLOWER_RATE;
+import static moldau.balance.ThrottleSettings.FOLLOWER_REPLICAS;
+import static moldau.balance.ThrottleSettings.LEADER_RATE;
+import static moldau.balance.ThrottleSettings.LEADER_REPLICAS;
+import static moldau.balance.ThrottleSettings.entry;
+import static moldau.balance.ThrottleSettings.list;
+
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,12 +21,6 @@ import moldau.client.TopicPartition;
 
 /// The configs that hold a reassignment back (KIP-73): which replicas, by topic, and how fast, by broker.
 final class ReplicaThrottles {
-    private static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
-    private static final String FOLLOWER_REPLICAS = "follower.replication.throttled.replicas";
-    private static final String LEADER_RATE = "leader.replication.throttled.rate";
-    private static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
-    private static final String DIRECTORIES_RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
-
     private final Admin admin;
     private final PrintStream out;
 
@@ -39,11 +41,11 @@ final class ReplicaThrottles {
         plan.forEach((at, wanted) -> {
             List<Integer> now = held.get(at);
             for (int each : now) {
-                sources.computeIfAbsent(at.topic(), _ -> new TreeSet<>()).add(at.partition() + ":" + each);
+                sources.computeIfAbsent(at.topic(), _ -> new TreeSet<>()).add(entry(at.partition(), each));
             }
             for (int each : wanted) {
                 if (now.contains(each)) continue;
-                targets.computeIfAbsent(at.topic(), _ -> new TreeSet<>()).add(at.partition() + ":" + each);
+                targets.computeIfAbsent(at.topic(), _ -> new TreeSet<>()).add(entry(at.partition(), each));
             }
             brokers.addAll(now);
             brokers.addAll(wanted);
@@ -51,9 +53,9 @@ final class ReplicaThrottles {
         if (between >= 0) {
             sources.forEach((topic, pairs) -> {
                 var ops = new ArrayList<ConfigOp>();
-                ops.add(new ConfigOp(LEADER_REPLICAS, ConfigOp.SET, String.join(",", pairs)));
+                ops.add(new ConfigOp(LEADER_REPLICAS, ConfigOp.SET, list(pairs)));
                 Set<String> to = targets.get(topic);
-                if (to != null) ops.add(new ConfigOp(FOLLOWER_REPLICAS, ConfigOp.SET, String.join(",", to)));
+                if (to != null) ops.add(new ConfigOp(FOLLOWER_REPLICAS, ConfigOp.SET, list(to)));
                 admin.alterConfigs(Admin.TOPIC, topic, ops);
             });
             rate(brokers, between, LEADER_RATE, FOLLOWER_RATE);
