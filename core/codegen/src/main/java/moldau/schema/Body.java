@@ -12,6 +12,19 @@ record Body(Versions versions, int flexible, Struct root, List<Struct> structs) 
         return root.name();
     }
 
+    boolean isResponse() {
+        return name().endsWith("Response");
+    }
+
+    /// The statement for a field that is set although the version cannot hold it. A request or a record is refused,
+    /// because its reader would do something else than was meant. A response goes out without the field, because its
+    /// request has taken effect and the client asked for that version.
+    String whenLacking(String field) {
+        return isResponse()
+                ? "out.omit(\"" + field + "\");"
+                : "throw Inexpressible.at(\"" + field + "\", version);";
+    }
+
     Struct struct(String name) {
         for (Struct it : structs) if (it.name().equals(name)) return it;
         throw new IllegalArgumentException(root.name() + " has no struct " + name);

@@ -259,18 +259,27 @@ final class JavaWriter {
         for (Field field : struct.fields()) refuse(struct, field, known);
         for (Field field : struct.untagged()) {
             String condition = Values.during(field.versions(), known);
-            String write = Values.write(field, own(field), flexible(field.versions()));
+            String write = Values.write(field, written(field), flexible(field.versions()));
             code.line((condition.isEmpty() ? "" : "if (" + condition + ") ") + write);
         }
         writeTags(struct, known);
         code.line("}");
     }
 
-    /// What this version cannot say, though it must.
+    /// A response has an empty string in place of a null that its version does not allow.
+    private String written(Field field) {
+        String nullable = field.nullable() == null ? "" : Values.during(field.nullable(), field.versions());
+        if (nullable.isEmpty() || !body.isResponse() || field.type().primitive() != Type.Primitive.STRING) {
+            return own(field);
+        }
+        return own(field) + " == null && !(" + nullable + ") ? \"\" : " + own(field);
+    }
+
+    /// Checks for what this version cannot hold.
     private void refuse(Struct struct, Field field, Versions known) {
         String during = Values.during(field.versions(), known);
         String name = struct == body.root() ? struct.name() : body.name() + "." + struct.name();
-        String fail = "throw Inexpressible.at(\"" + name + "." + field.name() + "\", version);";
+        String fail = body.whenLacking(name + "." + field.name());
         if (!during.isEmpty() && !field.ignorable()) {
             code.line("if (!(" + during + ") && " + Values.differs(field, own(field)) + ") {");
             code.line(fail).line("}");

@@ -250,8 +250,7 @@ final class RowWrites {
         String during = Values.during(field.versions(), known);
         if (during.isEmpty() || field.ignorable()) return;
         code.line("if (!(" + during + ") && " + differs(field) + ") {");
-        code.line("throw Inexpressible.at(\"" + struct.name() + "." + field.name()
-                + "\", version);").line("}");
+        code.line(body.whenLacking(struct.name() + "." + field.name())).line("}");
     }
 
     private void tags(Struct struct, Versions known) {

@@ -8,7 +8,8 @@ package moldau.wire;
 public interface Message {
     /// Writes the fields that `version` has, in its encoding.
     ///
-    /// @throws Inexpressible if a field that `version` lacks has a value the reader must know of
+    /// @throws Inexpressible if a field that `version` lacks has a value the reader must know of. A response is
+    ///     written without such a field instead.
     void write(WireWriter out, int version);
 
     /// Walks over the fields that `version` has, tagged ones only where they differ from the

@@ -62,6 +62,7 @@ public final class WireWriter {
     private long[] errors;
     /// Where in `own` the time of throttling was written; -1 if it was not.
     private int throttleAt = -1;
+    private String omitted;
 
     public WireWriter() {
         this(Source.HEAP);
@@ -80,7 +81,18 @@ public final class WireWriter {
             if (spliced[i] instanceof Disk.Slice slice) slice.release();
         }
         forgetCuts();
+        omitted = null;
         return this;
+    }
+
+    /// Notes that a response has `field` set, and is written without it because its version lacks it.
+    public void omit(String field) {
+        omitted = field;
+    }
+
+    /// The last field that was [omitted][#omit] since [#begin], or null.
+    public String omitted() {
+        return omitted;
     }
 
     private void forgetCuts() {

@@ -45,6 +45,7 @@ final class RandomMessage {
                 try {
                     message = (Message) constructor.newInstance(values);
                     message.write(out.begin(), version);
+                    if (out.omitted() != null) throw Inexpressible.at(out.omitted(), version);
                 } catch (InvocationTargetException | Inexpressible e) {
                     values[i] = before;
                     message = (Message) constructor.newInstance(values);

@@ -118,7 +118,7 @@ public final class DescribeConfigs implements Handler {
     private static DescribeConfigsResponse.Resource found(
             DescribeConfigsRequest.Resource asked, DescribeConfigsRequest body, List<ConfigEntry> entries) {
         var configs = new ArrayList<DescribeConfigsResponse.Config>(entries.size());
-        for (ConfigEntry entry : entries) {
+        for (ConfigEntry entry : ConfigDescriptions.inApachesOrder(asked.resourceType(), entries)) {
             configs.add(new DescribeConfigsResponse.Config(
                     entry.key(), entry.value(), entry.isReadOnly(), entry.source().code(),
                     entry.isSensitive(),

@@ -5,12 +5,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import moldau.base.settings.Setting;
-import moldau.base.settings.SettingTable;
 import moldau.base.settings.Settings;
 import moldau.base.settings.UpdateMode;
 import moldau.broker.config.ConfigEntry.Synonym;
+import moldau.state.cluster.ConfigResource;
+import moldau.wire.HashOrder;
 
 /// The answers of DescribeConfigs. `wanted` names the keys asked for; empty means all, but for our
 /// own and internal ones that nobody set.
@@ -110,6 +110,18 @@ public final class ConfigDescriptions {
             entries.add(entry(setting, effective.text(setting).orElse(null), false, synonyms));
         }
         return entries;
+    }
+
+    /// The settings of a resource in the order in which Apache Kafka 4.4 lists them.
+    public static List<ConfigEntry> inApachesOrder(byte resourceType, List<ConfigEntry> entries) {
+        if (resourceType == ConfigResource.BROKER_LOGGER) return entries;
+        int buckets = switch (resourceType) {
+            case ConfigResource.BROKER -> 512;
+            case ConfigResource.TOPIC -> 64;
+            case ConfigResource.GROUP -> 32;
+            default -> HashOrder.FEW;
+        };
+        return entries.stream().sorted(HashOrder.by(ConfigEntry::key, buckets)).toList();
     }
 
     private static ConfigEntry known(

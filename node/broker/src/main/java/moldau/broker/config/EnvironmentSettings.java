@@ -1,12 +1,16 @@
 package moldau.broker.config;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import moldau.base.Printable;
 import moldau.base.settings.SecuritySettings;
+import moldau.base.settings.Setting;
 
 /// Settings from environment variables, as the images of Apache Kafka and Bitnami take them:
 /// `KAFKA_` (or `KAFKA_CFG_`) and the key in capitals with `.` as `_`, `_` as `__`, `-` as `___`.
@@ -43,13 +47,38 @@ public final class EnvironmentSettings {
             String file = SECRET_FILES.get(name);
             if (file != null) {
                 texts.putIfAbsent(file, SECRETS + variable.getValue());
-            } else if (name.startsWith(PREFIX) && !isOther(name)) {
+            } else if (isSetting(name)) {
                 texts.put(key(name), variable.getValue());
             }
         }
         String advertised = texts.get(BrokerSettings.ADVERTISED_LISTENERS.key());
         if (advertised != null) texts.putIfAbsent(BrokerSettings.LISTENERS.key(), onAllInterfaces(advertised));
         return new TreeMap<>(texts);
+    }
+
+    /// `key=value` for each setting that `node` has taken from `environment`, for the log. A value is hidden if it is a
+    /// secret, or if its key is unknown and may be a plug-in's secret.
+    public static List<String> shown(Map<String, String> environment, NodeSettings node) {
+        var shown = new ArrayList<String>();
+        read(environment).forEach((key, value) -> {
+            if (!value.equals(node.settings().given().get(key))) return;
+            Setting<?> ofNode = ConfigLayers.settingOf(key);
+            Setting<?> setting = ofNode != null ? ofNode : TierStoreSettings.setting(key);
+            boolean isHidden = setting == null || setting.isSensitive();
+            shown.add(Printable.escape(key) + "=" + (isHidden ? "[hidden]" : Printable.escape(value)));
+        });
+        return shown;
+    }
+
+    /// `environment` without the variables that stand for settings.
+    public static Map<String, String> without(Map<String, String> environment) {
+        var others = new HashMap<>(environment);
+        others.keySet().removeIf(EnvironmentSettings::isSetting);
+        return others;
+    }
+
+    private static boolean isSetting(String name) {
+        return name.startsWith(PREFIX) && !isOther(name);
     }
 
     private static boolean isOther(String name) {

@@ -27,7 +27,7 @@ public final class Unanswered {
             case UpdateFeaturesRequest _ -> UpdateFeaturesResponse.DEFAULT.withErrorCode(error);
             case AlterPartitionRequest _ -> AlterPartitionResponse.DEFAULT.withErrorCode(error);
             case AssignReplicasToDirsRequest _ -> AssignReplicasToDirsResponse.DEFAULT.withErrorCode(error);
-            case ElectLeadersRequest _ -> ElectLeadersResponse.DEFAULT.withErrorCode(error);
+            case ElectLeadersRequest it -> electLeaders(it, error);
             case AlterPartitionReassignmentsRequest _ ->
                     AlterPartitionReassignmentsResponse.DEFAULT.withErrorCode(error);
             case ListPartitionReassignmentsRequest _ ->
@@ -87,7 +87,9 @@ public final class Unanswered {
             case UpdateFeaturesResponse it -> it.errorCode() == error;
             case AlterPartitionResponse it -> it.errorCode() == error;
             case AssignReplicasToDirsResponse it -> it.errorCode() == error;
-            case ElectLeadersResponse it -> it.errorCode() == error;
+            case ElectLeadersResponse it -> it.errorCode() == error || it.replicaElectionResults().stream()
+                    .flatMap(topic -> topic.partitionResult().stream())
+                    .anyMatch(partition -> partition.errorCode() == error);
             case AlterPartitionReassignmentsResponse it -> it.errorCode() == error;
             case ListPartitionReassignmentsResponse it -> it.errorCode() == error;
             case CreateDelegationTokenResponse it -> it.errorCode() == error;
@@ -101,6 +103,16 @@ public final class Unanswered {
                     ? Errors.NOT_LEADER_OR_FOLLOWER : error);
             default -> false;
         };
+    }
+
+    /// Version 0 has no error of the whole, so each partition gets it too.
+    private static ElectLeadersResponse electLeaders(ElectLeadersRequest request, short error) {
+        List<ElectLeadersResponse.Topic> rows = request.topicPartitions() == null ? List.of()
+                : request.topicPartitions().stream()
+                        .map(topic -> new ElectLeadersResponse.Topic(topic.topic(), topic.partitions().stream()
+                                .map(index -> new ElectLeadersResponse.Partition(index, error, null)).toList()))
+                        .toList();
+        return ElectLeadersResponse.DEFAULT.withErrorCode(error).withReplicaElectionResults(rows);
     }
 
     private static CreateTopicsResponse createTopics(CreateTopicsRequest request, short error) {

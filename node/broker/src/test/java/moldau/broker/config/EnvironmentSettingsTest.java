@@ -2,6 +2,7 @@ package moldau.broker.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +34,20 @@ class EnvironmentSettingsTest {
                 "KAFKA_ADVERTISED_LISTENERS", "PLAINTEXT://db.example:9092,SSL://[::1]:9094"));
 
         assertEquals("PLAINTEXT://0.0.0.0:9092,SSL://0.0.0.0:9094", settings.get("listeners"));
+    }
+
+    @Test
+    void whatANodeHasTakenIsShownWithoutSecrets() {
+        Map<String, String> environment = Map.of(
+                "KAFKA_LOG_RETENTION_MS", "2000", "KAFKA_NUM_PARTITIONS", "3", "KAFKA_MOLDAU_HTTP_PASSWORD", "sesame",
+                "KAFKA_LISTENER_NAME_A_PLAIN_SASL_JAAS_CONFIG", "sesame", "KAFKA_MY_PLUGIN_TOKEN", "sesame");
+        Map<String, String> given = EnvironmentSettings.read(environment);
+        given.put("num.partitions", "5");
+        var read = (NodeSettings.Read.Good) NodeSettings.development(given);
+
+        assertEquals(List.of("listener.name.a.plain.sasl.jaas.config=[hidden]", "log.retention.ms=2000",
+                "moldau.http.password=[hidden]", "my.plugin.token=[hidden]"),
+                EnvironmentSettings.shown(environment, read.node()));
     }
 
     @Test

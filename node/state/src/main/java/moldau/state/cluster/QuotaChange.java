@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import moldau.state.Decision;
 import moldau.wire.Errors;
+import moldau.wire.HashOrder;
 import moldau.wire.message.AlterClientQuotasRequest;
 import moldau.wire.message.AlterClientQuotasResponse;
 import moldau.wire.record.ClientQuotaRecord;
@@ -50,6 +51,7 @@ final class QuotaChange {
                 entity.add(new AlterClientQuotasResponse.Entity(
                         part.entityType(), part.entityName()));
             }
+            entity.sort(HashOrder.by(AlterClientQuotasResponse.Entity::entityType, HashOrder.FEW));
             results.add(new AlterClientQuotasResponse.Entry(
                     problem.code(), problem.message(), entity));
         }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.wire.Errors;
+import moldau.wire.HashOrder;
 import moldau.wire.message.DescribeClientQuotasRequest;
 import moldau.wire.message.DescribeClientQuotasResponse;
 
@@ -84,6 +85,7 @@ public final class Quotas {
         var values = new ArrayList<DescribeClientQuotasResponse.Value>();
         quota.each((key, value) ->
                 values.add(new DescribeClientQuotasResponse.Value(key, value)));
+        values.sort(HashOrder.by(DescribeClientQuotasResponse.Value::key, HashOrder.FEW));
         return new DescribeClientQuotasResponse.Entry(parts, values);
     }
 

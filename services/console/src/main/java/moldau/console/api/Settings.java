@@ -1,6 +1,7 @@
 package moldau.console.api;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import moldau.client.Admin;
@@ -19,7 +20,8 @@ final class Settings {
 
     static void write(JsonGenerator json, String name, List<DescribeConfigsResponse.Config> configs) {
         json.writeArrayPropertyStart(name);
-        for (DescribeConfigsResponse.Config each : configs) {
+        var byName = Comparator.comparing(DescribeConfigsResponse.Config::name);
+        for (DescribeConfigsResponse.Config each : configs.stream().sorted(byName).toList()) {
             json.writeStartObject();
             json.writeStringProperty("name", each.name());
             // A secret has no value here: it never leaves the broker.

@@ -117,7 +117,8 @@ final class Ours {
     /// As [#write], or null where the version cannot say what the message says.
     static ByteBuffer writeIfPossible(Message message, int version) {
         try {
-            return write(message, version);
+            ByteBuffer bytes = write(message, version);
+            return OUT.omitted() == null ? bytes : null;
         } catch (Inexpressible e) {
             return null;
         }

@@ -56,7 +56,7 @@ public final class Scripts {
     private static int script(Terminal terminal, String name, List<String> words) {
         if (name.equals("kafka-server-start")) Output.ofNode();
         return switch (name) {
-            case "kafka-server-start" -> ServerStart.run(terminal, words);
+            case "kafka-server-start" -> ServerStart.runAsKafkaScript(terminal, words);
             case "kafka-server-stop" -> KafkaServerStop.run(terminal, words);
             case "kafka-dump-log" -> KafkaDumpLog.run(terminal, words);
             case "kafka-topics" -> KafkaTopics.run(terminal, words);

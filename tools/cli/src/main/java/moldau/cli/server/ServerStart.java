@@ -12,6 +12,7 @@ import moldau.base.os.Bugs;
 import moldau.base.os.LibraryWorld;
 import moldau.broker.Node;
 import moldau.broker.NodeRefused;
+import moldau.broker.config.EnvironmentSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.connection.BoundListener;
@@ -30,6 +31,7 @@ import moldau.server.EndpointRefused;
 import moldau.server.Server;
 import moldau.server.Version;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// `moldau server start [-c server.properties | --listen host | --join host:port] [--set key=value]`: a
 /// node in this process, until TERM. Without a file it says what to type next.
@@ -38,6 +40,18 @@ public final class ServerStart {
             + " [FILE] [-c FILE | --secure | --listen host | --join host:port] [--set key=value]";
 
     private ServerStart() {}
+
+    /// `kafka-server-start.sh`. Like Apache's script, it takes no settings from variables if it is given a file: a shell
+    /// may have `KAFKA_*` variables that were meant for a container or for a client.
+    public static int runAsKafkaScript(Terminal terminal, List<String> words) {
+        if (NodeOptions.file(grammar().read(words)) == null) return run(terminal, words);
+        var ignored = EnvironmentSettings.read(terminal.environment()).keySet();
+        if (!ignored.isEmpty()) {
+            terminal.err().println("warning kafka-server-start.sh ignores the KAFKA_* variables for "
+                    + String.join(", ", ignored) + "; to apply them, use `moldau server start -c FILE`");
+        }
+        return run(terminal.withEnvironment(EnvironmentSettings.without(terminal.environment())), words);
+    }
 
     public static int run(Terminal terminal, List<String> words) {
         Arguments given = grammar().read(words);
@@ -117,6 +131,10 @@ public final class ServerStart {
         if (isQuiet) levels.obey(Map.of("KAFKA_LOG4J_ROOT_LOGLEVEL", "WARN"));
         levels.obey(environment);
         var log = LoggerFactory.getLogger(ServerStart.class);
+        for (String each : EnvironmentSettings.shown(environment, settings)) {
+            // A quiet node logs only warnings, and this must not go unsaid.
+            log.atLevel(isQuiet ? Level.WARN : Level.INFO).log("Taken from a KAFKA_* variable: {}", each);
+        }
         for (String each : settings.warnings()) log.warn(each);
     }
 

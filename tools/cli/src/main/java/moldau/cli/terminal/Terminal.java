@@ -35,6 +35,10 @@ public record Terminal(
         return new PrintStream(new BufferedOutputStream(file, bytes), autoFlush, StandardCharsets.UTF_8);
     }
 
+    public Terminal withEnvironment(Map<String, String> variables) {
+        return new Terminal(in, out, err, variables, inIsPerson, outIsPerson, errIsPerson);
+    }
+
     /// Whether errors may be coloured: a person reads them and `NO_COLOR` is not set (no-color.org).
     public boolean errHasColours() {
         return errIsPerson && environment.getOrDefault("NO_COLOR", "").isEmpty()

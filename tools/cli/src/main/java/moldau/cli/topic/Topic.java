@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
@@ -122,7 +123,7 @@ public final class Topic {
         }
         SortedMap<TopicPartition, Long> starts = admin.offsets(partitions, Admin.EARLIEST);
         SortedMap<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
-        Map<String, String> configs = new LinkedHashMap<>();
+        Map<String, String> configs = new TreeMap<>();
         // Our own settings are told to those who ask for them by name.
         List<DescribeConfigsResponse.Config> durability =
                 admin.configs(Admin.TOPIC, name, List.of("moldau.durability"));
