@@ -4,9 +4,11 @@ import java.nio.ByteBuffer;
 import moldau.base.Saturating;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
+import moldau.wire.batch.BatchRewriter;
 import moldau.wire.batch.Compression;
 import moldau.wire.batch.Head;
 import moldau.wire.batch.Records;
+import moldau.wire.batch.TooLargeToUnpack;
 
 /// Decides what of one batch survives compaction (KIP-58, KIP-98, KIP-534).
 ///
@@ -15,13 +17,11 @@ import moldau.wire.batch.Records;
 /// finds the date passed: until then every reader has had time to see it. The formats before Kafka 0.11 have no
 /// place for a date, so what of them does not stay as it is becomes a batch of today's.
 final class BatchCleaner implements AutoCloseable {
-    /// What is packed anew is held in one piece; a batch of which more would stay stays whole.
-    private static final long REPACKED_BYTES_MAX = 128L * 1024 * 1024;
-
     private final long nowMs;
     private final long deleteRetentionMs;
     private final long unpackedBytesMax;
-    private final Records records = new Records();
+    private final Records records = Records.withinHeap();
+    private final BatchRewriter rewriter = new BatchRewriter();
     private final BatchBuilder builder = new BatchBuilder();
 
     BatchCleaner(long nowMs, long deleteRetentionMs, long unpackedBytesMax) {
@@ -41,18 +41,15 @@ final class BatchCleaner implements AutoCloseable {
         if (discard) return keepEmpty ? bareHeader(batch) : null;
         int kept = 0;
         int tombstones = 0;
-        long keptBytes = 0;
         records.over(batch, unpackedBytesMax);
-        while (records.next()) {
+        while (records.nextKey()) {
             if (!stays(batch, newest)) continue;
             kept++;
-            keptBytes += Math.max(0, records.keySize()) + (long) Math.max(0, records.valueSize());
             if (!records.hasValue()) tombstones++;
         }
         boolean needsHorizon = tombstones > 0 && !isDated(batch) && horizon(batch) != Batch.NO_TIMESTAMP;
         if (kept == records.count() && kept > 0 && !needsHorizon) return whole(batch);
         if (kept == 0) return keepEmpty ? bareHeader(batch) : null;
-        if (keptBytes > REPACKED_BYTES_MAX) return whole(batch);
         return rebuilt(batch, newest, tombstones > 0 ? horizon(batch) : Batch.NO_TIMESTAMP);
     }
 
@@ -83,16 +80,19 @@ final class BatchCleaner implements AutoCloseable {
 
     private ByteBuffer rebuilt(Batch batch, KeyOffsets newest, long horizonMs) {
         records.over(batch, unpackedBytesMax);
-        long first = records.baseOffset();
-        builder.begin(first, horizonMs);
-        while (records.next()) {
-            if (!stays(batch, newest)) continue;
-            builder.appendAt(records.offset(), records.sentTimestamp(),
-                records.hasKey() ? records.key() : null,
-                records.hasValue() ? records.value() : null,
-                records.headers());
+        if (records.count() == 0) {
+            return builder.begin(batch.baseOffset(), horizonMs).build(head(batch), batch.lastOffset());
         }
-        return builder.build(head(batch).withBaseOffset(first), batch.lastOffset());
+        // A batch grows only if its producer has compressed it far better than we do.
+        long bytesMax = Math.max(2L * batch.size(), records.pieceBytesMax());
+        rewriter.begin(head(batch).withBaseOffset(records.baseOffset()), horizonMs, bytesMax);
+        while (records.nextKey()) {
+            if (stays(batch, newest)) rewriter.copy(records, records.offset());
+        }
+        ByteBuffer rebuilt = rewriter.finish(batch.lastOffset());
+        // Leaving it whole would bring its old values back once their tombstones have gone.
+        if (rebuilt == null) throw new TooLargeToUnpack("a recompressed batch", rewriter.size(), bytesMax);
+        return rebuilt;
     }
 
     /// Its offsets, producer and epoch without records.
@@ -124,6 +124,7 @@ final class BatchCleaner implements AutoCloseable {
     @Override
     public void close() {
         records.close();
+        rewriter.close();
         builder.close();
     }
 }

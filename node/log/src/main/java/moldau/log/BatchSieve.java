@@ -12,7 +12,7 @@ public final class BatchSieve implements AutoCloseable {
     private final List<AbortedTransaction> aborted;
     private final KeyOffsets newest;
     private final BatchCleaner cleaner;
-    private final Records records = new Records();
+    private final Records records = Records.withinHeap();
     private CleanedTransactions transactions;
 
     /// @param dirtyRecords no more are noted
@@ -35,7 +35,7 @@ public final class BatchSieve implements AutoCloseable {
     /// @return false if there was no room for all its keys
     public boolean note(Batch batch) {
         if (transactions.mayDiscard(batch) || batch.isControl()) return true;
-        for (records.over(batch, limits.unpackedBytesMax()); records.next(); ) {
+        for (records.over(batch, limits.unpackedBytesMax()); records.nextKey(); ) {
             if (!records.hasKey()) continue;
             if (newest.isFull()) return false;
             newest.put(records.key(), records.offset());

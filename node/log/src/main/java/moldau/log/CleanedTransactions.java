@@ -24,7 +24,7 @@ final class CleanedTransactions {
     /// Producers that had a batch of a transaction in this walk, since their last marker.
     private final Set<Long> withData = new HashSet<>();
     private final List<AbortedTransaction> kept = new ArrayList<>();
-    private final Records records = new Records();
+    private final Records records = Records.withinHeap();
 
     CleanedTransactions(List<AbortedTransaction> all) {
         ahead.addAll(all);

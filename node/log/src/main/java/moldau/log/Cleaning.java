@@ -80,7 +80,7 @@ public final class Cleaning {
     private final Workbench bench;
     private final BatchScan scan;
     private final ByteBuffer out;
-    private final Records records = new Records();
+    private final Records records = Records.withinHeap();
     private final BatchCleaner cleaner;
     private final Batch kept = new Batch();
     /// What stands for the batches that were dropped at the end of the result; null for none.
@@ -252,7 +252,7 @@ public final class Cleaning {
             upTo = records.baseOffset();
             return false;
         }
-        while (records.next()) {
+        while (records.nextKey()) {
             boolean counts = records.hasKey() && records.offset() < upTo;
             if (counts) newest.put(records.key(), records.offset());
         }

@@ -58,10 +58,14 @@ final class Reader {
 
     /// As [Log#abortedTransactions].
     List<AbortedTransaction> abortedTransactions(long offset, long upTo) {
+        return abortedTransactions(offset, upTo, Integer.MAX_VALUE);
+    }
+
+    private List<AbortedTransaction> abortedTransactions(long offset, long upTo, int countMax) {
         List<AbortedTransaction> found = new ArrayList<>(0);
         for (int i = Math.max(0, segments.floor(offset)); i < segments.count(); i++) {
             TxnIndex index = segments.get(i).txnIndex;
-            if (index != null && index.collect(log.bench(), offset, upTo, found)) break;
+            if (index != null && index.collect(log.bench(), offset, upTo, countMax, found)) break;
         }
         return found;
     }
@@ -69,14 +73,15 @@ final class Reader {
     /// As [Log#abortedTransactions] with what was read. Only where there are many it is worth to look for those
     /// that begin behind it.
     List<AbortedTransaction> abortedTransactions(long offset, long upTo, Disk.Slice read) {
-        List<AbortedTransaction> found = abortedTransactions(offset, upTo);
+        List<AbortedTransaction> found = abortedTransactions(offset, upTo, MANY);
         if (found.size() < MANY) return found;
         int i = segments.floor(offset);
-        if (position(i, offset) != read.position()) return found;
+        int position = position(i, offset);
+        while (position == bytes(i) && i + 1 < segments.count()) position = position(++i, offset);
+        if (position != read.position()) return abortedTransactions(offset, upTo);
         long end = Math.min(upTo, segments.get(i).index.offsetBehind(
             log.bench(), (int) read.position() + read.bytes(), segments.endOf(i, log.endOffset())));
-        found.removeIf(each -> each.firstOffset() >= end);
-        return found;
+        return abortedTransactions(offset, end);
     }
 
     private int batchBytes(int i, int position) {

@@ -7,6 +7,7 @@ import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
+import moldau.wire.batch.TooLargeToUnpack;
 
 /// A search by time, captured on the log's loop, run anywhere: reads indexes and inflates at most
 /// the batches that may hold the record (KIP-33, KIP-734). A transaction's marker counts as a record, as it does
@@ -42,7 +43,7 @@ public final class TimeSearch {
     /// @throws DiskFault if the disk is broken
     public Found run() {
         Workbench bench = new Workbench(disk, FILES_MAX);
-        try (Records records = new Records()) {
+        try (Records records = Records.withinHeap()) {
             return timestampMs == LARGEST ? largest(bench, records) : first(bench, records,
                 timestampMs, startOffset);
         } finally {
@@ -81,13 +82,7 @@ public final class TimeSearch {
 
     private static Found firstIn(Batch batch, Records records, long targetMs, long fromOffset) {
         try {
-            records.over(batch);
-            while (records.next()) {
-                if (records.timestamp() >= targetMs && records.offset() >= fromOffset) {
-                    return new Found(records.offset(), records.timestamp(), batch.leaderEpoch());
-                }
-            }
-            return null;
+            return Found.firstIn(batch, records, targetMs, fromOffset);
         } catch (Malformed _) {
             // Records that cannot be read have no time; clients are told when they fetch them.
             return null;
@@ -134,10 +129,12 @@ public final class TimeSearch {
         long largestMs = -1;
         try {
             records.over(batch);
-            while (records.next()) {
+            while (records.pass()) {
                 if (records.offset() >= startOffset) largestMs = Math.max(largestMs, records.timestamp());
             }
             return largestMs;
+        } catch (TooLargeToUnpack _) {
+            return batch.maxTimestamp();
         } catch (Malformed _) {
             return -1;
         }

@@ -21,7 +21,10 @@ import moldau.base.fault.DiskFault;
 /// tried again.
 final class TxnIndex {
     static final int ENTRY_BYTES = 34;
+    private static final int AT_LAST_OFFSET = 18;
     private static final short VERSION = 0;
+    /// So many entries are read at a time: about a page.
+    private static final int PAGE_ENTRIES = 120;
 
     final Handle handle;
     private boolean exists;
@@ -68,28 +71,56 @@ final class TxnIndex {
         return true;
     }
 
-    /// Adds to `into` what overlaps `[offset, upTo)`.
+    /// Adds to `into` what overlaps `[offset, upTo)`. It reads only the entries from `offset` to where all below
+    /// `upTo` was decided, because it runs on an event loop for every fetch.
     ///
-    /// @return true if later segments cannot hold more
-    boolean collect(Workbench bench, long offset, long upTo, List<AbortedTransaction> into) {
+    /// @param countMax it stops once `into` has so many
+    /// @return true if it has stopped, or if later segments cannot hold more
+    boolean collect(Workbench bench, long offset, long upTo, int countMax, List<AbortedTransaction> into) {
         if (newest >= 0 && newest < offset) return false;
-        List<AbortedTransaction> all = all(bench);
-        if (!all.isEmpty()) newest = all.getLast().lastOffset();
-        for (AbortedTransaction aborted : all) {
+        List<AbortedTransaction> page = new ArrayList<>();
+        boolean isSound = true;
+        for (int at = pageOf(bench, offset); at < stored && isSound; at += PAGE_ENTRIES) {
+            page.clear();
+            isSound = decode(read(bench, at, Math.min(PAGE_ENTRIES, stored - at)), page);
+            if (at + page.size() == stored && waiting.isEmpty()) newest = page.getLast().lastOffset();
+            if (collect(page, offset, upTo, countMax, into)) return true;
+        }
+        return collect(waiting, offset, upTo, countMax, into);
+    }
+
+    private static boolean collect(
+            List<AbortedTransaction> from, long offset, long upTo, int countMax, List<AbortedTransaction> into) {
+        for (AbortedTransaction aborted : from) {
             if (aborted.lastOffset() >= offset && aborted.firstOffset() < upTo) into.add(aborted);
-            if (aborted.lastStableOffset() >= upTo) return true;
+            if (aborted.lastStableOffset() >= upTo || into.size() >= countMax) return true;
         }
         return false;
+    }
+
+    /// An entry at most a page before the first whose marker is at `offset` or later.
+    private int pageOf(Workbench bench, long offset) {
+        int low = 0;
+        int high = stored;
+        while (high - low > PAGE_ENTRIES) {
+            int middle = (low + high) >>> 1;
+            ByteBuffer entry = read(bench, middle, 1);
+            if (entry.remaining() == ENTRY_BYTES && entry.getLong(AT_LAST_OFFSET) < offset) low = middle + 1;
+            else high = middle;
+        }
+        return low;
+    }
+
+    private ByteBuffer read(Workbench bench, int first, int count) {
+        ByteBuffer bytes = ByteBuffer.allocate(count * ENTRY_BYTES);
+        bench.reading(handle).read((long) first * ENTRY_BYTES, bytes);
+        return bytes.flip();
     }
 
     List<AbortedTransaction> all(Workbench bench) {
         if (isEmpty()) return List.of();
         List<AbortedTransaction> all = new ArrayList<>(stored + waiting.size());
-        if (stored > 0) {
-            ByteBuffer bytes = ByteBuffer.allocate(stored * ENTRY_BYTES);
-            bench.reading(handle).read(0, bytes);
-            decode(bytes.flip(), all);
-        }
+        if (stored > 0) decode(read(bench, 0, stored), all);
         all.addAll(waiting);
         return all;
     }

@@ -12,9 +12,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
+import moldau.base.sim.Allocated;
 import moldau.base.sim.CrashPoints;
 import moldau.base.sim.SimDisk;
 import moldau.wire.batch.Batch;
@@ -23,6 +25,7 @@ import moldau.wire.batch.Batches;
 import moldau.wire.batch.Codec;
 import moldau.wire.batch.Compression;
 import moldau.wire.batch.Head;
+import moldau.wire.batch.Record;
 import moldau.wire.batch.Records;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +69,27 @@ final class CleaningTest {
         log.cleaned(cleaning).run();
         log.checkInvariants();
         return cleaning;
+    }
+
+    @Test
+    void aCompressedBatchIsCompactedThroughAWindow() {
+        Log large = Written.create(Written.disk(), COMPACTED.withSegmentBytes(1 << 20));
+        var builder = new BatchBuilder();
+        for (int i = 0; i < 200; i++) builder.append(1000, new byte[] {(byte) i}, new byte[i == 9 ? 8 << 20 : 40_000]);
+        append(large, builder.build(Head.DEFAULT.withCompression(Compression.of(Codec.GZIP))));
+        append(large, batch(Head.DEFAULT, "a=new"));
+        large.highWatermark(large.endOffset());
+        large.roll(NOW);
+        Cleaning cleaning = large.cleaning(new Cleaning.Limits(1000, Records.UNPACKED_BYTES_MAX), NOW);
+
+        long allocated = Allocated.during(cleaning::run);
+
+        assertTrue(allocated < 2 << 20, "allocated " + allocated);
+        large.cleaned(cleaning).run();
+        List<Record> kept = new Records().all(new Batch().wrap(bytes(large.read(0, 1, true, large.endOffset()))));
+        assertEquals(LongStream.range(0, 200).filter(offset -> offset != 'a').boxed().toList(),
+            kept.stream().map(Record::offset).toList());
+        assertEquals(ByteBuffer.allocate(8 << 20), kept.get(9).value());
     }
 
     /// `offset:key=value` of all records, with `^` behind those whose batch has a delete horizon.

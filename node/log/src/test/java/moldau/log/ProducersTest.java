@@ -14,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.sim.Allocated;
 import moldau.base.sim.SimDisk;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.ProducerReset;
@@ -192,6 +193,28 @@ final class ProducersTest {
             var batches = new Batches().over(Written.bytes(slice));
             while (batches.next()) assertTrue(told.contains(batches.batch().producerId()), "from " + offset);
             assertTrue(told.size() < 100, told.size() + " from " + offset);
+        }
+    }
+
+    @Test
+    void aReaderCostsOnlyTheAbortedTransactionsThatItMeets() {
+        Log large = Written.create(Written.disk(), SMALL.withSegmentBytes(1 << 21).withIndex(1 << 18, 100));
+        append(large, transactional(9, 0, 0, "long"));
+        for (int i = 0; i < 4_000; i++) {
+            append(large, transactional(1, 0, i, "a"));
+            end(large, false, 1, 0);
+            if (i == 500) end(large, false, 9, 0);
+        }
+        List<AbortedTransaction> all = large.abortedTransactions(0, large.endOffset());
+        assertEquals(4_001, all.size());
+        for (long each = 0; each < large.endOffset(); each += 239) {
+            long offset = each;
+            assertEquals(all.stream().filter(it -> it.lastOffset() >= offset && it.firstOffset() < offset + 9).toList(),
+                large.abortedTransactions(offset, offset + 9));
+            var slice = large.read(offset, 1_000, true, large.endOffset());
+            long allocated = Allocated.during(() -> large.abortedTransactions(offset, large.endOffset(), slice));
+            slice.release();
+            assertTrue(allocated < 130_000, allocated + " bytes from " + offset);
         }
     }
 

@@ -288,7 +288,8 @@ public final class BatchBuilder implements AutoCloseable {
         Codec codec = count == 0 ? Codec.NONE : head.compression().codec();
         Sink built = codec == Codec.NONE ? plain : pack(codec, head.compression().level());
         ByteBuffer batch = ByteBuffer.wrap(built.array()).slice(0, built.size());
-        header(batch, head, codec, lastOffset);
+        head.write(batch, codec, new Head.Contents(count, (int) (lastOffset - firstOffset), baseTimestamp,
+            maxTimestamp, deleteHorizonMs != Batch.NO_TIMESTAMP));
         if (packed != null && packed.array().length > SIZE_KEPT_MAX) {
             packed = null;
         }
@@ -308,24 +309,6 @@ public final class BatchBuilder implements AutoCloseable {
         packs[codec.id()].pack(plain.array(), Batch.HEADER_SIZE, plain.size() - Batch.HEADER_SIZE,
             level, packed);
         return packed;
-    }
-
-    private void header(ByteBuffer batch, Head head, Codec codec, long lastOffset) {
-        long max = head.appendTimeMs() == Batch.NO_TIMESTAMP ? maxTimestamp : head.appendTimeMs();
-        batch.putLong(0, head.baseOffset());
-        batch.putInt(Batch.AT_LENGTH, batch.capacity() - Batch.LENGTH_END);
-        batch.putInt(Batch.AT_LEADER_EPOCH, head.leaderEpoch());
-        batch.put(Batch.AT_MAGIC, Batch.MAGIC);
-        batch.putShort(Batch.AT_ATTRIBUTES, (short) (head.attributes(codec)
-            | (deleteHorizonMs == Batch.NO_TIMESTAMP ? 0 : Batch.DELETE_HORIZON)));
-        batch.putInt(Batch.AT_LAST_OFFSET_DELTA, (int) (lastOffset - firstOffset));
-        batch.putLong(Batch.AT_BASE_TIMESTAMP, baseTimestamp);
-        batch.putLong(Batch.AT_MAX_TIMESTAMP, max);
-        batch.putLong(Batch.AT_PRODUCER_ID, head.producerId());
-        batch.putShort(Batch.AT_PRODUCER_EPOCH, head.producerEpoch());
-        batch.putInt(Batch.AT_BASE_SEQUENCE, head.baseSequence());
-        batch.putInt(Batch.AT_RECORD_COUNT, count);
-        new Batch().wrap(batch).patchCrc();
     }
 
     @Override

@@ -1,5 +1,7 @@
 package moldau.wire.batch;
 
+import java.nio.ByteBuffer;
+
 /// What a batch says of itself apart from its records.
 ///
 /// @param baseOffset offset of the first record: 0 where the leader assigns it
@@ -65,7 +67,31 @@ public record Head(
             baseSequence, transactional, control, appendTimeMs);
     }
 
-    short attributes(Codec codec) {
+    /// What a batch's header says of its records.
+    ///
+    /// @param hasDeleteHorizon whether `baseTimestamp` is one
+    record Contents(int count, int lastOffsetDelta, long baseTimestamp, long maxTimestamp, boolean hasDeleteHorizon) {}
+
+    /// Writes the header of a batch that fills its buffer, and whose records are in place.
+    void write(ByteBuffer batch, Codec codec, Contents contents) {
+        batch.putLong(0, baseOffset);
+        batch.putInt(Batch.AT_LENGTH, batch.capacity() - Batch.LENGTH_END);
+        batch.putInt(Batch.AT_LEADER_EPOCH, leaderEpoch);
+        batch.put(Batch.AT_MAGIC, Batch.MAGIC);
+        batch.putShort(Batch.AT_ATTRIBUTES,
+            (short) (attributes(codec) | (contents.hasDeleteHorizon ? Batch.DELETE_HORIZON : 0)));
+        batch.putInt(Batch.AT_LAST_OFFSET_DELTA, contents.lastOffsetDelta);
+        batch.putLong(Batch.AT_BASE_TIMESTAMP, contents.baseTimestamp);
+        batch.putLong(Batch.AT_MAX_TIMESTAMP,
+            appendTimeMs == Batch.NO_TIMESTAMP ? contents.maxTimestamp : appendTimeMs);
+        batch.putLong(Batch.AT_PRODUCER_ID, producerId);
+        batch.putShort(Batch.AT_PRODUCER_EPOCH, producerEpoch);
+        batch.putInt(Batch.AT_BASE_SEQUENCE, baseSequence);
+        batch.putInt(Batch.AT_RECORD_COUNT, contents.count);
+        new Batch().wrap(batch).patchCrc();
+    }
+
+    private short attributes(Codec codec) {
         int attributes = codec.id();
         attributes |= appendTimeMs == Batch.NO_TIMESTAMP ? 0 : Batch.APPEND_TIME;
         attributes |= transactional ? Batch.TRANSACTIONAL : 0;

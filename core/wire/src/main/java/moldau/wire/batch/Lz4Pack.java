@@ -30,15 +30,23 @@ final class Lz4Pack implements Pack {
     private int compressorLevel;
 
     @Override
-    public void pack(byte[] bytes, int from, int count, int level, Sink into) {
+    public void begin(int level, Sink into) {
         if (compressor == null || compressorLevel != level) {
             compressor = compressor(level);
             compressorLevel = level;
         }
         header(into);
+    }
+
+    @Override
+    public void add(byte[] bytes, int from, int count, Sink into) {
         for (int done = 0; done < count; done += BLOCK_SIZE) {
             block(bytes, from + done, Math.min(BLOCK_SIZE, count - done), into);
         }
+    }
+
+    @Override
+    public void end(Sink into) {
         into.int32LittleEndian(0);
     }
 

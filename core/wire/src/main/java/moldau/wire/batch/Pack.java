@@ -7,7 +7,19 @@ sealed interface Pack extends AutoCloseable permits GzipPack, SnappyPack, Lz4Pac
     /// Puts the block for `count` bytes at the end of `into`.
     ///
     /// @param level within the codec's range
-    void pack(byte[] bytes, int from, int count, int level, Sink into);
+    default void pack(byte[] bytes, int from, int count, int level, Sink into) {
+        begin(level, into);
+        add(bytes, from, count, into);
+        end(into);
+    }
+
+    /// Begins a block that is given piece by piece, whatever became of the last one.
+    void begin(int level, Sink into);
+
+    /// The bytes are borrowed for the call.
+    void add(byte[] bytes, int from, int count, Sink into);
+
+    void end(Sink into);
 
     @Override
     void close();

@@ -24,6 +24,11 @@ final class RecordBytes {
     private Unpack unpack;
     private long unpackedMax;
 
+    /// Takes bytes, which are borrowed for the call.
+    interface Receiver {
+        void take(ByteBuffer from, int position, int size);
+    }
+
     /// @param pieceBytesMax the window does not grow beyond it
     RecordBytes(int pieceBytesMax) {
         this.pieceBytesMax = pieceBytesMax;
@@ -134,6 +139,19 @@ final class RecordBytes {
         position += left;
     }
 
+    /// As [#skip], showing the bytes piece by piece.
+    void pass(int count, Receiver to) {
+        for (int left = count; left > 0; ) {
+            if (position == end) {
+                refill();
+            }
+            int part = Math.min(left, end - position);
+            to.take(window, position, part);
+            position += part;
+            left -= part;
+        }
+    }
+
     /// Brings the next `count` bytes into the window in one piece.
     void require(int count) {
         if (count <= end - position) {
@@ -143,7 +161,7 @@ final class RecordBytes {
             throw new Malformed("record of " + count + " bytes goes beyond its batch");
         }
         if (count > pieceBytesMax) {
-            throw new TooLargeToUnpack("a record", count, pieceBytesMax);
+            throw new TooLargeToUnpack("a decompressed record", count, pieceBytesMax);
         }
         if (position > 0) {
             window.put(0, window, position, end - position);
@@ -175,7 +193,15 @@ final class RecordBytes {
             return position == end;
         }
         startOver();
-        return !fill();
+        if (fill()) {
+            return false;
+        }
+        unpack = null;
+        if (kept != null && kept.capacity() > WINDOW_KEPT_MAX) {
+            kept = null;
+            window = ByteBuffer.allocate(0);
+        }
+        return true;
     }
 
     private void refill() {

@@ -43,6 +43,7 @@ public final class Records implements AutoCloseable {
     /// What [#headers] takes for one header, beside its bytes.
     private static final int HEADER_OBJECT_BYTES = 128;
     private static final int NOT_READ = -1;
+    private static final int VARINT_SIZE_MAX = 5;
 
     private final int pieceBytesMax;
     private final RecordBytes bytes;
@@ -58,6 +59,8 @@ public final class Records implements AutoCloseable {
     private int seen;
     /// The length of the next record, if [#nextSize] has read it.
     private int nextLength;
+    /// Where the current record ends, if only its key was read.
+    private long unreadEnd;
 
     private int size;
     private int offsetDelta;
@@ -112,6 +115,7 @@ public final class Records implements AutoCloseable {
         count = batch.recordCount();
         seen = 0;
         nextLength = NOT_READ;
+        unreadEnd = NOT_READ;
         if (count < 0) {
             throw new Malformed("batch of " + count + " records");
         }
@@ -177,6 +181,36 @@ public final class Records implements AutoCloseable {
         return true;
     }
 
+    /// As [#pass], but the key can be seen afterwards, so that a record costs only its key. A batch is walked with this
+    /// method alone, or without it.
+    public boolean nextKey() {
+        if (unreadEnd != NOT_READ) {
+            parseRest(unreadEnd);
+            unreadEnd = NOT_READ;
+        }
+        if (seen == count) {
+            expectEnd();
+            return false;
+        }
+        unreadEnd = parseStart(length());
+        bytes.require((int) Math.min((long) Math.max(keySize, 0) + VARINT_SIZE_MAX, unreadEnd - bytes.consumed()));
+        parseKey(unreadEnd);
+        seen++;
+        return true;
+    }
+
+    /// Bytes of the value and the headers that [#nextKey] has left unread.
+    int restSize() {
+        assert unreadEnd != NOT_READ;
+        return (int) (unreadEnd - bytes.consumed());
+    }
+
+    /// Shows those bytes as they are, without checking them.
+    void passRest(RecordBytes.Receiver to) {
+        bytes.pass(restSize(), to);
+        unreadEnd = NOT_READ;
+    }
+
     private void expectEnd() {
         if (!bytes.atEnd()) {
             throw new Malformed("bytes left after the " + count + " records of the batch");
@@ -193,15 +227,29 @@ public final class Records implements AutoCloseable {
     }
 
     private void parse(int length) {
+        long end = parseStart(length);
+        parseKey(end);
+        parseRest(end);
+    }
+
+    /// @return where the record ends
+    private long parseStart(int length) {
         size = length;
         long end = bytes.consumed() + length;
         bytes.int8();
         timestamp = baseTimestamp + bytes.varlong();
         offsetDelta = bytes.varint();
         keySize = size(end, -1, "key");
+        return end;
+    }
+
+    private void parseKey(long end) {
         keyPosition = bytes.position();
         bytes.skip(Math.max(keySize, 0));
         valueSize = size(end, -1, "value");
+    }
+
+    private void parseRest(long end) {
         valuePosition = bytes.position();
         bytes.skip(Math.max(valueSize, 0));
         headerCount = bytes.varint();
@@ -214,8 +262,7 @@ public final class Records implements AutoCloseable {
             bytes.skip(Math.max(size(end, -1, "header value"), 0));
         }
         if (bytes.consumed() != end) {
-            throw new Malformed("record of " + length + " bytes has fields of "
-                + (length + bytes.consumed() - end));
+            throw new Malformed("record of " + size + " bytes has fields of " + (size + bytes.consumed() - end));
         }
     }
 
@@ -334,14 +381,19 @@ public final class Records implements AutoCloseable {
         return headerCount;
     }
 
+    /// Whether [#headers] stays within the limit.
+    public boolean headersFit() {
+        return headerCount <= pieceBytesMax / HEADER_OBJECT_BYTES;
+    }
+
     /// The headers, owning their bytes.
     public List<Header> headers() {
         if (headerCount == 0) {
             return List.of();
         }
-        long objectBytes = (long) headerCount * HEADER_OBJECT_BYTES;
-        if (objectBytes > pieceBytesMax) {
-            throw new TooLargeToUnpack("a record with " + headerCount + " headers", objectBytes, pieceBytesMax);
+        if (!headersFit()) {
+            throw new TooLargeToUnpack("a record with " + headerCount + " headers",
+                (long) headerCount * HEADER_OBJECT_BYTES, pieceBytesMax);
         }
         List<Header> headers = new ArrayList<>(headerCount);
         RecordBytes at = new RecordBytes(pieceBytesMax);
@@ -364,6 +416,10 @@ public final class Records implements AutoCloseable {
     /// The record, owning its bytes.
     public Record record() {
         return new Record(offset(), timestamp(), copy(key()), copy(value()), headers());
+    }
+
+    public Record recordWithoutHeaders() {
+        return new Record(offset(), timestamp(), copy(key()), copy(value()), List.of());
     }
 
     private static ByteBuffer copy(ByteBuffer slice) {

@@ -31,7 +31,7 @@ public record Rules(
     /// What a batch may unpack to (security T6). It passes through a small window, so this bounds the
     /// time a batch takes, not memory: about a second.
     public static final long UNPACKED_BYTES_MAX = Integer.MAX_VALUE;
-    /// A batch that is packed anew is held in one piece.
+    /// What a batch that is packed anew may unpack to. Packing is much slower than unpacking, and takes an event loop.
     static final long REPACKED_BYTES_MAX = 128L * 1024 * 1024;
 
     /// For `compression.type` other than `producer`.

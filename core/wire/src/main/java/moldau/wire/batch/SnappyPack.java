@@ -34,14 +34,21 @@ final class SnappyPack implements Pack {
     }
 
     @Override
-    public void pack(byte[] bytes, int from, int count, int level, Sink into) {
+    public void begin(int level, Sink into) {
         into.put(MAGIC, 0, MAGIC.length);
         into.int32(VERSION);
         into.int32(VERSION);
+    }
+
+    @Override
+    public void add(byte[] bytes, int from, int count, Sink into) {
         for (int done = 0; done < count; done += BLOCK_SIZE) {
             block(bytes, from + done, Math.min(BLOCK_SIZE, count - done), into);
         }
     }
+
+    @Override
+    public void end(Sink into) {}
 
     private static void block(byte[] bytes, int from, int count, Sink into) {
         into.int32(0);

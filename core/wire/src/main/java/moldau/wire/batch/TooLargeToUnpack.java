@@ -7,8 +7,8 @@ public final class TooLargeToUnpack extends Malformed {
     private static final long serialVersionUID = 1;
 
     /// @param what such as "a record"
-    TooLargeToUnpack(String what, long bytes, int bytesMax) {
-        super(what + " takes " + bytes + " bytes when decompressed, but this node's heap allows " + bytesMax
+    public TooLargeToUnpack(String what, long bytes, long bytesMax) {
+        super(what + " needs " + bytes + " bytes of memory, but this node's heap allows " + bytesMax
                 + "; send smaller records and batches, or raise the heap");
     }
 }

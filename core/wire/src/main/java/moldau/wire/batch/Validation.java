@@ -31,8 +31,8 @@ public final class Validation implements AutoCloseable {
         Batch.CODEC_MASK | Batch.APPEND_TIME | Batch.TRANSACTIONAL | Batch.CONTROL;
 
     private final Batches batches = new Batches();
-    private final Records records = new Records();
-    private final BatchBuilder builder = new BatchBuilder();
+    private final Records records;
+    private final BatchRewriter rewriter = new BatchRewriter();
 
     // What the walk over the records found.
     private boolean consecutive;
@@ -40,6 +40,15 @@ public final class Validation implements AutoCloseable {
     private int maxTimestampDelta;
     private boolean timestampsOff;
     private List<RecordError> errors;
+
+    public Validation() {
+        this(Records.withinHeap());
+    }
+
+    /// @param records its limit is the largest record that a compressed batch may hold
+    Validation(Records records) {
+        this.records = records;
+    }
 
     /// Checks `sent`, the records of one partition in a Produce request, from position to limit.
     ///
@@ -69,6 +78,8 @@ public final class Validation implements AutoCloseable {
         try {
             walk(batch, rules, nowMs);
             return errors == null ? accept(batch, rules, nowMs) : blame();
+        } catch (TooLargeToUnpack e) {
+            return rejected(Errors.MESSAGE_TOO_LARGE, e.getMessage());
         } catch (Malformed e) {
             return rejected(Errors.INVALID_RECORD, e.getMessage());
         }
@@ -144,12 +155,10 @@ public final class Validation implements AutoCloseable {
         timestampsOff = false;
         errors = null;
         records.over(batch, Rules.UNPACKED_BYTES_MAX);
-        boolean isPacked = batch.codec() != Codec.NONE;
+        int recordBytesMax = batch.codec() == Codec.NONE
+                ? Integer.MAX_VALUE : Math.min(rules.recordBytesMax(), records.pieceBytesMax());
         for (int index = 0; records.pass(); index++) {
-            if (isPacked && records.size() > rules.recordBytesMax()) {
-                throw new Malformed("record " + index + " decompresses to " + records.size() + " bytes: the limit is "
-                        + rules.recordBytesMax() + " (max.decompressed.message.bytes)");
-            }
+            if (records.size() > recordBytesMax) throw oversized(index, rules);
             long timestamp = records.timestamp();
             consecutive &= records.offsetDelta() == index;
             if (timestamp > maxTimestamp) {
@@ -168,6 +177,14 @@ public final class Validation implements AutoCloseable {
                 error(index, "only the broker can set the timestamp type LogAppendTime");
             }
         }
+    }
+
+    private Malformed oversized(int index, Rules rules) {
+        if (records.size() <= rules.recordBytesMax()) {
+            return new TooLargeToUnpack("decompressed record " + index, records.size(), records.pieceBytesMax());
+        }
+        return new Malformed("record " + index + " decompresses to " + records.size() + " bytes: the limit is "
+                + rules.recordBytesMax() + " (max.decompressed.message.bytes)");
     }
 
     /// Kafka's own arithmetic, without regard for overflow: only timestamps before the year -292
@@ -229,22 +246,21 @@ public final class Validation implements AutoCloseable {
                     + " bytes and must be recompressed: the limit is " + Rules.REPACKED_BYTES_MAX);
         }
         records.over(batch, Rules.UNPACKED_BYTES_MAX);
-        builder.begin();
-        while (records.next()) {
-            builder.append(
-                records.sentTimestamp(), records.key(), records.value(), records.headers());
-        }
         Compression compression = rules.keepsCodec() ? Compression.of(target) : rules.compression();
-        ByteBuffer built = builder.build(
-            Head.of(batch, compression).withAppendTimeMs(appendTimeMs));
-        if (built.remaining() > rules.batchBytesMax()) {
-            return tooLarge(built.remaining(), rules);
+        rewriter.begin(Head.of(batch, compression).withAppendTimeMs(appendTimeMs), Batch.NO_TIMESTAMP,
+                rules.batchBytesMax());
+        for (int offset = 0; records.nextKey(); offset++) {
+            rewriter.copy(records, offset);
+        }
+        ByteBuffer built = rewriter.finish(batch.recordCount() - 1);
+        if (built == null) {
+            return tooLarge(rewriter.size(), rules);
         }
         return new Accepted(built, 0, built.remaining(), true,
             maxTimestamp, maxTimestampDelta, appendTimeMs, unpacked);
     }
 
-    private static Rejected tooLarge(int size, Rules rules) {
+    private static Rejected tooLarge(long size, Rules rules) {
         return rejected(Errors.MESSAGE_TOO_LARGE,
                 "the batch has " + size + " bytes, but the limit is " + rules.batchBytesMax() + " (max.message.bytes)");
     }
@@ -260,6 +276,6 @@ public final class Validation implements AutoCloseable {
     @Override
     public void close() {
         records.close();
-        builder.close();
+        rewriter.close();
     }
 }

@@ -12,15 +12,24 @@ final class ZstdPack implements Pack {
     private final ZstdCompressCtx context = new ZstdCompressCtx();
 
     @Override
-    public void pack(byte[] bytes, int from, int count, int level, Sink into) {
+    public void begin(int level, Sink into) {
         context.reset();
         context.setLevel(level);
         context.setContentSize(false);
         context.setChecksum(false);
+    }
+
+    @Override
+    public void add(byte[] bytes, int from, int count, Sink into) {
         ByteBuffer input = ByteBuffer.wrap(bytes, from, count);
         while (input.hasRemaining()) {
             step(input, EndDirective.CONTINUE, into);
         }
+    }
+
+    @Override
+    public void end(Sink into) {
+        ByteBuffer input = ByteBuffer.allocate(0);
         boolean flushed;
         do {
             flushed = step(input, EndDirective.FLUSH, into);

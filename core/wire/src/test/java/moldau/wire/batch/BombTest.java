@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.github.luben.zstd.ZstdCompressCtx;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.List;
 import moldau.base.fault.Malformed;
 import moldau.base.sim.Allocated;
@@ -13,6 +15,7 @@ import moldau.wire.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.xerial.snappy.Snappy;
 
 /// Batches that unpack to far more than they are (security T6).
 class BombTest {
@@ -97,6 +100,85 @@ class BombTest {
             Malformed.class, () -> reader.over(new Batch().wrap(sent)).next()));
 
         assertTrue(allocated < SCRATCH_MAX, codec + " allocated " + allocated);
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = Codec.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    void aRecordThatIsTooLargeForTheHeapIsRefusedClearly(Codec codec) {
+        Rules rules = Rules.DEFAULT.withBatchBytesMax(1_300_000);
+
+        Validated answer = new Validation(new Records(10 * MIB)).validate(bomb(codec), rules, 13, 1);
+
+        Validated.Rejected rejected = assertInstanceOf(Validated.Rejected.class, answer);
+        assertEquals(Errors.MESSAGE_TOO_LARGE, rejected.error());
+        assertTrue(rejected.message().contains("this node's heap allows " + 10 * MIB), rejected.message());
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = Codec.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+    void aStoredRecordThatIsTooLargeForTheHeapCanBePassedButNotSeen(Codec codec) {
+        Batch batch = new Batch().wrap(bomb(codec));
+        Records records = new Records(10 * MIB);
+
+        assertThrows(TooLargeToUnpack.class, () -> records.over(batch).next());
+        int size = records.over(batch).nextSize();
+
+        assertTrue(records.pass());
+        assertEquals(size, records.size());
+        assertEquals(SIZE, records.valueSize());
+        assertEquals(-1, records.nextSize());
+    }
+
+    @Test
+    void isRecompressedThroughAWindow() {
+        ByteBuffer sent = bomb(Codec.LZ4);
+        Rules rules = Rules.DEFAULT.withCompression(Compression.of(Codec.GZIP));
+        Validation validation = new Validation();
+        Validated[] answer = new Validated[2];
+
+        long allocated = Allocated.during(() -> {
+            answer[0] = validation.validate(sent, rules, 13, 1);
+            answer[1] = validation.validate(sent, rules.withCompression(Compression.NONE), 13, 1);
+        });
+
+        assertTrue(assertInstanceOf(Validated.Accepted.class, answer[0]).rebuilt());
+        assertEquals(Errors.MESSAGE_TOO_LARGE, assertInstanceOf(Validated.Rejected.class, answer[1]).error());
+        assertTrue(allocated < 6 * MIB, "allocated " + allocated);
+    }
+
+    @Test
+    void aRawSnappyBlockAndAZstdWindowCountAsOnePiece() throws Exception {
+        byte[] zeros = new byte[8 * MIB];
+        byte[] zstd;
+        try (var context = new ZstdCompressCtx().setWindowLog(22)) {
+            zstd = context.compress(zeros);
+        }
+
+        assertThrows(TooLargeToUnpack.class, () -> unpack(Codec.SNAPPY, Snappy.compress(zeros), 8 * MIB - 1));
+        assertEquals(zeros.length, unpack(Codec.SNAPPY, Snappy.compress(zeros), 8 * MIB));
+        assertThrows(TooLargeToUnpack.class, () -> unpack(Codec.ZSTD, zstd, 4 * MIB - 1));
+        assertEquals(zeros.length, unpack(Codec.ZSTD, zstd, 4 * MIB));
+    }
+
+    /// @return the number of unpacked bytes
+    private static int unpack(Codec codec, byte[] block, int pieceBytesMax) {
+        try (Unpack unpack = codec.unpack(2, pieceBytesMax)) {
+            unpack.open(ByteBuffer.wrap(block), 0, block.length);
+            ByteBuffer window = ByteBuffer.allocate(RecordBytes.WINDOW_SIZE);
+            int size = 0;
+            while (unpack.read(window.clear())) size += window.position();
+            return size;
+        }
+    }
+
+    @Test
+    void headersCountWithTheirObjects() {
+        builder.begin();
+        builder.append(1, new byte[0], new byte[0], Collections.nCopies(10_000, Header.of("", (byte[]) null)));
+        Records records = new Records(MIB).over(new Batch().wrap(builder.build(Head.DEFAULT)));
+
+        assertTrue(records.next());
+        assertThrows(TooLargeToUnpack.class, records::headers);
     }
 
     @Test

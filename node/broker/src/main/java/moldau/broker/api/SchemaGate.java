@@ -20,6 +20,7 @@ import moldau.wire.batch.Header;
 import moldau.wire.batch.Records;
 import moldau.wire.batch.Rules;
 import moldau.wire.batch.SchemaMark;
+import moldau.wire.batch.TooLargeToUnpack;
 import moldau.wire.batch.Validated;
 import moldau.wire.batch.Validation;
 
@@ -100,12 +101,14 @@ final class SchemaGate {
         try {
             Batches batches = new Batches().over(sent);
             if (!batches.next() || batches.batch().isLegacy() || !batches.batch().isIntact()) return null;
-            if (records == null) records = new Records();
+            if (records == null) records = Records.withinHeap();
             records.over(batches.batch(), Rules.UNPACKED_BYTES_MAX);
             for (int index = 0; errors.size() < Validation.RECORD_ERRORS_MAX && records.next(); index++) {
                 String fault = fault(partition.rules().schemaRequired());
                 if (fault != null) errors.add(new Validated.RecordError(index, fault));
             }
+        } catch (TooLargeToUnpack e) {
+            return new Validated.Rejected(Errors.MESSAGE_TOO_LARGE, e.getMessage(), List.of());
         } catch (Malformed e) {
             return new Validated.Rejected(Errors.INVALID_RECORD, e.getMessage(), List.of());
         }

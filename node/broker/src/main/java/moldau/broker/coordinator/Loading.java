@@ -110,7 +110,7 @@ final class Loading<R> {
         slice.file().read(slice.position(), bytes);
         var steps = new ArrayList<Step<R>>();
         long nextOffset = next;
-        try (var records = new Records()) {
+        try (var records = Records.withinHeap()) {
             var batches = new Batches().over(bytes.flip());
             while (batches.next()) {
                 Batch batch = batches.batch();

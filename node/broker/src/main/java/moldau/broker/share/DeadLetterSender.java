@@ -39,6 +39,7 @@ import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
 import moldau.wire.batch.Header;
 import moldau.wire.batch.Records;
+import moldau.wire.batch.TooLargeToUnpack;
 import moldau.wire.batch.Validated;
 import moldau.wire.batch.Validation;
 import moldau.wire.conversation.BatchWrite;
@@ -237,7 +238,7 @@ public final class DeadLetterSender implements Component {
     /// @return null while the records are on their way from the tier
     private Letters write(Parcel parcel, int bytesMax) {
         var originals = new HashMap<Long, moldau.wire.batch.Record>();
-        long last = parcel.terms.copiesRecords() ? read(parcel, originals) : parcel.dead.last();
+        long last = parcel.terms.copiesRecords() ? read(parcel, bytesMax, originals) : parcel.dead.last();
         if (last < 0) return null;
         long wallMs = shard.clock().wallMs();
         try (var builder = new BatchBuilder()) {
@@ -262,13 +263,13 @@ public final class DeadLetterSender implements Component {
     /// Finds the dead records that lie in one batch of the log; deleted ones stay without.
     ///
     /// @return the last offset that was looked for; -1 while the batch is on its way from the tier
-    private static long read(Parcel parcel, Map<Long, moldau.wire.batch.Record> into) {
+    private static long read(Parcel parcel, int bytesMax, Map<Long, moldau.wire.batch.Record> into) {
         Log log = parcel.source.log();
         StateBatch dead = parcel.dead;
         if (dead.first() < log.earliestOffset()) return Math.min(dead.last(), log.earliestOffset() - 1);
         if (parcel.source.isRemote(dead.first())) {
             RemoteRun run = parcel.source.tier().read(dead.first(), 1, true, false);
-            return run == null ? -1 : read(new Batch().wrap(run.batches()), dead, into);
+            return run == null ? -1 : read(new Batch().wrap(run.batches()), dead, bytesMax, into);
         }
         Disk.Slice slice = dead.first() < log.endOffset() ? log.read(dead.first(), 1, true, log.endOffset()) : null;
         if (slice == null) return dead.last();
@@ -278,14 +279,24 @@ public final class DeadLetterSender implements Component {
         } finally {
             slice.release();
         }
-        return read(new Batch().wrap(bytes.flip()), dead, into);
+        return read(new Batch().wrap(bytes.flip()), dead, bytesMax, into);
     }
 
-    private static long read(Batch batch, StateBatch dead, Map<Long, moldau.wire.batch.Record> into) {
-        try (var records = new Records()) {
-            for (records.over(batch); !batch.isControl() && records.next() && records.offset() <= dead.last(); ) {
-                if (records.offset() >= dead.first()) into.put(records.offset(), records.record());
+    /// Stops once the copies fill a batch of letters. A record that is too large for a letter is not copied.
+    private static long read(Batch batch, StateBatch dead, int bytesMax, Map<Long, moldau.wire.batch.Record> into) {
+        try (var records = Records.withinHeap()) {
+            long room = bytesMax;
+            for (records.over(batch); !batch.isControl() && records.nextSize() >= 0; ) {
+                boolean fits = records.nextSize() <= records.pieceBytesMax();
+                if (!(fits ? records.next() : records.pass()) || records.offset() > dead.last()) break;
+                long size = (long) Math.max(0, records.keySize()) + Math.max(0, records.valueSize());
+                if (records.offset() < dead.first() || !fits || size > bytesMax) continue;
+                into.put(records.offset(), records.recordWithoutHeaders());
+                room -= size;
+                if (room < 0) return records.offset();
             }
+        } catch (TooLargeToUnpack _) {
+            // The remaining letters name their records without a copy.
         }
         return Math.clamp(batch.lastOffset(), dead.first(), dead.last());
     }

@@ -162,7 +162,7 @@ final class DeliveryReader {
         } else if (!traits.scheduling().readsRecords()) {
             acquisition.offer(first, batch.lastOffset(), _ -> null);
         } else {
-            try (var records = new Records()) {
+            try (var records = Records.withinHeap()) {
                 acquisition.offer(first, batch.lastOffset(), traits.of(records.over(batch)));
             }
         }

@@ -67,8 +67,8 @@ final class Excerpts {
     private void keepFrom(Batch batch, long first, boolean committedOnly) {
         forget();
         if (!memory.hasPlenty()) return;
-        try (var records = new Records().over(batch); var builder = new BatchBuilder().begin(batch.baseOffset())) {
-            while (records.next()) {
+        try (var records = Records.withinHeap(); var builder = new BatchBuilder().begin(batch.baseOffset())) {
+            for (records.over(batch); nextWithin(records, KEPT_BYTES); ) {
                 if (records.offset() < first) continue;
                 if (builder.plainSize() + (long) records.size() > KEPT_BYTES) break;
                 copy(records, builder);
@@ -83,8 +83,9 @@ final class Excerpts {
     /// @return null if there is no such record, or if they take `bytesMax` or more without compression
     private static ByteBuffer only(Batch batch, List<StateBatch> wanted, int bytesMax) {
         long last = wanted.getLast().last();
-        try (var records = new Records().over(batch); var builder = new BatchBuilder().begin(batch.baseOffset())) {
-            for (int range = 0; records.next() && records.offset() <= last; ) {
+        try (var records = Records.withinHeap(); var builder = new BatchBuilder().begin(batch.baseOffset())) {
+            records.over(batch);
+            for (int range = 0; nextWithin(records, bytesMax) && records.offset() <= last; ) {
                 while (wanted.get(range).last() < records.offset()) range++;
                 if (records.offset() < wanted.get(range).first()) continue;
                 if (builder.plainSize() + (long) records.size() + BatchBuilder.RECORD_OVERHEAD_MAX >= bytesMax) {
@@ -94,6 +95,11 @@ final class Excerpts {
             }
             return builder.count() == 0 ? null : builder.build(Head.of(batch, Compression.NONE), last);
         }
+    }
+
+    /// A record of more than `bytesMax` is not wanted, so it is not brought together.
+    private static boolean nextWithin(Records records, int bytesMax) {
+        return records.nextSize() <= bytesMax ? records.next() : records.pass();
     }
 
     private static void copy(Records from, BatchBuilder to) {

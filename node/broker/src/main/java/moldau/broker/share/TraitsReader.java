@@ -32,20 +32,22 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
             @Override
             public RecordTraits from(long offset) {
                 while (!isAtEnd && (current == null || current.offset() < offset)) {
-                    isAtEnd = !records.next();
-                    current = isAtEnd || records.offset() < offset ? null : traitsOf(records);
+                    boolean fits = records.nextSize() <= records.pieceBytesMax();
+                    isAtEnd = !(fits ? records.next() : records.pass());
+                    current = isAtEnd || records.offset() < offset ? null : traitsOf(records, fits);
                 }
                 return current;
             }
         };
     }
 
-    private RecordTraits traitsOf(Records at) {
-        long notBeforeMs = notBeforeMs(at);
+    /// @param isWhole false for a record that is too large to unpack, which is delivered as if it had no key or headers
+    private RecordTraits traitsOf(Records at, boolean isWhole) {
+        long notBeforeMs = notBeforeMs(at, isWhole);
         // A record does not age while it waits for its time. One without a timestamp has no age.
         long bornMs = Math.max(at.timestamp(), notBeforeMs);
         boolean isExpired = scheduling.ttlMs() >= 0 && bornMs >= 0 && wallMs - bornMs > scheduling.ttlMs();
-        long key = scheduling.isOrderedByKey() && at.hasKey() ? hash(at.key()) : RecordTraits.NO_KEY;
+        long key = scheduling.isOrderedByKey() && isWhole && at.hasKey() ? hash(at.key()) : RecordTraits.NO_KEY;
         return new RecordTraits(at.offset(), key, notBeforeMs - wallMs, isExpired);
     }
 
@@ -56,8 +58,12 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
     }
 
     /// Of several headers of that name the last counts, as with Kafka's `lastHeader`.
-    private long notBeforeMs(Records at) {
+    private long notBeforeMs(Records at, boolean isWhole) {
         if (scheduling.notBeforeHeader().isEmpty()) return Batch.NO_TIMESTAMP;
+        if (at.headerCount() > 0 && !(isWhole && at.headersFit())) {
+            unreadable.accept(at.offset());
+            return Batch.NO_TIMESTAMP;
+        }
         for (Header each : at.headers().reversed()) {
             if (!each.key().equalsIgnoreCase(scheduling.notBeforeHeader())) continue;
             if (each.value() == null) break;

@@ -202,7 +202,7 @@ final class CatalogReader {
     /// @param byLoop takes the records, by the index of the loop that they concern
     /// @return false if a batch cannot be read, and the feed has stopped before it
     private boolean read(Feed feed, FetchResponse.Partition row, Map<Integer, List<RemoteRecord>> byLoop) {
-        try (var records = new Records()) {
+        try (var records = Records.withinHeap()) {
             for (var all = new Batches().over(row.records() == null
                     ? WireReader.NO_VIEW : row.records()); all.next(); ) {
                 if (!all.batch().isIntact()) throw new Malformed("a batch has a wrong checksum");

@@ -111,7 +111,7 @@ public final class TierReader {
 
     /// The first record in `[from, upTo)` whose timestamp is `timestampMs` or later.
     public Found search(TierMap map, long timestampMs, long from, long upTo) {
-        try (var records = new Records()) {
+        try (var records = Records.withinHeap()) {
             for (Piece piece : map.from(from)) {
                 if (piece.from() >= upTo) break;
                 RemoteSegment segment = piece.segment();
@@ -119,21 +119,11 @@ public final class TierReader {
                 long first = Math.max(Math.max(from, piece.from()),
                         SegmentIndexes.offsetBefore(objects.index(segment, Index.TIMES), segment.start(), timestampMs));
                 Found[] found = {null};
-                each(piece, first, batch -> (found[0] = firstIn(batch, records, timestampMs, from)) == null);
+                each(piece, first, batch -> (found[0] = Found.firstIn(batch, records, timestampMs, from)) == null);
                 if (found[0] != null) return found[0].offset() < upTo ? found[0] : Found.NONE;
             }
         }
         return Found.NONE;
-    }
-
-    private static Found firstIn(Batch batch, Records records, long timestampMs, long from) {
-        if (batch.maxTimestamp() < timestampMs) return null;
-        for (records.over(batch); records.next(); ) {
-            if (records.timestamp() >= timestampMs && records.offset() >= from) {
-                return new Found(records.offset(), records.timestamp(), batch.leaderEpoch());
-            }
-        }
-        return null;
     }
 
     /// Epochs and producers as of the end of `segment`.
