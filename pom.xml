@@ -93,6 +93,10 @@
     <!-- Every such module builds on core/base, which is built after these classes. -->
     <backport.classes>${maven.multiModuleProjectDirectory}/core/codegen/target/classes</backport.classes>
 
+    <!-- Only the libraries have Javadoc. They take the second value for the first, and -Ppublish turns it off. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <library.javadoc.skip>true</library.javadoc.skip>
+
     <!-- A module whose tests have a class Fuzzing names it and skips no more. -->
     <fuzz.skip>true</fuzz.skip>
     <fuzz.class/>
@@ -407,6 +411,35 @@
 
   <profiles>
     <profile>
+      <!-- With its counterpart in node/plugins, this spares ./moldau a build of its own. -->
+      <id>launcher</id>
+      <activation><os><family>unix</family></os></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>build-began</id>
+                <inherited>false</inherited>
+                <phase>initialize</phase>
+                <goals><goal>exec</goal></goals>
+                <configuration>
+                  <executable>bash</executable>
+                  <arguments>
+                    <argument>${maven.multiModuleProjectDirectory}/.mvn/mark-build</argument>
+                    <argument>began</argument>
+                    <argument>${maven.build.timestamp}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- mvn -Pdist package -DskipTests: docs/get-started/install.md -->
       <id>dist</id>
       <modules><module>dist</module></modules>
@@ -445,6 +478,13 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- mvn -Pdist,publish package -DskipTests: the packages with the libraries' Javadoc, for dist/publish. -->
+      <id>publish</id>
+      <properties>
+        <library.javadoc.skip>false</library.javadoc.skip>
+      </properties>
     </profile>
     <profile>
       <!-- mvn -Plong verify: what mvn verify leaves out, and nothing else. -->

@@ -45,16 +45,18 @@ find_lib() {
   if [ -n "${MOLDAU_LIB:-}" ]; then LIB=$MOLDAU_LIB; return; fi
   if [ -d "$MOLDAU_HOME/lib" ]; then LIB=$MOLDAU_HOME/lib; return; fi
   LIB=$MOLDAU_HOME/tools/cli/target/dist/lib
-  [ -e "$LIB/.built" ] && [ -z "$(newer_source)" ] || build
+  is_built || build
 }
+
+is_built() { [ -e "$LIB/.built" ] && [ -z "$(newer_source)" ]; }
 
 newer_source() {
   find "$MOLDAU_HOME"/pom.xml "$MOLDAU_HOME"/{core/*,node/*,services/*,tools/*,libraries/{client,streams,kafka-jars/{renamer,kafka-clients}}}/{pom.xml,src/main} \
     -newer "$LIB/.built" -type f -print -quit 2> /dev/null
 }
 
-# One build at a time; who waited for another's finds nothing left to do. A build marks the moment it
-# began: what is edited meanwhile is built next time.
+# Only one build runs at a time, and a command that has waited for it finds nothing left to do. Maven itself writes
+# the mark `.built` (.mvn/mark-build), so a build that was started by hand counts too.
 build() {
   command -v mvn > /dev/null || {
     say "moldau: Maven is needed once, to build this clone"
@@ -65,14 +67,12 @@ build() {
     cd "$MOLDAU_HOME"
     mkdir -p "$LIB"
     { exec 9> "$LIB/.lock" && flock 9; } 2> /dev/null || true
-    [ -e "$LIB/.built" ] && [ -z "$(newer_source)" ] && exit 0
+    is_built && exit 0
     if [ -e "$LIB/.built" ]; then say "moldau: rebuilding, because the sources have changed"
     else say "moldau: building this clone with Maven; this happens once and takes a minute or two, plus downloads"; fi
-    touch "$LIB/.began"
     JAVA_HOME=$JDK PATH=$JDK/bin:$PATH MAVEN_OPTS="${MAVEN_OPTS:-} --sun-misc-unsafe-memory-access=allow" \
       mvn -B -Dstyle.color=never -Dmaven.test.skip=true -pl tools/cli,node/plugins -am package 2>&1 9>&- | progress 9>&-
     [ "${PIPESTATUS[0]}" = 0 ] || exit 1
-    mv "$LIB/.began" "$LIB/.built"
     rm -f "$LIB"/*.aot
     step "preparing quick starts"
     train 9>&-
@@ -104,8 +104,8 @@ find_cache() { # [COMMAND]
   # Formatting a directory takes a server's classes.
   [ "${1:-}" != kafka-storage ] || role=server
   CACHE=$LIB/moldau-$role-$JDK_BUILD.aot
-  if [ -e "$CACHE" ] || [ -n "${MOLDAU_LIB:-}" ]; then return; fi
-  # Another JDK than the one of the build, or a distribution's first run: made beside this command.
+  if { [ -e "$CACHE" ] && [ ! "$LIB/.built" -nt "$CACHE" ]; } || [ -n "${MOLDAU_LIB:-}" ]; then return; fi
+  # After a build by Maven, with another JDK, or at a distribution's first run, the caches are made beside this command.
   # A training takes seconds, so a much older marker was left by one that was killed.
   if [ -w "$LIB" ] && [ -z "$(find "$LIB/.training" -mmin -15 2> /dev/null)" ]; then
     ( train & ) > /dev/null 2>&1 < /dev/null

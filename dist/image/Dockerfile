@@ -2,7 +2,7 @@
 FROM maven:3-eclipse-temurin-25 AS build
 COPY . /clone
 WORKDIR /clone
-RUN mvn -B -ntp -Pdist -pl dist -am package -Dmaven.test.skip=true -Dmaven.javadoc.skip=true -Dpackages="tree image" \
+RUN mvn -B -ntp -Pdist -pl dist -am package -Dmaven.test.skip=true -Dpackages="tree image" \
  && mkdir /image && for layer in dist/target/image/layers/*.tar; do tar -xpf "$layer" -C /image --numeric-owner; done
 
 # dist/image/pack.sh reads this stage too: one variable, label or port a line, without quotes.

@@ -24,7 +24,6 @@
   <properties>
     <!-- A module that is a library skips no more, and names the jars of the sources that it is made of. -->
     <maven.source.skip>true</maven.source.skip>
-    <maven.javadoc.skip>${maven.source.skip}</maven.javadoc.skip>
     <sources.jars/>
     <sources.folder>${project.build.directory}/renamed-sources</sources.folder>
     <backport.package>moldau.swap.base.backport</backport.package>

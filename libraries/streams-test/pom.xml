@@ -15,6 +15,7 @@
   <properties>
     <backport.skip>false</backport.skip>
     <older.java.skip>false</older.java.skip>
+    <maven.javadoc.skip>${library.javadoc.skip}</maven.javadoc.skip>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
     <fuzz.skip>false</fuzz.skip>
     <backport.skip>false</backport.skip>
     <older.java.skip>false</older.java.skip>
+    <maven.javadoc.skip>${library.javadoc.skip}</maven.javadoc.skip>
   </properties>
 
   <dependencies>

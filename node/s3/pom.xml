@@ -15,7 +15,6 @@
   <properties>
     <part.directory>${project.basedir}/../../tools/cli/target/dist/lib/s3</part.directory>
     <!-- It is no library. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
   </properties>
 

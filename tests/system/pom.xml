@@ -15,7 +15,6 @@
   <properties>
     <trials.forks>2C</trials.forks>
     <!-- It is no library. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
   </properties>
 

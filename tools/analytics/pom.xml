@@ -14,7 +14,6 @@
 
   <properties>
     <!-- It is no library. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
   </properties>
 

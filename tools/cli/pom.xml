@@ -16,7 +16,6 @@
     <fuzz.class>moldau.cli.Fuzzing</fuzz.class>
     <fuzz.skip>false</fuzz.skip>
     <!-- It is no library. -->
-    <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
   </properties>
 

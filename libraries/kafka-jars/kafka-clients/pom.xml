@@ -15,6 +15,7 @@
     <maven.source.skip>false</maven.source.skip>
     <sources.jars>../../../core/base/target/moldau-base-${project.version}-sources.jar${path.separator}../../../core/wire/target/moldau-wire-${project.version}-sources.jar${path.separator}../../client/target/moldau-client-${project.version}-sources.jar</sources.jars>
     <backport.skip>false</backport.skip>
+    <maven.javadoc.skip>${library.javadoc.skip}</maven.javadoc.skip>
   </properties>
 
   <dependencies>

@@ -15,6 +15,7 @@
     <maven.source.skip>false</maven.source.skip>
     <sources.jars>../../streams-test/target/moldau-streams-test-${project.version}-sources.jar</sources.jars>
     <backport.skip>false</backport.skip>
+    <maven.javadoc.skip>${library.javadoc.skip}</maven.javadoc.skip>
   </properties>
 
   <dependencies>
