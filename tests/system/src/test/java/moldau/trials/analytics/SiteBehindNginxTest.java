@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// script tag, and the blog is counted from its access log. In between, the node and the service are killed.
 @Tag("long")
 @Timeout(value = 6, unit = TimeUnit.MINUTES)
+@Tag("browser")
 class SiteBehindNginxTest {
     @TempDir
     Path home;

@@ -21,6 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// The guide to Kafka Connect works with Apache's worker, Debezium and PostgreSQL. The node requires TLS and a
 /// password, of which no command of the guide is told.
 @Tag("long")
+@Tag("connect")
+@Tag("manual")
 class ConnectGuideTest {
     /// `.ci/run` downloads the worker into this directory, and runs the guide's `mvn` commands there.
     private static final Path DOWNLOADS = Path.of("target/connect").toAbsolutePath();

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The examples of the guides work when a reader pastes them from one page.
 @Tag("long")
+@Tag("manual")
 class GuideExamplesTest {
     @TempDir
     Path home;

@@ -12,9 +12,11 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Whoever meets `(I14)` or `behaviour 225` in a comment finds it in docs/internals/invariants.md.
+@Tag("manual")
 class InvariantsTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     /// In comments only: elsewhere the same letters name other things.

@@ -15,9 +15,11 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The manual stays short, connected and searchable.
+@Tag("manual")
 class ManualTest {
     /// About five minutes of reading.
     private static final int WORDS_PER_PAGE = 1000;

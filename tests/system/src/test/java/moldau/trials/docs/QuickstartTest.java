@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Every command of the README and of the quickstart runs as it stands, and shows what the page says it shows.
+@Tag("manual")
 class QuickstartTest {
     @Test
     void theCommandsOfTheReadmeAndTheQuickstartWork(@TempDir Path home) throws Exception {

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The reference pages of settings, commands and error codes are what the code says today. With `-Ddocs.write=true`
 /// the test writes them first. `MonitoringFilesTest` does the same for the metrics.
+@Tag("manual")
 class ReferencePagesTest {
     private static final boolean WRITES = Boolean.getBoolean("docs.write");
     private static final String NOTICE = "<!-- Generated from the code by .ci/write-docs. Do not edit. -->\n\n";

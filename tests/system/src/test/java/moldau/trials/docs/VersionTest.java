@@ -11,10 +11,12 @@ import java.util.regex.Pattern;
 import moldau.client.common.utils.AppInfoParser;
 import moldau.server.Version;
 import moldau.wire.conversation.Link;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The version is the property `revision` of the root POM, and all that shows a version follows it. With
 /// `-Ddocs.write=true` the test writes it into the manual, the Compose file and the chart.
+@Tag("manual")
 class VersionTest {
     private static final String VERSION = Pattern.compile("<revision>(.*)</revision>")
             .matcher(Page.of("pom.xml").text()).results().findFirst().orElseThrow().group(1);

@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The manual's list of metrics, the boards and the rules are what the code makes of them. With
 /// `-Ddocs.write=true` they are written anew.
+@Tag("manual")
 class MonitoringFilesTest {
     static final Path FILES = Path.of("../../docs/monitoring");
     private static final Path MANUAL = Path.of("../../docs/reference/metrics.md");

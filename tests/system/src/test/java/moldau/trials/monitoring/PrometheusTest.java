@@ -32,6 +32,7 @@ import tools.jackson.core.json.JsonFactory;
 /// A real Prometheus scrapes a node, loads the rules, and is asked every query of the boards as their files have it.
 @Tag("long")
 @Timeout(180)
+@Tag("manual")
 class PrometheusTest {
     private static final Pattern NAME = Pattern.compile("(kafka|moldau|process|jvm)_\\w+");
     private static final String PARTITION = "{topic=\"clicks\",partition=\"0\"}";

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The console's forms in a real browser, without a pointer. `-Dpictures=FOLDER` keeps a picture of each.
 @Tag("long")
+@Tag("browser")
 class ChangesByKeyboardTest {
     @Test
     void whatIsTypedIsDone(@TempDir Path home) throws Exception {

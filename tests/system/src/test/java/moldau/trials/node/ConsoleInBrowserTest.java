@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The console in a real browser, on a wide and on a narrow screen: each page shows what is there, asks nobody but
 /// its own node, takes what records hold for text, and writes where a page of another site cannot.
 @Tag("long")
+@Tag("browser")
 class ConsoleInBrowserTest {
     private static final String TEXT = "<img src=x onerror=alert(1)>";
 

@@ -34,12 +34,14 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a node tells those who watch it, compared with what Apache Kafka's clients did to it.
 @Timeout(120)
+@Tag("manual")
 class MetricsTest {
     private static final int RECORDS = 40;
     private static final int READ = 30;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The console's search, export and live chart in a real browser, on a topic with committed, aborted and open records.
 @Tag("long")
+@Tag("browser")
 class RecordsInBrowserTest {
     private static final String TOPIC = "orders";
 

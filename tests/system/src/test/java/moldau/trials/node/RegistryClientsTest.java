@@ -176,6 +176,7 @@ class RegistryClientsTest {
     }
 
     @Test
+    @Tag("browser")
     void aBrowserSeesVersionsAndSendsByThem() throws Exception {
         createStrict("sales");
         for (String more : List.of("", ",{'name':'note','doc':'<b>note</b>','type':'string','default':''}")) {

@@ -293,6 +293,7 @@ class ConsoleLogInTest {
 
     @Test
     @Tag("long")
+    @Tag("browser")
     void aBrowserIsLedToTheLogInAndBack() throws Exception {
         Browser.walk(home, "console.mjs", pages, "orders", "readers", "paid by nobody", "admin", PASSWORD);
     }

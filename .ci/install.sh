@@ -1,0 +1,120 @@
+# Sourced by .ci/run: installs the programs of others that the tests use. A test whose program cannot be had is skipped.
+
+CACHES=${XDG_CACHE_HOME:-$HOME/.cache}/moldau
+
+missing() { echo "note: $1 cannot be had here; its tests will be skipped"; }
+
+apt_get() {
+  command -v apt-get > /dev/null || return
+  [ -n "${apt_is_updated:-}" ] || { apt-get update -qq > /dev/null 2>&1; apt_is_updated=yes; }
+  DEBIAN_FRONTEND=noninteractive apt-get -y -qq "$@" > /dev/null 2>&1
+}
+
+need() { # COMMAND [DEBIAN_PACKAGE]
+  command -v "$1" > /dev/null || apt_get install "${2:-$1}"
+  command -v "$1" > /dev/null || missing "$1"
+}
+
+provide() { # VARIABLE VALUE
+  if [ -n "$2" ]; then export "$1=$2"; else unset "$1"; missing "$1"; fi
+}
+
+npm_modules() { # PACKAGE VERSION: prints the directory that holds the package
+  local directory=$CACHES/npm/$1-$2
+  command -v npm > /dev/null || return
+  mkdir -p "$directory"
+  [ -e "$directory/installed" ] || (cd "$directory" && echo '{"private":true}' > package.json \
+    && npm install --no-audit --no-fund --silent "$1@$2" > npm.log 2>&1 && touch installed) || return
+  echo "$directory/node_modules"
+}
+
+conda_programs() { # NAME PACKAGE...: prints the directory of the programs of these packages from conda-forge
+  local directory=$CACHES/$1
+  shift
+  if [ "$(cat "$directory/packages" 2> /dev/null)" != "$*" ]; then
+    command -v micromamba > /dev/null || return
+    rm -rf "$directory"
+    micromamba create -y -q -p "$directory" -c conda-forge "$@" >&2 || return
+    echo "$*" > "$directory/packages"
+  fi
+  echo "$directory/bin"
+}
+
+python_with() { # NAME PACKAGE...: prints an interpreter that has these packages
+  local programs
+  programs=$(conda_programs "$@") && echo "$programs/python"
+}
+
+install_linters() {
+  need shellcheck
+  need flake8
+}
+
+install_clients() {
+  local each
+  for each in kcat zip unzip jq openssl python3 prometheus; do need $each; done
+  need ip iproute2
+  provide MOLDAU_KAFKAJS "$(npm_modules kafkajs 2.2.4)"
+  provide MOLDAU_REGISTRY_JS "$(npm_modules @kafkajs/confluent-schema-registry 3.9.0)"
+  provide MOLDAU_CONFLUENT_JS "$(npm_modules @confluentinc/schemaregistry 1.10.1)"
+  provide MOLDAU_KAFKA_REST_JS "$(npm_modules kafka-rest 0.0.5)"
+  # These are two environments, because aiokafka is built only for a Python that is too old for the current librdkafka.
+  provide MOLDAU_CONFLUENT_PYTHON "$(python_with confluent-kafka 'python-confluent-kafka>=2.14' \
+    fastavro protobuf libprotobuf googleapis-common-protos jsonschema httpx authlib cachetools attrs orjson)"
+  provide MOLDAU_KAFKA_PYTHON "$(python_with kafka-python 'kafka-python>=2.3' 'aiokafka>=0.10')"
+}
+
+install_serializers() {
+  local each
+  for each in apicurio2 apicurio3 confluent radar; do
+    mvn -B -ntp -q -f tests/system/src/test/serializers -P$each compile || missing $each
+  done
+}
+
+install_browser() {
+  need chromium
+  provide MOLDAU_PLAYWRIGHT "$(npm_modules playwright-core 1.64.1)"
+  command -v nginx > /dev/null && return
+  # Debian starts nginx when it is installed. The tests run their own, so only the program is unpacked.
+  mkdir -p target/nginx
+  (cd target/nginx && rm -f ./*.deb && apt_get download nginx && dpkg-deb -x nginx_*.deb .)
+  PATH=$PATH:$PWD/target/nginx/usr/sbin
+  nginx -v > /dev/null 2>&1 || missing nginx
+}
+
+install_connect() {
+  local initdb directory=$PWD/tests/system/target/connect
+  # Debian's package would start a service, so conda-forge's is the fallback. The test runs it as a user who cannot read
+  # root's home directory.
+  initdb=$(compgen -G '/usr/lib/postgresql/*/bin/initdb' | tail -1)
+  if [ -n "$initdb" ]; then provide MOLDAU_POSTGRES "${initdb%/initdb}"
+  else provide MOLDAU_POSTGRES "$(CACHES=/var/tmp/cache-$UID/moldau conda_programs postgresql postgresql)"; fi
+  rm -rf "$directory"
+  { mvn -B -ntp -q -f dist/connect -Ddirectory="$directory/worker" \
+    && grep '^mvn ' docs/develop/kafka-connect.md | (cd "$directory" && bash -e); } || missing 'Connect or Debezium'
+}
+
+install_packagers() {
+  local each
+  for each in zip unzip jq openssl python3 mmdebstrap; do need $each; done
+  need ip iproute2
+}
+
+install_kubernetes() {
+  provide KUBERNETES_TOOLS \
+    "$(conda_programs kubernetes kubernetes-helm=4 kubernetes-server=1.34 kubernetes-client=1.34 etcd=3.4)"
+}
+
+find_java_17() {
+  local each
+  for each in /usr/lib/jvm/* "$CACHES/java-17/lib/jvm"; do
+    [ -x "$each/bin/javac" ] && grep -qs '^JAVA_VERSION="17[".]' "$each/release" && echo "$each" && return
+  done
+  return 1
+}
+
+install_java_17() {
+  find_java_17 > /dev/null || apt_get install openjdk-17-jdk-headless
+  find_java_17 > /dev/null || conda_programs java-17 openjdk=17 > /dev/null
+  provide OLDER_JAVA "$(find_java_17)"
+}

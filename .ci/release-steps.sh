@@ -1,0 +1,75 @@
+# Sourced by .ci/release: the proofs of a release, in the order in which they run, each with all that it depends on.
+
+# The soak test upgrades from this commit.
+PREVIOUS_RELEASE=2b48c5b8
+SWARMS=10
+SEEDS_IN_A_SWARM=500
+FAULTS=../shared/faults
+
+no_manual=':(exclude)*.md'
+build=(pom.xml .mvn bin moldau "$no_manual")
+product=("${build[@]}" config examples ':(glob)**/pom.xml' ':(glob)'{core,node,services,libraries,tools}'/**/src/main/**')
+code=(. ':(exclude)docs' ':(exclude)dist' ':(exclude).ci' "$no_manual")
+ci=(.ci/run .ci/install.sh)
+simulated=("${build[@]}" {core/*,node/{log,replication,state,broker},libraries/client,tests/simulator}/{pom.xml,src/main})
+
+# The tests of the packages run the commands of these pages, and read nothing else of the manual.
+commands_in_the_manual() {
+  awk '/^```/ { shell = ($0 == "```sh"); next } shell' README.md docs/get-started/{quickstart,install}.md
+}
+
+# These directories lie outside the clone, so git does not know their files.
+files_in() { [ ! -d "$1" ] || (cd "$1" && find . -type f -print0 | LC_ALL=C sort -z | xargs -0 cksum); }
+
+machine() { grep -m 1 'model name' /proc/cpuinfo; nproc; }
+
+# Each swarm takes its first seed from its own hash, so changed code meets new seeds.
+swarm() { # NUMBER SEEDS
+  ./moldau simulate swarm --from "0x${HASH:0:14}" --seeds "$2" --threads "$(nproc)"
+}
+
+soak() { # PREVIOUS_COMMIT
+  local previous=$RESULTS/previous-$1
+  [ -d "$previous" ] || git clone --quiet --no-checkout . "$previous" || return
+  git -C "$previous" checkout --quiet --force "$1" && "$previous/moldau" --version \
+    && tests/system/benchmarks/soak.sh "$previous"
+}
+
+faults() { # GROUP
+  mvn -B -ntp -q -DskipTests install && "$FAULTS/run" "$1"
+}
+
+# The race measures starts too, so the caches for quick starts must be ready before it.
+benchmarks() { find_lib && train && ./moldau race --quick --out "$RESULT"; }
+
+step lint '.ci/run lint' . ':(exclude)docs' "$no_manual"
+step verify '.ci/run verify' "${code[@]}" "${ci[@]}" dist/connect
+step long '.ci/run long' "${code[@]}" "${ci[@]}"
+step browser '.ci/run browser' "${product[@]}" "${ci[@]}" tests/system
+step connect '.ci/run connect' "${product[@]}" "${ci[@]}" tests/system dist/connect
+step java-17 '.ci/run java-17' "${build[@]}" "${ci[@]}" core libraries node/{log,replication,state,broker} tests/apache
+step packages '.ci/run packages' "${product[@]}" "${ci[@]}" dist .ci/tour .ci/walk @commands_in_the_manual
+step chart '.ci/run chart' "${product[@]}" "${ci[@]}" dist
+if [ -x ../shared/promises/check ]; then
+  step promises '.ci/run promises' "${product[@]}" "${ci[@]}" '@files_in ../shared/promises'
+else
+  skip promises 'there is no ../shared/promises'
+fi
+step apache-tests 'mvn -B -ntp -Pkafka-tests' "${product[@]}" tests/apache
+for number in $(seq -w $SWARMS); do
+  step "swarm-$number" "swarm $number $SEEDS_IN_A_SWARM" "${simulated[@]}"
+done
+step mutants tests/simulator/mutants.sh "${code[@]}"
+if [ -x $FAULTS/run ]; then
+  while read -r name; do
+    step "faults-$name" "faults $name" "${product[@]}" dist "@files_in $FAULTS"
+  done < <(cut -f1 $FAULTS/groups.tsv | uniq)
+else
+  skip faults "there is no $FAULTS"
+fi
+step soak "soak $PREVIOUS_RELEASE" "${product[@]}" tests/system
+if step benchmarks benchmarks "${product[@]}" @machine && [ -z "$PLAN" ]; then
+  "$JDK/bin/java" .ci/RaceFigures.java "$RESULT/performance.md" docs/reference/benchmarks.md README.md \
+    || failures=$((failures + 1))
+fi
+step manual '.ci/run manual' . "${ci[@]}"

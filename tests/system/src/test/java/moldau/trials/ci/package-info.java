@@ -1,0 +1,2 @@
+/// The scripts in `.ci`, each run in a small git repository of its own.
+package moldau.trials.ci;
