@@ -78,7 +78,7 @@ public final class DeleteRecords implements Handler {
         long highWatermark = partition.log().highWatermark();
         long to = row.offset() == HIGH_WATERMARK ? highWatermark : row.offset();
         if (to < 0 || to > highWatermark) return Errors.OFFSET_OUT_OF_RANGE;
-        if (to > partition.log().earliestOffset()) partition.deleteRecords(to);
+        if (to > partition.log().earliestOffset()) partition.raiseStart(to);
         return Errors.NONE;
     }
 

@@ -60,8 +60,6 @@ public final class Partition {
     private boolean gathered;
     /// The start that a crash would bring back while a higher one is on its way into the checkpoint.
     private long checkpointedStart = Long.MAX_VALUE;
-    /// The highest start that a DeleteRecords request has set here.
-    private long requestedStart;
     /// None while it is here.
     private short goneError = Errors.NONE;
     /// To another directory; null for none.
@@ -511,9 +509,9 @@ public final class Partition {
         startWaiters.remove(waiter);
     }
 
-    /// Whether DeleteRecords has deleted `offset`, but a crash or the election of an in-sync replica would undo that.
+    /// Whether `offset` is deleted, but a crash or the election of an in-sync replica would undo that.
     public boolean isBeingDeleted(long offset) {
-        return leading != null && offset >= 0 && offset < Math.min(requestedStart, log.earliestOffset())
+        return leading != null && offset >= 0 && offset < log.earliestOffset()
                 && offset >= leading.lowWatermark(confirmedStart(), leading::waitsFor);
     }
 
@@ -534,10 +532,14 @@ public final class Partition {
         return log.read(offset, bytesMax, wholeFirst, upTo);
     }
 
-    /// Raises the log's start, as DeleteRecords asks.
-    public void deleteRecords(long before) {
-        requestedStart = before;
-        raiseStart(before);
+    /// Applies retention. The new start is confirmed like any other, because a crash can bring segments back.
+    ///
+    /// @return files to be deleted later, or null
+    public Removal removeOld() {
+        long before = log.earliestOffset();
+        Removal removal = log.removeOld(shard.wallMs());
+        confirmStartAbove(before);
+        return removal;
     }
 
     /// Raises the log's start, and wakes the followers' fetches so that they hear of it.
@@ -550,6 +552,10 @@ public final class Partition {
         long before = log.earliestOffset();
         log.raiseStart(offset);
         if (move != null) move.startRose();
+        confirmStartAbove(before);
+    }
+
+    private void confirmStartAbove(long before) {
         if (log.tier().isStartUnflushed()) syncing.now();
         if (log.earliestOffset() == before || log.settings().tiering().isOn()) return;
         checkpointedStart = Math.min(checkpointedStart, before);
@@ -560,7 +566,7 @@ public final class Partition {
     public void startCheckpointed(long offset) {
         boolean isBehind = offset < log.tier().deletedBefore();
         checkpointedStart = isBehind ? offset : Long.MAX_VALUE;
-        // Retention may have raised the start meanwhile, and it asks for no checkpoint.
+        // The start may have risen again meanwhile.
         if (isBehind) shard.startRose(this);
         answerStartWaiters();
     }

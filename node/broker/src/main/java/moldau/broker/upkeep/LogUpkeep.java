@@ -148,7 +148,7 @@ public final class LogUpkeep implements Component {
 
     private void retention() {
         walk(partition -> {
-            assigned.later(partition.log().removeOld(shard.wallMs()));
+            assigned.later(partition.removeOld());
             if (partition.move() != null) partition.move().removeOld(shard.wallMs());
         });
     }

@@ -15,7 +15,11 @@ import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.TwoLoops;
 import moldau.broker.storage.AssignedPartitions;
+import moldau.replication.isr.Leading;
 import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.record.PartitionChangeRecord;
+import moldau.wire.record.RegisterBrokerRecord;
 import org.junit.jupiter.api.Test;
 
 /// Mailboxes between the loops are full now and then: a fetch hears of news nevertheless, long before its
@@ -51,6 +55,14 @@ class ReadingTest {
             reading.start();
             return reading;
         }
+
+        /// Reads from offset 0, and returns the error of the first partition.
+        short errorOfRead() {
+            int before = done;
+            read();
+            assertTrue(universe.runUntil(() -> done > before, 2 * PATIENCE_NANOS));
+            return asked.getFirst().error;
+        }
     }
 
     @Test
@@ -61,7 +73,7 @@ class ReadingTest {
         shard.starts(_ -> {});
         for (int i = 0; i < 3; i++) broker.append(0);
         broker.universe.run(SECOND);
-        broker.on(shard.loop(), () -> partition.deleteRecords(2));
+        broker.on(shard.loop(), () -> partition.raiseStart(2));
         broker.universe.run(SECOND);
 
         broker.read();
@@ -74,6 +86,47 @@ class ReadingTest {
         broker.read();
         assertTrue(broker.universe.runUntil(() -> broker.done == 2, SECOND));
         assertEquals(Errors.OFFSET_OUT_OF_RANGE, broker.asked.getFirst().error);
+    }
+
+    @Test
+    void aConsumerIsOutOfRangeOnlyOnceACrashCannotUndoRetention() {
+        var broker = new Broker(1, Weather.CALM);
+        Shard shard = broker.shard(0);
+        Partition partition = shard.partition(TwoLoops.TOPIC, 0);
+        shard.starts(_ -> {});
+        for (int i = 0; i < 3; i++) broker.append(0);
+        broker.universe.run(SECOND);
+        broker.on(shard.loop(), () -> broker.assigned[shard.loop().index()].later(partition.removeOld()));
+        broker.universe.run(SECOND);
+        assertEquals(3, partition.log().earliestOffset());
+
+        assertEquals(Errors.NONE, broker.errorOfRead());
+        broker.on(shard.loop(), () -> partition.startCheckpointed(3));
+        broker.universe.run(SECOND);
+        assertEquals(Errors.OFFSET_OUT_OF_RANGE, broker.errorOfRead());
+    }
+
+    @Test
+    void aConsumerIsOutOfRangeOnlyOnceEveryInSyncFollowerHasTheNewStart() {
+        var broker = new Broker(1, Weather.CALM);
+        Shard shard = broker.shard(0);
+        Partition partition = shard.partition(TwoLoops.TOPIC, 0);
+        for (int i = 0; i < 3; i++) broker.append(0);
+        broker.universe.run(SECOND);
+        broker.on(shard.loop(), () -> partition.raiseStart(2));
+        broker.metadata.apply(RegisterBrokerRecord.DEFAULT.withBrokerId(2).withBrokerEpoch(2).withFenced(false));
+        broker.metadata.apply(PartitionChangeRecord.DEFAULT.withTopicId(TwoLoops.TOPIC).withPartitionId(0)
+                .withLeader(TwoLoops.SELF).withReplicas(List.of(TwoLoops.SELF, 2)).withIsr(List.of(TwoLoops.SELF, 2))
+                .withDirectories(List.of(new Uuid(1, 1), new Uuid(2, 2))));
+        broker.publish();
+        broker.universe.run(SECOND);
+
+        assertEquals(Errors.NONE, broker.errorOfRead(), "the follower has not fetched from this leader");
+        broker.on(shard.loop(), () -> partition.fetchedBy(new Leading.Follower(2, 2, 0), 3));
+        assertEquals(Errors.NONE, broker.errorOfRead(), "the follower still has the records");
+        broker.on(shard.loop(), () -> partition.fetchedBy(new Leading.Follower(2, 2, 2), 3));
+        broker.universe.run(SECOND);
+        assertEquals(Errors.OFFSET_OUT_OF_RANGE, broker.errorOfRead());
     }
 
     @Test

@@ -34,7 +34,7 @@ class PartitionTest {
 
         broker.on(shard.loop(), () -> {
             partition.raiseStart(1);
-            // Retention raises the start in the log, without telling the partition.
+            // The start rises again in the log, and no second checkpoint is asked for.
             partition.log().raiseStart(2);
             while (!checkpoints.isEmpty()) partition.startCheckpointed(checkpoints.poll());
         });
