@@ -213,7 +213,8 @@ final class BrokerLoop {
                 common.markers().teller(shard.loop(), brokers), missed,
                 (partition, why) -> LOG.error("Cannot load the transactions of {}", partition, why));
         var participation = new Participation(shard, common.shards(), common.locals(), brokers,
-                Participation.Patience.of(settings, () -> configs.layers(shard.image()).effective()));
+                Participation.Patience.of(settings, () -> configs.layers(shard.image()).effective()),
+                needs.isInTouch());
         components.add(groups);
         components.add(transactions);
         return new Local(configs, groups, producerIds, transactions, participation, moves,

@@ -3,6 +3,7 @@ package moldau.broker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -111,7 +112,8 @@ final class BrokerSide {
     /// @param front what stands between connections and the handlers of a loop
     record Needs(
             Network network, String clusterId, ControllerChannel controller, FeatureView features,
-            LongSupplier brokerEpoch, UnaryOperator<Apis> front, ClientQuotas quotas, NodePlugins plugins) {}
+            LongSupplier brokerEpoch, BooleanSupplier isInTouch, UnaryOperator<Apis> front,
+            ClientQuotas quotas, NodePlugins plugins) {}
 
     BrokerSide(
             World world, NodeSettings node, List<DataDirectory> directories, Needs needs, Failures failures) {

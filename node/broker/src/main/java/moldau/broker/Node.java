@@ -132,7 +132,7 @@ public final class Node {
     private BrokerSide newBroker(FeatureTable features, UnaryOperator<Apis> front) {
         return new BrokerSide(world, settings, home.directories(),
                 new BrokerSide.Needs(guards.networks().toBrokers(), home.clusterId(), elsewhere.controller(), features,
-                        this::brokerEpoch, front, quotas, plugins),
+                        this::brokerEpoch, () -> membership != null && membership.isInTouch(), front, quotas, plugins),
                 new BrokerSide.Failures() {
                     @Override
                     public void directoryFailed(DataDirectory directory, RuntimeException why) {

@@ -97,7 +97,7 @@ final class Appends {
             return;
         }
         ProducerStamp head = part.stamp();
-        if (partition.log().producers().hasOpenTransaction(head.producerId(), head.epoch())) {
+        if (participation.continues(partition, head.producerId(), head.epoch())) {
             admitted(part, partition, records);
             return;
         }

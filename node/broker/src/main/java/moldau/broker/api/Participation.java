@@ -40,6 +40,7 @@ public final class Participation {
     private final List<Local> locals;
     private final Brokers brokers;
     private final Patience patience;
+    private final BooleanSupplier isInTouch;
     private final ArrayList<Asking> asking = new ArrayList<>();
 
     /// @param isVerifying whether older producers' partitions are verified
@@ -85,18 +86,32 @@ public final class Participation {
     }
 
     /// @param locals of all shards, whole before the first request
-    public Participation(
-            Shard shard, Shards shards, List<Local> locals, Brokers brokers, Patience patience) {
+    /// @param isInTouch whether the controller has recently confirmed that this broker is not fenced
+    public Participation(Shard shard, Shards shards, List<Local> locals, Brokers brokers, Patience patience,
+            BooleanSupplier isInTouch) {
         this.shard = shard;
         this.shards = shards;
         this.locals = locals;
         this.brokers = brokers;
         this.patience = patience;
+        this.isInTouch = isInTouch;
+    }
+
+    /// Whether the producer continues a transaction that is open in the partition, and need not wait for a verdict.
+    ///
+    /// A broker that may be fenced cannot tell. The topic may have been deleted and that transaction ended without a
+    /// marker, and an older producer begins its next transaction with the same epoch.
+    boolean continues(Partition partition, long producerId, short epoch) {
+        if (!partition.log().producers().hasOpenTransaction(producerId, epoch)) return false;
+        for (Asking each : asking) {
+            if (each.partition == partition && each.writer.producerId() == producerId) return false;
+        }
+        return isInTouch.getAsBoolean();
     }
 
     /// Says, at once or at the end of a turn, whether `writer` may write to a partition we lead.
     void ask(Partition partition, Writer writer, Verdict verdict) {
-        boolean known = partition.log().producers().hasOpenTransaction(writer.producerId(), writer.epoch());
+        boolean known = continues(partition, writer.producerId(), writer.epoch());
         if (known || !writer.add() && !patience.isVerifying().getAsBoolean()) {
             verdict.is(Errors.NONE);
             return;
@@ -135,8 +150,9 @@ public final class Participation {
         int leader = topic.partition(index).leader();
         var question = new AddPartitionsToTxnRequest.Transaction(
                 writer.transactionalId(), writer.producerId(), writer.epoch(), !writer.add(),
-                List.of(new AddPartitionsToTxnRequest.Topic(
-                        asked.partition.name().topic(), List.of(asked.partition.name().partition()))));
+                List.of(new AddPartitionsToTxnRequest.Topic(asked.partition.name().topic(),
+                        List.of(asked.partition.name().partition()), asked.partition.topicId(),
+                        asked.partition.knownEpoch())));
         if (brokers.isSelf(leader)) {
             Shard there = shards.of(topic.id(), index);
             there.run(() -> locals.get(there.loop().index()).transactions().addPartitions(index, question, true,

@@ -155,7 +155,8 @@ final class Transactions {
         int partition = CoordinatorTopics.partitionOf(body.groupId(), offsets.partitionCount());
         var asked = new AddPartitionsToTxnRequest.Transaction(
                 body.transactionalId(), body.producerId(), body.producerEpoch(), false,
-                List.of(new AddPartitionsToTxnRequest.Topic(CoordinatorTopics.OFFSETS, List.of(partition))));
+                List.of(AddPartitionsToTxnRequest.Topic.DEFAULT.withName(CoordinatorTopics.OFFSETS)
+                        .withPartitions(List.of(partition))));
         add(request.loop(), asked, false, it -> answer.accept(
                 it.topicResults().getFirst().resultsByPartition().getFirst().partitionErrorCode()));
     }

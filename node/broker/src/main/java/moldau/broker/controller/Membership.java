@@ -38,6 +38,7 @@ public final class Membership {
     /// Those of them that the controller knows of.
     private List<Uuid> toldOffline = List.of();
     private volatile long epoch = -1;
+    private volatile long inTouchUntilNanos = Long.MIN_VALUE;
     private State state = State.REGISTERING;
     private boolean asking;
     /// There is news that the heartbeat under way does not tell.
@@ -89,6 +90,12 @@ public final class Membership {
     /// The epoch of our registration; -1 before. Readable from any thread.
     public long epoch() {
         return epoch;
+    }
+
+    /// Whether the controller has accepted one of the last two heartbeats. Sessions last much longer than that, so the
+    /// broker is not fenced. Readable from any thread.
+    public boolean isInTouch() {
+        return clock.nowNanos() < inTouchUntilNanos;
     }
 
     /// Why clients should not be sent here; null if nothing speaks against it. On the loop.
@@ -190,8 +197,13 @@ public final class Membership {
                 .withWantShutDown(state == State.LEAVING)
                 .withOfflineLogDirs(offlineDirectories)
                 .withCordonedLogDirs(known.cordoned());
-        controller.ask(question, HEARTBEAT_VERSION, loop, answer ->
-                heard((BrokerHeartbeatResponse) answer, question.offlineLogDirs()));
+        long sentNanos = clock.nowNanos();
+        controller.ask(question, HEARTBEAT_VERSION, loop, answer -> {
+            var response = (BrokerHeartbeatResponse) answer;
+            boolean isAccepted = response.errorCode() == Errors.NONE && !response.isFenced();
+            inTouchUntilNanos = isAccepted ? sentNanos + 2 * heartbeatNanos : Long.MIN_VALUE;
+            heard(response, question.offlineLogDirs());
+        });
     }
 
     private void heard(BrokerHeartbeatResponse answer, List<Uuid> offline) {

@@ -74,7 +74,8 @@ class LateMarkerTest {
         ask((coordinator, _) -> coordinator.initProducerId(
                 InitProducerIdRequest.DEFAULT.withTransactionalId("id").withTransactionTimeoutMs(60_000), 4, PRODUCER));
         ask((coordinator, _) -> coordinator.addPartitions(new AddPartitionsToTxnRequest.Transaction("id", PRODUCER,
-                (short) 0, false, List.of(new AddPartitionsToTxnRequest.Topic("orders", List.of(0)))), false));
+                (short) 0, false, List.of(AddPartitionsToTxnRequest.Topic.DEFAULT.withName("orders")
+                        .withPartitions(List.of(0)))), false));
         ask((coordinator, _) -> coordinator.end(new EndTxnRequest("id", PRODUCER, (short) 0, true), 4, -1));
     }
 

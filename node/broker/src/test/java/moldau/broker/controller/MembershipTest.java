@@ -1,6 +1,7 @@
 package moldau.broker.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -78,6 +79,18 @@ class MembershipTest {
         world.loops().controller().insist(() -> membership.join(() -> isActive = true, (_, _) -> { }));
         universe.run(SECOND);
         assertTrue(isActive);
+    }
+
+    @Test
+    void itIsInTouchOnlyWhileTheControllerAcceptsItsHeartbeats() {
+        assertFalse(membership.isInTouch());
+        join();
+        assertTrue(membership.isInTouch());
+
+        isDeaf = true;
+        universe.run(SECOND / 4);
+
+        assertFalse(membership.isInTouch());
     }
 
     @Test

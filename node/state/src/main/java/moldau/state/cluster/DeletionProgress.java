@@ -12,6 +12,7 @@ import moldau.wire.record.ConfigRecord;
 /// Such a broker still takes records in a leader epoch from before the deletion. If a producer's next transaction
 /// reached it, that transaction would get the stored outcome of the previous one after an undelete (I36). So the
 /// controller neither stores an outcome nor undeletes the topic until these brokers have caught up or are fenced.
+/// A broker that may be fenced asks the transaction coordinator about every batch, which refuses it.
 final class DeletionProgress {
     private final Leases leases;
     /// For each topic that this controller has kept, the offset of the record that removes it.

@@ -49,7 +49,7 @@ final class SimulatedCluster {
 
     private void join(int partition, String id, long producerId, short epoch, Consumer<Short> verdict) {
         var asked = new AddPartitionsToTxnRequest.Transaction(id, producerId, epoch, false,
-                List.of(new AddPartitionsToTxnRequest.Topic(TOPIC, List.of(partition))));
+                List.of(AddPartitionsToTxnRequest.Topic.DEFAULT.withName(TOPIC).withPartitions(List.of(partition))));
         this.<AddPartitionsToTxnResponse.Transaction>ask(coordinator -> coordinator.addPartitions(asked, true),
                 answer -> verdict.accept(answer.topicResults().getFirst().resultsByPartition().getFirst()
                         .partitionErrorCode()));

@@ -164,7 +164,8 @@ final class Transactor implements Resident {
     private void add(int partition, Task then) {
         var request = AddPartitionsToTxnRequest.DEFAULT.withV3AndBelowTransactionalId(host.name())
                 .withV3AndBelowProducerId(producerId).withV3AndBelowProducerEpoch(epoch)
-                .withV3AndBelowTopics(List.of(new AddPartitionsToTxnRequest.Topic(Accounts.NAME, List.of(partition))));
+                .withV3AndBelowTopics(List.of(AddPartitionsToTxnRequest.Topic.DEFAULT.withName(Accounts.NAME)
+                        .withPartitions(List.of(partition))));
         coordinate(request, ADD_MAX, AddPartitionsToTxnResponse.class, answer -> answer.resultsByTopicV3AndBelow()
                 .getFirst().resultsByPartition().getFirst().partitionErrorCode(), _ -> then.run());
     }

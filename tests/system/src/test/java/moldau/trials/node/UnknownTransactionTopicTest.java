@@ -24,7 +24,8 @@ class UnknownTransactionTopicTest {
     @Test
     void anUnknownTopicIsRefusedThoughThereIsNoCoordinator() {
         var request = AddPartitionsToTxnRequest.DEFAULT.withV3AndBelowTransactionalId("nobody")
-                .withV3AndBelowTopics(List.of(new AddPartitionsToTxnRequest.Topic("nosuch", List.of(0))));
+                .withV3AndBelowTopics(List.of(AddPartitionsToTxnRequest.Topic.DEFAULT.withName("nosuch")
+                        .withPartitions(List.of(0))));
         try (var node = new LoneNode(home, Map.of()); Links links = Links.of(
                 Settings.parse(AdminSettings.TABLE, Map.of("bootstrap.servers", node.address())).orThrow(), 60_000)) {
 

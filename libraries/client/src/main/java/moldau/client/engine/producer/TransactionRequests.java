@@ -194,7 +194,8 @@ final class TransactionRequests {
             byTopic.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition());
         }
         var topics = new ArrayList<AddPartitionsToTxnRequest.Topic>();
-        byTopic.forEach((topic, its) -> topics.add(new AddPartitionsToTxnRequest.Topic(topic, its)));
+        byTopic.forEach((topic, its) ->
+                topics.add(AddPartitionsToTxnRequest.Topic.DEFAULT.withName(topic).withPartitions(its)));
         return topics;
     }
 

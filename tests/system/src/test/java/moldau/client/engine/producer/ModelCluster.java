@@ -80,7 +80,7 @@ final class ModelCluster {
     }
 
     private short join(short epoch, List<TopicPartition> partitions, boolean verifies, boolean byLeader) {
-        var topic = new AddPartitionsToTxnRequest.Topic("t",
+        var topic = AddPartitionsToTxnRequest.Topic.DEFAULT.withName("t").withPartitions(
                 partitions.stream().map(TopicPartition::partition).toList());
         var asked = new AddPartitionsToTxnRequest.Transaction(ID, PRODUCER_ID, epoch, verifies, List.of(topic));
         return decide(coordinator.addPartitions(asked, byLeader))
