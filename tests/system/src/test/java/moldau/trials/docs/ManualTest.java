@@ -25,6 +25,8 @@ class ManualTest {
     private static final int WORDS_PER_PAGE = 1000;
     private static final int WORDS_OF_ALL_GUIDES = 20_000;
     private static final int WORDS_OF_README = 700;
+    private static final int WORDS_OF_ALL_HAND_WRITTEN_PAGES = 72_000;
+    private static final Pattern GENERATED = Pattern.compile("docs/reference/(settings/.*|cli|metrics|errors)\\.md");
 
     private static final List<Page> GUIDES = Page.below("docs/get-started", "docs/develop", "docs/operate");
 
@@ -40,6 +42,14 @@ class ManualTest {
 
         assertTrue(words <= WORDS_OF_ALL_GUIDES, words + " words in the guides");
         assertTrue(Page.of("README.md").words() <= WORDS_OF_README, "the README is too long");
+    }
+
+    @Test
+    void theHandWrittenPagesTogetherStayShort() {
+        int words = Page.below("docs").stream().filter(page -> !GENERATED.matcher(page.name()).matches())
+                .mapToInt(Page::words).sum();
+
+        assertTrue(words < WORDS_OF_ALL_HAND_WRITTEN_PAGES, words + " words: remove what another page already says");
     }
 
     @Test
@@ -77,7 +87,8 @@ class ManualTest {
                 .toLowerCase(Locale.ROOT);
 
         assertEquals(List.of(), Stream.of("acl", "authorization", "authentication", "mtls", "corruption", "dashboard",
-                "decommission", "consumer lag", "interactive queries", "troubleshooting", "quickstart", "kubernetes")
+                "decommission", "consumer lag", "interactive queries", "troubleshooting", "quickstart", "kubernetes",
+                "concepts", "sizing", "rebalances")
                 .filter(term -> !headings.contains(term)).toList());
     }
 

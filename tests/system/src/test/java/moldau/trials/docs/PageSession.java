@@ -192,7 +192,8 @@ final class PageSession implements AutoCloseable {
         }
     }
 
-    private String transcript() {
+    /// Every command so far, with its output.
+    String transcript() {
         return String.join("", runs.stream().map(run -> "$ " + run.command() + "\n" + read(run)).toList());
     }
 

@@ -1,6 +1,7 @@
 package moldau.trials.docs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
@@ -38,12 +39,29 @@ class QuickstartTest {
             assertTrue(reader.output("consume clicks -o 0").matches("\\d 0 \\w+\n"));
             assertPrints(reader, "moldau topics", "clicks");
             assertPrints(reader, "moldau groups", "app");
+            assertPrints(reader, "moldau sql", "127.5");
             assertPrints(reader, "console-consumer", "first\nsecond");
             assertPrints(reader, "consume views-per-page", "/home from 20");
             assertPrints(reader, "cluster status", "2 of 3 nodes run");
             assertEquals(2000, reader.output("consume visits").lines().count());
             assertPrints(reader, "quorum status", "3 voters");
+            assertShowsRealOutput(Page.of("docs/get-started/quickstart.md"), reader.transcript());
         }
+    }
+
+    /// Ports, times and partitions differ between runs, so the page may have other numbers.
+    private static void assertShowsRealOutput(Page page, String transcript) {
+        List<String> printed = transcript.lines().map(QuickstartTest::withoutNumbers).toList();
+        List<String> shown = page.blocks().stream().filter(block -> block.language().equals("text"))
+                .flatMap(block -> block.text().lines()).toList();
+
+        assertFalse(shown.isEmpty());
+        assertEquals(List.of(), shown.stream().filter(line -> !printed.contains(withoutNumbers(line))).toList(),
+                transcript);
+    }
+
+    private static String withoutNumbers(String line) {
+        return line.strip().replaceAll("\\d+", "0").replaceAll(" +", " ");
     }
 
     private static void assertPrints(PageSession reader, String command, String... texts) {

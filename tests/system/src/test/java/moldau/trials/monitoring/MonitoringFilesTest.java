@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MonitoringFilesTest {
     static final Path FILES = Path.of("../../docs/monitoring");
     private static final Path MANUAL = Path.of("../../docs/reference/metrics.md");
-    /// The generated tables end at this hand-written section.
+    /// The generated tables end here. The rest of the page is written by hand.
     private static final String MISSING = "\n## Kafka's metrics that Moldau does not report";
     private static final boolean WRITES = Boolean.getBoolean("docs.write");
     private static final String REMEDY = "out of date: run .ci/write-docs";
