@@ -63,7 +63,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "A partition is no longer compacted. The node's log says why."}
       - alert: InternalError
-        expr: moldau_warning{rule="internal-error"}
+        expr: max by (job, subject) (moldau_warning{rule="internal-error"})
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "A bug has ended a part of the node. The node's log has the stack trace."}
