@@ -32,6 +32,8 @@ import moldau.client.engine.consumer.ConsumerSettingsCheck;
 import moldau.client.engine.consumer.HandedOut;
 import moldau.client.engine.consumer.OffsetCommitter;
 import moldau.client.engine.consumer.PartitionHandover;
+import moldau.client.engine.consumer.PartitionLookup;
+import moldau.client.engine.consumer.PositionTaker;
 import moldau.client.engine.consumer.ReadPosition;
 import moldau.client.engine.consumer.RecordFetcher;
 import moldau.client.engine.consumer.TopicSubscription;
@@ -40,9 +42,9 @@ import moldau.client.engine.group.CommitIdentity;
 import moldau.client.engine.group.CoordinatorFinder;
 import moldau.client.engine.group.GroupMember;
 import moldau.client.engine.group.HeartbeatMember;
+import moldau.client.engine.group.LastMembership;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
-import moldau.wire.Errors;
 
 /// Reads records: of partitions it was told ([#assign]), or as a member of a group ([#subscribe]).
 /// For one thread, except for [#wakeup].
@@ -72,6 +74,8 @@ public final class Consumer implements AutoCloseable {
     private final OffsetCommitter commits;
     private final CommittedOffsetLookup committedOffsets;
     private final AddedPartitions added;
+    private final PartitionLookup partitionLookup;
+    private final LastMembership lastMembership;
     private final String groupId;
     private Runnable beforeWait = () -> { };
     private volatile boolean woken;
@@ -91,7 +95,9 @@ public final class Consumer implements AutoCloseable {
         this.fetching = new RecordFetcher(context, handedOut);
         this.handover = new PartitionHandover(context, fetching);
         this.member = protocol.member(context, coordinator, handover);
-        this.subscription = new TopicSubscription(context, member);
+        this.subscription = new TopicSubscription(context, member, fetching);
+        this.partitionLookup = new PartitionLookup(context);
+        this.lastMembership = new LastMembership(member);
         this.commits = new OffsetCommitter(context, coordinator, member, fetching);
         this.committedOffsets = new CommittedOffsetLookup(context, coordinator, fetching);
         this.added = new AddedPartitions(links, leaders, inbox,
@@ -157,6 +163,7 @@ public final class Consumer implements AutoCloseable {
     }
 
     private void leave(GroupMembershipOperation how, long deadlineMs) {
+        lastMembership.note();
         try {
             if (member.identity() == CommitIdentity.OUT) handover.lose();
             else if (member.isSubscribed()) handover.giveUp(deadlineMs);
@@ -267,9 +274,11 @@ public final class Consumer implements AutoCloseable {
         return Optional.ofNullable(member.instanceId());
     }
 
-    /// Who this consumer is in its group now, for [Producer#sendOffsetsToTransaction].
+    /// Who this consumer is in its group, for [Producer#sendOffsetsToTransaction]. A consumer that has left its group
+    /// or was expelled keeps its last generation, so that the group fences the transaction.
     public ConsumerGroupMetadata groupMetadata() {
-        return new ReadingMember(groupId, generation(), memberId(), instanceId(),
+        LastMembership.Identity last = lastMembership.get();
+        return new ReadingMember(groupId, last.generation(), last.memberId(), instanceId(),
                 offsets -> new ReadingMember.Sources(leaders.clusterId(), commits.topicIds(offsets)));
     }
 
@@ -345,27 +354,14 @@ public final class Consumer implements AutoCloseable {
     ///
     /// @throws Refused with UNKNOWN_TOPIC_OR_PARTITION if there is no such topic
     public List<TopicPartition> partitions(String topic) {
-        long deadlineMs = links.nowMs() + links.timeoutMs();
-        while (true) {
-            links.await(leaders.refresh(List.of(topic)), deadlineMs);
-            Leaders.Topic known = leaders.topic(topic);
-            short error = known == null ? Errors.UNKNOWN_TOPIC_OR_PARTITION : known.error();
-            if (error == Errors.NONE) {
-                var all = new ArrayList<TopicPartition>();
-                for (int i = 0; i < known.partitions(); i++) all.add(new TopicPartition(topic, i));
-                return all;
-            }
-            // A topic that is being made has no leaders yet; one that is not there will not come.
-            boolean again = error == Errors.LEADER_NOT_AVAILABLE && links.nowMs() < deadlineMs;
-            if (!again) throw new Refused(error, "topic " + topic, null);
-            inbox.await(settings.get(ConnectionSettings.RETRY_BACKOFF_MS));
-        }
+        return partitionLookup.of(topic);
     }
 
     /// Reads exactly these from now on. New ones begin at the group's committed offset if there is
     /// a `group.id`, else as `auto.offset.reset` says, unless [#seek] comes first.
     public void assign(Collection<TopicPartition> partitions) {
         if (member.isSubscribed()) throw new IllegalStateException("the group assigns partitions");
+        if (!partitions.isEmpty()) lastMembership.forget();
         // Without a group the policy counts, with the next poll: a seek may come before.
         for (ReadPosition each : fetching.assign(partitions)) if (!groupId.isEmpty()) each.resume();
     }
@@ -505,9 +501,9 @@ public final class Consumer implements AutoCloseable {
             // First the group: what is given up now must not be handed out any more.
             askGroup();
             fetching.beginTheRest();
-            int taken = fetching.take(countMax, taker);
+            int taken = handover.holdsRecordsBack() ? 0 : fetching.take(countMax, taker);
             fetching.ask();
-            if (taken > 0) return taken;
+            if (taken > 0 || taker instanceof PositionTaker moves && moves.hasAdvanced()) return taken;
             long leftMs = deadlineMs - links.nowMs();
             if (woken || leftMs <= 0) {
                 woken = false;
@@ -521,6 +517,7 @@ public final class Consumer implements AutoCloseable {
 
     private void askGroup() {
         if (groupId.isEmpty()) return;
+        lastMembership.note();
         commits.tell();
         subscription.look();
         if (!subscription.isBeingMatched()) member.polled();

@@ -183,6 +183,39 @@ class ConsumerInGroupTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
+    void anExpelledMemberGivesTransactionsItsLastGenerationUntilItIsBack(String protocol) {
+        readAll(protocol);
+        String memberId = consumer.memberId();
+        universe.run(70 * SECOND);
+
+        poll();
+
+        assertEquals(List.of("assigned [t-0]", "lost [t-0]"), heard);
+        assertEquals(1, consumer.groupMetadata().generationId());
+        assertEquals(memberId, consumer.groupMetadata().memberId());
+        pollUntil(() -> heard.size() == 3);
+        assertEquals(2, consumer.groupMetadata().generationId());
+    }
+
+    @Test
+    void aJoinWaitsForEarlierCommitsButNotForEver() {
+        readAll("classic");
+        group.commitErrors.addAll(Collections.nCopies(10, Errors.COORDINATOR_LOAD_IN_PROGRESS));
+        commit(3);
+        consumer.rejoin();
+        pollUntil(() -> group.generation == 2);
+        assertEquals(List.of(3L), group.taken);
+
+        pollUntil(consumer::isSettled);
+        group.commitErrors.addAll(Collections.nCopies(10_000, Errors.COORDINATOR_LOAD_IN_PROGRESS));
+        commit(4);
+        consumer.rejoin();
+        pollFor(10);
+        assertEquals(3, group.generation);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
     void aMemberThatTheGroupHasForgottenCommitsNothing(String protocol) {
         readAll(protocol);
         group.heartbeatErrors.add(Errors.UNKNOWN_MEMBER_ID);

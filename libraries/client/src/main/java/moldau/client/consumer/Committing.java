@@ -18,18 +18,15 @@ final class Committing {
     private static final Logger LOG = LoggerFactory.getLogger(Committing.class);
 
     private final moldau.client.Consumer engine;
-    private final Patience patience;
     private final ConsumerMetrics metrics;
 
-    Committing(moldau.client.Consumer engine, Patience patience, ConsumerMetrics metrics) {
+    Committing(moldau.client.Consumer engine, ConsumerMetrics metrics) {
         this.engine = engine;
-        this.patience = patience;
         this.metrics = metrics;
     }
 
     /// Commits and waits.
     void now(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
-        patience.check();
         long begunNanos = System.nanoTime();
         try {
             engine.commitOffsets(offsets, Patience.limited(timeout));

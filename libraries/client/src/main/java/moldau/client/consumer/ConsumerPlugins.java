@@ -80,7 +80,7 @@ final class ConsumerPlugins<K, V> implements AutoCloseable {
         for (ClusterResourceListener each : listeners) {
             try {
                 each.onUpdate(new ClusterResource(clusterId));
-            } catch (RuntimeException | LinkageError | AssertionError e) {
+            } catch (Exception | LinkageError | AssertionError e) {
                 LOG.warn("{} failed when it heard of cluster {}", each.getClass().getName(), clusterId, e);
             }
         }

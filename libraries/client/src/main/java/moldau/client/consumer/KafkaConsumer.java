@@ -92,7 +92,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
             plugins.close();
             throw e instanceof IllegalArgumentException ? new ConfigException(e.getMessage()) : e;
         }
-        this.committing = new Committing(engine, patience, metrics);
+        this.committing = new Committing(engine, metrics);
         this.selection = new Selection(engine, !groupId.isEmpty());
         this.questions = new Questions(engine.admin(), patience, given);
         LinkMetrics.register(plugins.registry.group("consumer-metrics"), engine.admin().links());
@@ -201,7 +201,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     private ConsumerRecords<K, V> take(long deadlineNanos, Duration timeout) {
         var taken = new Taken<K, V>();
         patience.check();
-        for (Duration left = timeout; engine.poll(left, taken) == 0;) {
+        for (Duration left = timeout; engine.poll(left, taken) == 0 && !taken.hasAdvanced();) {
             patience.check();
             long leftNanos = deadlineNanos - System.nanoTime();
             if (leftNanos <= 0) return ConsumerRecords.empty();

@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import moldau.client.TopicPartition;
+import moldau.client.engine.consumer.PositionTaker;
 
 /// What one poll hands out, put in the lists of its partitions.
-final class Taken<K, V> implements BiConsumer<TopicPartition, Object> {
+final class Taken<K, V> implements PositionTaker {
     private final Map<TopicPartition, List<ConsumerRecord<K, V>>> all = new LinkedHashMap<>();
+    private final List<TopicPartition> advanced = new ArrayList<>(0);
     private TopicPartition partition;
     private List<ConsumerRecord<K, V>> records;
 
@@ -24,10 +25,22 @@ final class Taken<K, V> implements BiConsumer<TopicPartition, Object> {
         records.add(typed);
     }
 
+    @Override
+    public void advanced(TopicPartition moved) {
+        advanced.add(moved);
+    }
+
+    @Override
+    public boolean hasAdvanced() {
+        return !advanced.isEmpty();
+    }
+
     /// @param engine knows where each partition goes on
     ConsumerRecords<K, V> records(moldau.client.Consumer engine) {
         var next = new LinkedHashMap<TopicPartition, OffsetAndMetadata>();
-        for (TopicPartition each : all.keySet()) {
+        var moved = new ArrayList<>(all.keySet());
+        moved.addAll(advanced);
+        for (TopicPartition each : moved) {
             OffsetAndMetadata position = engine.next(each);
             // A partition has no position if this poll has found that its topic was deleted and created again.
             if (position != null) next.put(each, position);

@@ -17,11 +17,15 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import javax.management.ObjectName;
 import moldau.client.TopicPartition;
 import moldau.client.admin.Admin;
@@ -43,6 +47,7 @@ import moldau.client.consumer.CommitFailedException;
 import moldau.client.consumer.ConsumerInterceptor;
 import moldau.client.consumer.ConsumerRebalanceListener;
 import moldau.client.consumer.ConsumerRecords;
+import moldau.client.consumer.CooperativeStickyAssignor;
 import moldau.client.consumer.KafkaConsumer;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.producer.KafkaProducer;
@@ -171,6 +176,117 @@ public class TypedConsumerTest {
         assertEquals(10, committed());
         assertEquals(0, members());
         assertThrows(IllegalStateException.class, consumer::assignment);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"classic, false", "classic, true", "consumer, false"})
+    void noRecordOfTheFormerTopicComesAfterSubscribe(String protocol, boolean byPattern) throws Exception {
+        String topic = topicWithOneRecord();
+        try (var consumer = openCooperative(protocol)) {
+            if (byPattern) consumer.subscribe(Pattern.compile("t"));
+            else consumer.subscribe(List.of("t"));
+            read(consumer, 1);
+
+            if (byPattern) consumer.subscribe(Pattern.compile(topic));
+            else consumer.subscribe(List.of(topic));
+
+            assertEquals(topic, pollUntil(consumer, records -> !records.isEmpty()).iterator().next().topic());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void commitsFromBeforeARebalanceAreTaken(String protocol) throws Exception {
+        String topic = topicWithOneRecord();
+        var told = new ArrayList<Exception>();
+        try (var consumer = openCooperative(protocol)) {
+            consumer.subscribe(List.of("t"));
+            read(consumer, 1);
+            for (int i = 1; i <= 1_000; i++) {
+                consumer.commitAsync(Map.of(PARTITION, new OffsetAndMetadata(i)), (_, why) -> told.add(why));
+            }
+
+            consumer.subscribe(protocol.equals("classic") ? List.of("t", topic) : List.of(topic));
+            pollUntil(consumer, _ -> told.size() == 1_000);
+        }
+
+        assertEquals(List.of(), told.stream().filter(Objects::nonNull).limit(1).toList());
+        assertEquals(1_000, committed());
+    }
+
+    @Test
+    void aConsumerThatHasLeftKeepsItsGenerationUntilItAssignsItself() {
+        try (var consumer = open("classic")) {
+            consumer.subscribe(List.of("t"));
+            read(consumer, 1);
+            var asMember = consumer.groupMetadata();
+
+            consumer.unsubscribe();
+            assertEquals(asMember, consumer.groupMetadata());
+            consumer.assign(List.of(PARTITION));
+            assertEquals(-1, consumer.groupMetadata().generationId());
+        }
+    }
+
+    @Test
+    void nextOffsetsPassAnAbortedTransaction() throws Exception {
+        var partition = new TopicPartition(topicWithOneRecord(), 0);
+        Map<String, Object> settings = Map.of("bootstrap.servers", node.address(), "transactional.id", group);
+        try (var consumer = open("classic", "isolation.level", "read_committed");
+                var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+            consumer.assign(List.of(partition));
+            read(consumer, 1);
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>(partition.topic(), "aborted")).get();
+            producer.abortTransaction();
+
+            var moved = pollUntil(consumer, records -> !records.nextOffsets().isEmpty());
+
+            assertTrue(moved.isEmpty());
+            assertEquals(3, moved.nextOffsets().get(partition).offset());
+        }
+    }
+
+    @Test
+    void aCommitThatAWakeupEndsIsSentAndOneOfAnUnvalidatedPositionIsNot() throws Exception {
+        try (var consumer = open("classic")) {
+            consumer.subscribe(List.of("t"));
+            read(consumer, 10);
+            consumer.wakeup();
+            assertThrows(WakeupException.class, consumer::commitSync);
+
+            consumer.seek(PARTITION, new OffsetAndMetadata(500, Optional.of(0), ""));
+            consumer.commitSync();
+
+            pollUntil(consumer, _ -> consumer.committed(Set.of(PARTITION)).get(PARTITION) != null);
+            assertEquals(10, committed());
+        }
+    }
+
+    private String topicWithOneRecord() throws Exception {
+        String topic = "of-" + group;
+        admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get();
+        Map<String, Object> at = Map.of("bootstrap.servers", node.address());
+        try (var producer = new KafkaProducer<>(at, new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(topic, "v"));
+        }
+        return topic;
+    }
+
+    private KafkaConsumer<String, String> openCooperative(String protocol) {
+        return protocol.equals("consumer") ? open(protocol, "max.poll.records", 1) : open(protocol,
+                "max.poll.records", 1, "partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
+    }
+
+    private static ConsumerRecords<String, String> pollUntil(
+            KafkaConsumer<String, String> consumer, Predicate<ConsumerRecords<String, String>> isLast) {
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        while (true) {
+            var records = consumer.poll(Duration.ofMillis(100));
+            if (isLast.test(records)) return records;
+            assertTrue(System.nanoTime() < deadline, "polled for a minute");
+        }
     }
 
     @Test

@@ -74,6 +74,8 @@ public final class OffsetCommitter {
         long number = count();
         boolean areAllDone;
         try {
+            // As in Kafka's consumer, a wakeup that came earlier ends the wait, but the commit has been sent.
+            check.run();
             areAllDone = await(() -> queue.areDone(number), deadlineMs, check);
         } finally {
             synchronized (queue) {

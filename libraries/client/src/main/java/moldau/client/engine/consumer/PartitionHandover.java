@@ -28,6 +28,7 @@ public final class PartitionHandover implements HeldPartitions {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionHandover.class);
     /// How long giving partitions up may be held up by a commit.
     public static final long COMMIT_MS_MAX = 5_000;
+    private static final long NONE = -1;
 
     private final ConsumerContext context;
     private final RecordFetcher fetcher;
@@ -37,12 +38,14 @@ public final class PartitionHandover implements HeldPartitions {
     private RebalanceListener listener = RebalanceListener.NONE;
     /// What is to be read; null when that is so.
     private Set<TopicPartition> target;
+    /// Tells the group that the target is read; null when it has been told.
     private Runnable taken;
+    private boolean hasRevoked;
     private long commitAtMs;
-    /// The number of the last automatic commit, and of the last commit before partitions were given up.
+    /// The number of the last automatic commit, and of the last commit that the next generation waits for.
     private long lastAutomatic;
-    private long lastOfOwner;
-    private long letGoAtMs;
+    private long lastAwaited = NONE;
+    private long awaitedUntilMs;
 
     public PartitionHandover(ConsumerContext context, RecordFetcher fetcher) {
         this.context = context;
@@ -78,10 +81,18 @@ public final class PartitionHandover implements HeldPartitions {
 
     /// Takes what is to be taken, if anything is left of that.
     public void goOn() {
-        Set<TopicPartition> aimed = target;
-        if (aimed == null) return;
+        if (target != null) approach(target);
+        if (target != null || taken == null || hasRevoked && awaitsCommits()) return;
+        Runnable telling = taken;
+        taken = null;
+        hasRevoked = false;
+        telling.run();
+    }
+
+    private void approach(Set<TopicPartition> aimed) {
         Set<TopicPartition> gone = owned();
         gone.removeAll(aimed);
+        hasRevoked |= !gone.isEmpty();
         if (!gone.isEmpty()) revoke(gone, nowMs() + COMMIT_MS_MAX);
         else if (unannounced.isEmpty()) commitAndWait(nowMs() + COMMIT_MS_MAX);
         // The listener may have unsubscribed.
@@ -93,9 +104,7 @@ public final class PartitionHandover implements HeldPartitions {
         unannounced.retainAll(aimed);
         timed(Timed.PARTITIONS_ASSIGNED, () -> listener.assigned(List.copyOf(unannounced)));
         unannounced.clear();
-        if (target != aimed) return;
-        target = null;
-        taken.run();
+        if (target == aimed) target = null;
     }
 
     @Override
@@ -107,7 +116,7 @@ public final class PartitionHandover implements HeldPartitions {
     ///
     /// @param deadlineMs of the automatic commit
     public void giveUp(long deadlineMs) {
-        target = null;
+        forgetTarget();
         Set<TopicPartition> all = owned();
         if (!all.isEmpty()) revoke(all, deadlineMs);
     }
@@ -122,14 +131,13 @@ public final class PartitionHandover implements HeldPartitions {
             throw e;
         } finally {
             if (!keeps) drop(gone);
-            lastOfOwner = committer.count();
-            letGoAtMs = nowMs() + COMMIT_MS_MAX;
+            lastAwaited = NONE;
         }
     }
 
     @Override
     public void lose() {
-        target = null;
+        forgetTarget();
         Set<TopicPartition> all = owned();
         if (all.isEmpty()) return;
         try {
@@ -137,6 +145,12 @@ public final class PartitionHandover implements HeldPartitions {
         } finally {
             drop(all);
         }
+    }
+
+    private void forgetTarget() {
+        target = null;
+        taken = null;
+        hasRevoked = false;
     }
 
     private void drop(Set<TopicPartition> gone) {
@@ -147,8 +161,19 @@ public final class PartitionHandover implements HeldPartitions {
     }
 
     @Override
-    public boolean isLettingGo() {
-        return nowMs() < letGoAtMs && !committer.areDone(lastOfOwner);
+    public boolean awaitsCommits() {
+        if (lastAwaited == NONE) {
+            lastAwaited = committer.count();
+            awaitedUntilMs = nowMs() + COMMIT_MS_MAX;
+        }
+        if (holdsRecordsBack()) return true;
+        lastAwaited = NONE;
+        return false;
+    }
+
+    /// While commits are awaited no records are handed out, since they would lead to more commits.
+    public boolean holdsRecordsBack() {
+        return lastAwaited != NONE && nowMs() < awaitedUntilMs && !committer.areDone(lastAwaited);
     }
 
     private void timed(Timed what, Runnable call) {

@@ -24,6 +24,8 @@ public final class ReadPosition {
     boolean wantsCommitted;
     boolean asking;
     public boolean paused;
+    /// False from when the program subscribes to other topics until the group revokes the partition.
+    boolean isSubscribed = true;
     long notBeforeMs;
     /// Requests that failed since the last that did not.
     int failures;
@@ -214,7 +216,7 @@ public final class ReadPosition {
     }
 
     boolean wantsMore(long nowMs) {
-        return hasPosition() && !paused && chunks.size() < CHUNKS_MAX && nowMs >= notBeforeMs;
+        return hasPosition() && !paused && isSubscribed && chunks.size() < CHUNKS_MAX && nowMs >= notBeforeMs;
     }
 
     long fetchOffset() {

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import moldau.base.Endpoint;
 import moldau.base.settings.Settings;
 import moldau.client.Admin;
@@ -73,6 +74,7 @@ public final class RecordFetcher {
     /// Why partitions cannot be read now. Any thread may look.
     private final ConcurrentSkipListMap<TopicPartition, String> troubles = new ConcurrentSkipListMap<>();
     private TopicPartition lastRead = new TopicPartition("", 0);
+    private Predicate<String> isSubscribed = _ -> true;
     private boolean pictureAsked;
     private long pictureNotBeforeMs;
 
@@ -105,6 +107,7 @@ public final class RecordFetcher {
         for (TopicPartition each : partitions) {
             if (readings.containsKey(each)) continue;
             ReadPosition reading = new ReadPosition(each);
+            reading.isSubscribed = isSubscribed.test(each.topic());
             readings.put(each, reading);
             added.add(reading);
         }
@@ -113,15 +116,21 @@ public final class RecordFetcher {
         return added;
     }
 
+    /// Hands out records of these topics only, whatever is assigned.
+    void subscribe(Predicate<String> topics) {
+        isSubscribed = topics;
+        for (ReadPosition each : readings.values()) each.isSubscribed = topics.test(each.partition.topic());
+    }
+
     /// A copy, in order.
     public Set<TopicPartition> assignment() {
         return new TreeSet<>(readings.keySet());
     }
 
-    /// Where each partition that has a position is read on.
+    /// Where each partition is read on. A position that its leader has yet to validate is left out.
     public Map<TopicPartition, OffsetAndMetadata> positions() {
         var now = new HashMap<TopicPartition, OffsetAndMetadata>();
-        for (ReadPosition each : readings.values()) if (each.hasPosition()) now.put(each.partition, each.next());
+        for (ReadPosition each : readings.values()) if (each.isSure()) now.put(each.partition, each.next());
         return now;
     }
 
@@ -208,7 +217,8 @@ public final class RecordFetcher {
     public int take(int countMax, BiConsumer<TopicPartition, Object> taker) {
         int taken = 0;
         for (ReadPosition each : inTurn()) {
-            if (each.paused || !each.hasChunk()) continue;
+            if (each.paused || !each.isSubscribed || !each.hasChunk()) continue;
+            long from = each.position();
             int before = taken;
             Throwable obstacle = null;
             while (taken < countMax && each.hasChunk() && obstacle == null) {
@@ -223,6 +233,7 @@ public final class RecordFetcher {
                 taken++;
             }
             if (taken > before) observer.consumed(each.partition, taken - before, each.takeBytesRead());
+            else if (each.position() > from && taker instanceof PositionTaker moves) moves.advanced(each.partition);
             tellStanding(each);
             if (obstacle != null && taken == 0) {
                 if (obstacle instanceof Error error) throw error;

@@ -1,6 +1,7 @@
 package moldau.client.engine.consumer;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import moldau.client.Refused;
 import moldau.client.config.ConnectionSettings;
@@ -20,6 +21,7 @@ import moldau.wire.message.MetadataResponse;
 public final class TopicSubscription {
     private final ConsumerContext context;
     private final GroupMember member;
+    private final RecordFetcher fetcher;
     private List<String> names = List.of();
     private Pattern pattern;
     private boolean isMatched;
@@ -27,9 +29,10 @@ public final class TopicSubscription {
     private int version;
     private long askAtMs = Long.MAX_VALUE;
 
-    public TopicSubscription(ConsumerContext context, GroupMember member) {
+    public TopicSubscription(ConsumerContext context, GroupMember member, RecordFetcher fetcher) {
         this.context = context;
         this.member = member;
+        this.fetcher = fetcher;
     }
 
     public void named(List<String> topics) {
@@ -37,7 +40,7 @@ public final class TopicSubscription {
         if (pattern != null || !topics.equals(names)) watch(topics, null);
     }
 
-    /// What is read goes on being read until the pattern has been matched.
+    /// The member keeps its partitions until the pattern has been matched.
     public void matching(Pattern pattern) {
         member.subscribe(member.topics());
         watch(List.of(), pattern);
@@ -51,6 +54,9 @@ public final class TopicSubscription {
     private void watch(List<String> names, Pattern pattern) {
         this.names = names;
         this.pattern = pattern;
+        // The group takes a while to revoke the partitions of other topics, whose format the program may not expect.
+        if (pattern != null) fetcher.subscribe(pattern.asMatchPredicate());
+        else fetcher.subscribe(names.isEmpty() ? _ -> true : Set.copyOf(names)::contains);
         isMatched = false;
         version++;
         askAtMs = names.isEmpty() && pattern == null ? Long.MAX_VALUE : context.links().nowMs();

@@ -221,7 +221,7 @@ public final class ClassicMember implements GroupMember {
         // The member stays in its generation while the listener runs: heartbeats go on, and commits are taken.
         boolean isToJoin = locked(() -> membership.isToJoin(links.nowMs()));
         if (isToJoin && !isCooperative()) held.giveUp();
-        if (isToJoin && held.isLettingGo()) return;
+        if (isToJoin && generation() >= 0 && held.awaitsCommits()) return;
         Step step = decide(() -> membership.polled(links.nowMs(), isToJoin && subscribed && !hasLost));
         if (step == Step.Plain.JOIN) rebalanceBegunMs = links.nowMs();
         take(step);

@@ -20,6 +20,7 @@ public interface HeldPartitions {
     /// Drops all, for others may read them already.
     void lose();
 
-    /// Whether commits from before partitions were given up are still on their way.
-    boolean isLettingGo();
+    /// Whether commits are on their way that would fail if the member went on to another generation now. The member
+    /// asks in each poll until this is false, which it is after a few seconds at the latest.
+    boolean awaitsCommits();
 }
