@@ -15,6 +15,7 @@ import moldau.broker.metadata.Format;
 import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
+import moldau.client.Groups;
 import moldau.client.Producer;
 import moldau.client.Received;
 import moldau.client.Sent;
@@ -154,6 +155,12 @@ final class Lab implements AutoCloseable {
             }
         }
         return found;
+    }
+
+    /// Where a group goes on in partition 0 of a topic; -1 if it has committed nothing there.
+    long committed(String group, String topic) {
+        Groups.Committed at = admin.groups().committed(group).get(new TopicPartition(topic, 0));
+        return at == null ? -1 : at.offset();
     }
 
     static String text(byte[] bytes) {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -43,13 +44,17 @@ public final class InnerClients {
     private final RecordBuffers buffers;
     /// What the consumers in the group have in common.
     private final Map<String, String> ofMembers;
+    private final Set<AutoOffsetReset> ownResets;
     private final World world;
     private final KafkaClientSupplier supplier;
 
-    public InnerClients(StreamsConfig config, World world, KafkaClientSupplier supplier) {
+    /// @param ownResets the reset policies that some inputs have apart from `auto.offset.reset`
+    public InnerClients(
+            StreamsConfig config, World world, KafkaClientSupplier supplier, Set<AutoOffsetReset> ownResets) {
         this.config = config;
         this.buffers = new RecordBuffers(MemoryShares.of(config.originals()));
-        this.ofMembers = member("", 1).texts();
+        this.ofMembers = new Given(memberSettings("", 1)).texts();
+        this.ownResets = ownResets;
         this.world = world;
         this.supplier = supplier;
     }
@@ -140,11 +145,18 @@ public final class InnerClients {
     }
 
     private Given member(String clientId, int number) {
+        Map<String, Object> settings = memberSettings(clientId, number);
+        // A consumer has one policy for all partitions. Without any it reports them, and the thread resets each.
+        if (ownResets.stream().anyMatch(each -> !each.equals(reset()))) settings.put("auto.offset.reset", "none");
+        return new Given(settings);
+    }
+
+    private Map<String, Object> memberSettings(String clientId, int number) {
         Map<String, Object> settings = config.getMainConsumerConfigs(applicationId(), clientId, number);
         settings.values().removeIf(Objects::isNull);
         settings.putIfAbsent("heartbeat.interval.ms", HEARTBEAT_MS);
         buffers.limitConsumer(settings);
-        return new Given(settings);
+        return settings;
     }
 
     private Given restoreReader(String clientId) {

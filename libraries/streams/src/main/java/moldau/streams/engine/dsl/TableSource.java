@@ -43,7 +43,7 @@ final class TableSource implements GraphStep.Part {
                 source, List.of(topic), null, StreamSource.reading(consumed));
         TopologyNode.Worker keeper = new TopologyNode.Worker(worker, rows, List.of(source));
         if (isGlobal) {
-            blueprint.addGlobalStore(rows.store(), reader, keeper);
+            blueprint.addGlobalTable(rows.store(), reader, keeper);
             return;
         }
         if (reusesTopic && rows.isStored()) {

@@ -38,7 +38,7 @@ final class RowReader {
     Object key(String text) {
         try {
             return meaning.key(text);
-        } catch (RuntimeException unreadable) {
+        } catch (Exception unreadable) {
             throw new QueryRefusal(400, "'" + text + "' is not a valid key for the store: " + unreadable.getMessage());
         }
     }

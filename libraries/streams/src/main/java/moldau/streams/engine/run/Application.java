@@ -81,7 +81,7 @@ final class Application implements AutoCloseable {
         this.idleState = new IdleState(directory, lastPlan);
         this.world = new LibraryWorld(clientId);
         world.onFailure(() -> helpers.fail(world.failure()));
-        this.clients = new InnerClients(config, world, hooks.supplier());
+        this.clients = new InnerClients(config, world, hooks.supplier(), lastPlan.resetPolicies());
         try {
             this.admin = clients.admin(clientId);
         } catch (RuntimeException | Error failure) {

@@ -3,8 +3,10 @@ package moldau.streams.engine.run;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -51,6 +53,8 @@ final class GlobalStores implements Runnable {
     private final CompletableFuture<Void> filled = new CompletableFuture<>();
     /// The name of the store that each partition fills.
     private final Map<TopicPartition, String> inputs = new TreeMap<>();
+    /// The names of the stores that are `GlobalKTable`s.
+    private final Set<String> tables = new HashSet<>();
     /// The last offset of each partition that its store has.
     private final Map<TopicPartition, Long> applied = new HashMap<>();
     private volatile Thread thread;
@@ -135,6 +139,7 @@ final class GlobalStores implements Runnable {
                 throw new MissingSourceTopicException("The topic " + each.topic() + " of the global store " + store
                         + " does not exist. Create it and start the application again.");
             }
+            if (each.parts().isTable()) tables.add(store);
             for (int i = 0; i < count; i++) inputs.put(new TopicPartition(each.topic(), i), store);
         }
     }
@@ -265,12 +270,23 @@ final class GlobalStores implements Runnable {
                         inputs.get(each.partition()));
                 areAheadOfLogs = true;
             }
-            task.add(each.partition(), each.records());
-            while (task.buffered(each.partition()) > 0) task.process(nowMs);
+            apply(each, nowMs);
             applied.put(each.partition(), each.records().getLast().offset());
         }
         if (!came.isEmpty()) task.files().forEach(this::commit);
         return came;
+    }
+
+    /// As in Kafka Streams, a table is restored from the bytes: its topic may begin with records in a former format,
+    /// which later ones have replaced.
+    private void apply(PolledRecords came, long nowMs) {
+        String store = inputs.get(came.partition());
+        if (!filled.isDone() && tables.contains(store)) {
+            task.restore(store, came.records().stream().filter(each -> each.key() != null).toList());
+        } else {
+            task.add(came.partition(), came.records());
+            while (task.buffered(came.partition()) > 0) task.process(nowMs);
+        }
     }
 
     private void commit(String store, StoreFiles files) {

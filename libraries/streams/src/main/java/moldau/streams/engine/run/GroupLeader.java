@@ -21,6 +21,7 @@ import moldau.streams.engine.group.AssignableTask;
 import moldau.streams.engine.group.AssignmentRound;
 import moldau.streams.engine.group.ProgramAssignor;
 import moldau.streams.engine.group.ThreadAssignment;
+import moldau.streams.engine.task.UserCode;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.MissingSourceTopicException;
@@ -91,12 +92,12 @@ final class GroupLeader {
             return new Assignor.Plan(round.assign(tasks, application.rules(), application.probeAtMs()),
                     layout.counts());
         }
-        return new Assignor.Plan(round.assign(tasks, new ProgramAssignor(assignor,
-                AssignmentConfigs.of(application.config()),
+        ProgramAssignor program = new ProgramAssignor(assignor, AssignmentConfigs.of(application.config()),
                 task -> Set.copyOf(plan.subTopology(task.subtopology()).stores().keySet()),
                 task -> plan.subTopology(task.subtopology()).changelogs().values().stream()
-                        .map(each -> new TopicPartition(each.name(), task.partition())).collect(Collectors.toSet()))),
-                layout.counts());
+                        .map(each -> new TopicPartition(each.name(), task.partition())).collect(Collectors.toSet()));
+        return new Assignor.Plan(
+                UserCode.call("The task assignor", () -> round.assign(tasks, program)), layout.counts());
     }
 
     private List<AssignableTask> tasks(TopologyPlan plan, TaskLayout layout) {

@@ -9,7 +9,7 @@ import moldau.streams.processor.TaskId;
 
 /// A task that a thread has, and what it does with it.
 final class HeldTask {
-    /// A turn ends after so many records, or about this time: then others are served, and punctuators called.
+    /// A turn ends after so many records, or about this time: then others are served, and the wall clock is read.
     private static final int TURN_RECORDS_MAX = 1_000;
     private static final long TURN_NANOS = 10_000_000;
 
@@ -53,7 +53,6 @@ final class HeldTask {
 
     /// Learns how many records fit into a turn, so that the clock is not read for each.
     void tookTurn(int records, long nanos) {
-        task.meters().tookTurn(records, nanos);
         isBusy = records == turnRecords;
         if (nanos > TURN_NANOS) turnRecords = Math.max(1, (int) (records * TURN_NANOS / nanos));
         else if (isBusy) turnRecords = Math.min(TURN_RECORDS_MAX, turnRecords * 2);

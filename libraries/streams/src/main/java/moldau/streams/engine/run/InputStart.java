@@ -1,22 +1,27 @@
 package moldau.streams.engine.run;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
+import moldau.client.consumer.InvalidOffsetException;
+import moldau.client.consumer.LogTruncationException;
 import moldau.client.consumer.NoOffsetForPartitionException;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.AutoOffsetReset;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.topology.SubTopology;
+import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.StreamsException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Puts the consumer where a task is to begin: where the group has got to, else where its source says. It is always
-/// said, for the consumer may have read on for a task that was dropped since.
+/// Puts the consumer where a task is to read: at the group's committed offset, or else where the reset policy of its
+/// source says. A task that opens always seeks, because the consumer may have read on for a task that was dropped.
 final class InputStart {
+    private static final Logger LOG = LoggerFactory.getLogger(InputStart.class);
+
     private final Application application;
     private final TaskConsumer consumer;
 
@@ -27,48 +32,67 @@ final class InputStart {
 
     /// @return what the group has committed of the inputs
     Map<TopicPartition, OffsetAndMetadata> seek(
-            SubTopology sub, Set<TopicPartition> inputs, Map<TopicPartition, Groups.Committed> committed) {
+            TopologyPlan plan, Set<TopicPartition> inputs, Map<TopicPartition, Groups.Committed> committed) {
         Map<TopicPartition, OffsetAndMetadata> resumed = new HashMap<>();
         // Records that came before the task runs would be dropped, and the consumer would read on behind them.
         consumer.pause(inputs);
         for (TopicPartition input : inputs) {
-            // What waits between sub-topologies has been read from an input already, so none of it may be skipped.
-            AutoOffsetReset own = sub.repartitionTopics().containsKey(input.topic())
-                    ? AutoOffsetReset.earliest() : sub.sources().get(input.topic()).reading().reset();
-            AutoOffsetReset usual = application.clients().reset();
             Groups.Committed at = committed.get(input);
-            // The consumer mends an offset that is not in the log by the usual policy only.
-            if (at != null && (own == null || own.equals(usual) || isInLog(input, at.offset()))) {
+            if (at != null) {
                 resumed.put(input, new OffsetAndMetadata(at.offset(), at.metadata()));
                 consumer.seek(input, at.offset());
-            } else {
-                reset(input, own == null ? usual : own);
+                continue;
             }
+            AutoOffsetReset policy = policy(plan, input);
+            reset(input, policy, new NoOffsetForPartitionException(input));
+            // The end is looked up now, so that what is written while the stores are filled is not skipped.
+            if (!policy.equals(AutoOffsetReset.earliest())) consumer.position(input);
         }
         return resumed;
     }
 
-    private boolean isInLog(TopicPartition input, long offset) {
-        List<TopicPartition> one = List.of(input);
-        return offset >= application.admin().offsets(one, Admin.EARLIEST).get(input)
-                && offset <= application.admin().offsets(one, Admin.LATEST).get(input);
+    /// Moves the inputs whose positions are not in their logs. The consumer leaves that to us if the sources do not
+    /// all have the same policy.
+    ///
+    /// @throws StreamsException if the policy of one of them is none
+    void recover(TopologyPlan plan, InvalidOffsetException invalid) {
+        for (TopicPartition input : invalid.partitions()) {
+            if (!consumer.assignment().contains(input)) continue;
+            AutoOffsetReset policy = policy(plan, input);
+            OffsetAndMetadata divergence =
+                    invalid instanceof LogTruncationException cut ? cut.divergentOffsets().get(input) : null;
+            if (policy.equals(AutoOffsetReset.none())) {
+                reset(input, policy, invalid);
+            } else if (divergence != null) {
+                LOG.warn("The log of {} was truncated, so it is read again from offset {}", input, divergence.offset());
+                consumer.seek(input, divergence.offset());
+            } else if (invalid instanceof NoOffsetForPartitionException) {
+                // Every input was given a position, so the topic was created again and all its records are new.
+                consumer.seekToBeginning(input);
+            } else {
+                LOG.warn("The position in {} is out of range, and is reset by the policy {}", input, policy.strategy());
+                reset(input, policy, invalid);
+            }
+        }
     }
 
-    private void reset(TopicPartition input, AutoOffsetReset policy) {
+    private AutoOffsetReset policy(TopologyPlan plan, TopicPartition input) {
+        for (SubTopology sub : plan.subTopologies()) {
+            AutoOffsetReset own = sub.resetPolicy(input.topic());
+            if (own != null) return own;
+        }
+        return application.clients().reset();
+    }
+
+    private void reset(TopicPartition input, AutoOffsetReset policy, InvalidOffsetException why) {
         switch (policy.strategy()) {
-            case "earliest" -> {
-                consumer.seekToBeginning(input);
-                return;
-            }
+            case "earliest" -> consumer.seekToBeginning(input);
             case "latest" -> consumer.seekToEnd(input);
             case "by_duration" -> consumer.seekToTime(input, Math.max(0,
                     application.hooks().wallMs().getAsLong() - policy.duration().orElseThrow().toMillis()));
-            default -> throw new StreamsException("The application has no committed offset in " + input
+            default -> throw new StreamsException("The application has no valid offset in " + input
                     + ", and its reset policy is none. Set auto.offset.reset or the source's own policy to earliest or"
-                    + " latest, or commit an offset with moldau group reset.",
-                    new NoOffsetForPartitionException(input));
+                    + " latest, or commit an offset with moldau group reset.", why);
         }
-        // The end is looked up now, so that what is written while the stores are filled is not skipped.
-        consumer.position(input);
     }
 }

@@ -236,7 +236,7 @@ final class InstanceQueries {
         try {
             return CommittedReads.query(config.getIsolationLevel(),
                     () -> store.query(request.getQuery(), request.getPositionBound(), config));
-        } catch (RuntimeException failure) {
+        } catch (Exception failure) {
             return QueryResult.forFailure(FailureReason.STORE_EXCEPTION, failure.toString());
         }
     }

@@ -11,12 +11,12 @@ import moldau.streams.processor.StateRestoreListener;
 record ProgramHooks(KafkaClientSupplier supplier, LongSupplier wallMs, StateRestoreListener restoreListener,
         StandbyUpdateListener standbyListener) {
     ProgramHooks withRestoreListener(StateRestoreListener listener) {
-        return new ProgramHooks(
-                supplier, wallMs, listener == null ? SilentListener.LISTENER : listener, standbyListener);
+        return new ProgramHooks(supplier, wallMs,
+                listener == null ? SilentListener.LISTENER : new GuardedListeners.Restore(listener), standbyListener);
     }
 
     ProgramHooks withStandbyListener(StandbyUpdateListener listener) {
-        return new ProgramHooks(
-                supplier, wallMs, restoreListener, listener == null ? SilentListener.LISTENER : listener);
+        return new ProgramHooks(supplier, wallMs, restoreListener,
+                listener == null ? SilentListener.LISTENER : new GuardedListeners.Standby(listener));
     }
 }

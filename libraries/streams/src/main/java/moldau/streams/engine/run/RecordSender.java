@@ -6,7 +6,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import moldau.client.Event;
 import moldau.client.Receipt;
 import moldau.client.Refused;
@@ -57,6 +59,9 @@ final class RecordSender implements AutoCloseable {
     /// The first record of the open transaction that a handler has let go; null if there is none.
     private volatile Gap gap;
     private final List<TaskId> dropped = new ArrayList<>();
+    /// Dead letters that wait for the thread. The producer's network thread must not send them, since a send may wait
+    /// for that thread.
+    private final Queue<DeadLetter> letters = new ConcurrentLinkedQueue<>();
     /// What is given up is refused, too; that is no news.
     private boolean isGivingUp;
     private final Set<TaskId> corrupted = new HashSet<>();
@@ -191,13 +196,13 @@ final class RecordSender implements AutoCloseable {
     }
 
     /// A record that stands for one that failed. If it is lost too, the input must not count as done.
-    private record DeadLetter(RecordSender sender, TaskId task, String topic) implements Receipt {
+    private record DeadLetter(RecordSender sender, TaskId task, Event event) implements Receipt {
         @Override
         public void written(TopicPartition partition, long offset, long timestampMs) {}
 
         @Override
         public void refused(RuntimeException why) {
-            sender.fail(task, topic, Translation.of(why));
+            sender.fail(task, event.topic(), Translation.of(why));
         }
     }
 
@@ -224,7 +229,7 @@ final class RecordSender implements AutoCloseable {
         Result result = response == null ? Result.FAIL : response.result();
         if (response != null) {
             for (ProducerRecord<byte[], byte[]> letter : response.deadLetterQueueRecords()) {
-                producer.send(ProducerRecords.event(letter), new DeadLetter(this, task, letter.topic()));
+                letters.add(new DeadLetter(this, task, ProducerRecords.event(letter)));
             }
         }
         synchronized (this) {
@@ -294,13 +299,29 @@ final class RecordSender implements AutoCloseable {
     /// @return the last offset of each changelog partition that was written to since the last call
     /// @throws StreamsException if something was not
     Map<TopicPartition, Long> flush() {
-        producer.flush();
+        flushWithLetters();
         check();
         synchronized (this) {
             Map<TopicPartition, Long> last = Map.copyOf(lastOffsets);
             lastOffsets.clear();
             return last;
         }
+    }
+
+    private void flushWithLetters() {
+        do {
+            producer.flush();
+        } while (sendLetters());
+    }
+
+    /// @return whether there were any
+    private boolean sendLetters() {
+        boolean hasAny = false;
+        for (DeadLetter each = letters.poll(); each != null; each = letters.poll()) {
+            producer.send(each.event(), each);
+            hasAny = true;
+        }
+        return hasAny;
     }
 
     /// Makes all that was sent be read, together with what the group has read for it.
@@ -320,13 +341,14 @@ final class RecordSender implements AutoCloseable {
     /// has to arrive before stores read their changelogs to the end.
     void giveUp() {
         if (!isTransactional) {
-            if (hasSent) producer.flush();
+            if (hasSent) flushWithLetters();
             return;
         }
         synchronized (this) {
             isGivingUp = true;
         }
         producer.abort();
+        letters.clear();
         synchronized (this) {
             isGivingUp = false;
             failure = null;
@@ -338,7 +360,12 @@ final class RecordSender implements AutoCloseable {
 
     /// Throws what went wrong. What ends the thread or spoils the transaction is thrown each time, so that no later
     /// commit passes over it.
-    synchronized void check() {
+    void check() {
+        sendLetters();
+        throwFailure();
+    }
+
+    private synchronized void throwFailure() {
         if (failure != null) {
             KafkaException thrown = failure;
             if (!isTransactional && thrown instanceof TaskMigratedException) failure = null;
@@ -363,6 +390,9 @@ final class RecordSender implements AutoCloseable {
 
     @Override
     public void close() {
-        producer.close();
+        try (producer) {
+            // A record that ends the thread may have been refused just now, and its dead letter still has to go.
+            if (!isTransactional) sendLetters();
+        }
     }
 }

@@ -19,6 +19,7 @@ import moldau.streams.StreamsSettings;
 import moldau.streams.engine.clients.PolledRecords;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.metrics.ThreadMeters;
+import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.Filling;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.processor.StandbyUpdateListener;
@@ -223,7 +224,10 @@ final class StoreRestorer implements AutoCloseable {
         long fromNanos = application.world().clock().nowNanos();
         List<PolledRecords> came = consumer.poll(timeout);
         meters.polledChangelogs(application.world().clock().nowNanos() - fromNanos);
-        for (PolledRecords each : came) apply(replays.get(each.partition()), each.records());
+        // The consumer has moved past all that came, so a failure of one store must not cost the others their records.
+        Cleanup applying = new Cleanup();
+        for (PolledRecords each : came) applying.run(() -> apply(replays.get(each.partition()), each.records()));
+        applying.rethrow();
         for (Replay each : replays.values()) {
             boolean isEndless = each.isStandby && !each.isSource;
             // Without a lag the position may have to be looked up first.

@@ -47,6 +47,7 @@ final class TaskCommitter {
         List<HeldTask> due = new ArrayList<>();
         for (HeldTask each : tasks) {
             if (!each.isRunning()) continue;
+            mustBeWhole(each);
             followPositions(each, deleted);
             if (each.task.hasProgressed()) due.add(each);
         }
@@ -54,8 +55,7 @@ final class TaskCommitter {
         // Until it is settled who has what, a commit would come from a generation that is over.
         if (!consumer.isSettled()) return null;
         for (HeldTask each : due) each.task.prepareCommit();
-        // A processor may have swallowed the exception, and gone on with a wrong answer.
-        for (HeldTask each : due) if (each.task.corruption() != null) throw each.task.corruption();
+        for (HeldTask each : due) mustBeWhole(each);
         logged.putAll(sender.flush());
         Map<TopicPartition, OffsetAndMetadata> offsets = new TreeMap<>();
         for (HeldTask each : due) offsets.putAll(each.task.committable());
@@ -70,6 +70,12 @@ final class TaskCommitter {
         }
         logged.clear();
         return offsets;
+    }
+
+    /// A processor may have caught the exception, and gone on with a wrong answer or without a result.
+    private static void mustBeWhole(HeldTask held) {
+        if (held.task.corruption() != null) throw held.task.corruption();
+        if (held.task.failure() != null) throw held.task.failure();
     }
 
     /// Has the stores write their changes without a commit, as soon as their changelogs have them. Only where nothing

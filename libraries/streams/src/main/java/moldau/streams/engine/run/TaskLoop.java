@@ -12,12 +12,14 @@ import java.util.stream.Collectors;
 import moldau.base.Clock;
 import moldau.base.settings.Settings;
 import moldau.client.RebalanceListener;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.consumer.ConsumerGroupMetadata;
+import moldau.client.consumer.InvalidOffsetException;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.clients.InnerClients;
@@ -246,7 +248,7 @@ final class TaskLoop implements Runnable {
 
     private void turn() {
         try {
-            step();
+            stepWithinLogs();
             failingSinceMs = -1;
         } catch (TaskMigratedException gone) {
             LOG.warn("{} restarts its tasks: {}", name, gone.getMessage());
@@ -282,6 +284,17 @@ final class TaskLoop implements Runnable {
     private void beginAnew() {
         dropTasks();
         consumer.rejoin();
+    }
+
+    private void stepWithinLogs() {
+        try {
+            step();
+        } catch (InvalidOffsetException invalid) {
+            tasks.recover(invalid);
+        } catch (Refused refused) {
+            if (!(refused.getCause() instanceof InvalidOffsetException invalid)) throw refused;
+            tasks.recover(invalid);
+        }
     }
 
     private void step() {

@@ -14,6 +14,7 @@ import moldau.streams.engine.clients.PolledRecords;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.metrics.ThreadMeters;
 import moldau.streams.engine.store.ThreadMemory;
+import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.task.StreamTask;
 import moldau.streams.processor.TaskId;
 
@@ -82,6 +83,8 @@ final class TaskWork {
         long pollNanos = clock.nowNanos() - fromNanos;
         application.metrics().tick(clock.nowMs());
         cameCount = 0;
+        // The consumer has moved past all that came, so a failure of one task must not cost the others their records.
+        Cleanup adding = new Cleanup();
         for (PolledRecords each : came) {
             HeldTask reader = tasks.reader(each.partition());
             // The task was dropped. It reads these records again when it is back.
@@ -91,9 +94,10 @@ final class TaskWork {
             }
             cameCount += each.records().size();
             reader.progress.received(each.partition(), each.records().getLast().offset());
-            reader.task.add(each.partition(), each.records());
+            adding.run(() -> reader.task.add(each.partition(), each.records()));
         }
         meters.polled(cameCount, pollNanos);
+        adding.rethrow();
     }
 
     /// A thread that keeps up with its input has few results at a time, so they need not wait for others to go with
@@ -202,17 +206,30 @@ final class TaskWork {
         long nowMs = programClock.getAsLong();
         long fromNanos = clock.nowNanos();
         int count = 0;
-        while (count < held.turnRecords && task.process(nowMs)) count++;
-        long doneNanos = clock.nowNanos();
-        held.tookTurn(count, doneNanos - fromNanos);
+        long punctuatedNanos = 0;
+        while (count < held.turnRecords && task.process(nowMs)) {
+            count++;
+            if (task.isPunctuationDue()) punctuatedNanos += punctuate(task, nowMs);
+        }
+        long nanos = clock.nowNanos() - fromNanos;
+        held.tookTurn(count, nanos);
         held.progress.idle(count == 0, nowMs);
-        meters.processed(count, doneNanos - fromNanos);
-        if (task.punctuate(nowMs)) {
-            long nanos = clock.nowNanos() - doneNanos;
+        task.meters().tookTurn(count, nanos - punctuatedNanos);
+        meters.processed(count, nanos - punctuatedNanos);
+        if (task.isPunctuationDue() || task.nextPunctuationMs() <= nowMs) punctuate(task, nowMs);
+        return held.isBusy;
+    }
+
+    /// @return the nanoseconds that it took
+    private long punctuate(StreamTask task, long nowMs) {
+        long fromNanos = clock.nowNanos();
+        boolean isCalled = task.punctuate(nowMs);
+        long nanos = clock.nowNanos() - fromNanos;
+        if (isCalled) {
             meters.punctuated(nanos);
             task.meters().punctuated(nanos);
         }
-        return held.isBusy;
+        return nanos;
     }
 
     /// Has the consumer wait with partitions of which many records are here already.

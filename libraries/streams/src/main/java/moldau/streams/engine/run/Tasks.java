@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
+import moldau.client.consumer.InvalidOffsetException;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.group.ThreadSubscription;
@@ -264,8 +265,7 @@ final class Tasks {
                 application.committed(fresh.stream().flatMap(each -> each.task.inputs().stream()).toList());
         for (HeldTask each : fresh) {
             if (each.stage != Stage.RESTORING) continue;
-            Map<TopicPartition, OffsetAndMetadata> resumed =
-                    inputStart.seek(plan.subTopology(each.id.subtopology()), each.task.inputs(), committed);
+            Map<TopicPartition, OffsetAndMetadata> resumed = inputStart.seek(plan, each.task.inputs(), committed);
             each.task.resume(resumed);
             resumed.forEach((input, at) -> each.progress.committed(input, at.offset()));
         }
@@ -424,6 +424,11 @@ final class Tasks {
         }
     }
 
+    /// As [InputStart#recover].
+    void recover(InvalidOffsetException invalid) {
+        inputStart.recover(application.lastPlan(), invalid);
+    }
+
     /// Whether a store is known to be corrupt that can be restored.
     boolean hasCorruptStore() {
         for (HeldTask each : held.values()) if (each.task.corruption() != null) return true;
@@ -444,6 +449,7 @@ final class Tasks {
         for (HeldTask each : List.copyOf(held.values())) {
             if (corrupted.contains(each.id)) wipe(each);
             else if (each.task.corruption() != null) rebuild(each);
+            else if (each.task.failure() != null) close(each, false);
             else if (each.isRunning() && application.config().exactlyOnce()) close(each, false);
         }
     }

@@ -330,6 +330,10 @@ final class DiskBase {
         }
     }
 
+    boolean hasOpenIterators() {
+        return !iterators.isEmpty();
+    }
+
     /// A closed database must not be touched: that ends the whole process.
     private void mustBeOpen() {
         if (closed) {

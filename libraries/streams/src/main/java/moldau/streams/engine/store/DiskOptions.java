@@ -68,7 +68,7 @@ final class DiskOptions {
         try {
             setter = setter(configs);
             if (setter != null) setter.setConfig(store, given, configs);
-        } catch (RuntimeException | Error failed) {
+        } catch (Throwable failed) {
             free();
             throw failed;
         }

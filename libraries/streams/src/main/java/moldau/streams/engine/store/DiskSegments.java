@@ -38,6 +38,8 @@ final class DiskSegments implements DiskDatabases {
     private final ConcurrentSkipListMap<Long, DiskBase> segments = new ConcurrentSkipListMap<>();
     /// Too old by a time that is not committed yet: if the work is done again, it needs them.
     private final ConcurrentSkipListMap<Long, DiskBase> expired = new ConcurrentSkipListMap<>();
+    /// Made since the last commit. They have nothing that a query of committed state or a restart needs.
+    private final Set<Long> uncommitted = new HashSet<>();
     private final StorePosition progress = new StorePosition();
     private StateStoreContext context;
     private File directory;
@@ -114,11 +116,7 @@ final class DiskSegments implements DiskDatabases {
     DiskBase at(long time) {
         if (time > observedMs) observedMs = time;
         long oldest = Math.floorDiv(observedMs - retentionMs, segmentMs);
-        while (!segments.isEmpty() && segments.firstKey() < oldest) {
-            expired.put(segments.firstKey(), segments.firstEntry().getValue());
-            segments.pollFirstEntry();
-            if (!DiskRules.hasCommits(context)) deleteExpired();
-        }
+        while (!segments.isEmpty() && segments.firstKey() < oldest) expire(segments.firstKey());
         long id = Math.floorDiv(time, segmentMs);
         if (id < oldest) return null;
         DiskBase segment = segments.get(id);
@@ -130,8 +128,18 @@ final class DiskSegments implements DiskDatabases {
                 throw DiskRules.abandoned(segment, failure);
             }
             segments.put(id, segment);
+            uncommitted.add(id);
         }
         return segment;
+    }
+
+    /// One commit may cover years of a topic's history, so only what an earlier commit wrote waits for the next one.
+    private void expire(long id) {
+        DiskBase segment = segments.get(id);
+        expired.put(id, segment);
+        segments.remove(id);
+        boolean isNew = uncommitted.remove(id);
+        if (!DiskRules.hasCommits(context) || isNew && !segment.hasOpenIterators()) expired.remove(id).destroy();
     }
 
     /// The last time that the last database is for; -1 if there is none.
@@ -157,9 +165,19 @@ final class DiskSegments implements DiskDatabases {
         NavigableMap<Long, DiskBase> part = shown().subMap(first, true, last, true);
         List<Supplier<KeyValueIterator<Bytes, byte[]>>> parts = new ArrayList<>();
         for (DiskBase each : (backwards ? part.descendingMap() : part).values()) {
-            parts.add(() -> each.range(from, to, backwards));
+            parts.add(() -> range(each, from, to, backwards));
         }
         return new Chained<>(parts);
+    }
+
+    /// A database may expire before an iterator gets to it.
+    private KeyValueIterator<Bytes, byte[]> range(DiskBase segment, byte[] from, byte[] to, boolean backwards) {
+        try {
+            return segment.range(from, to, backwards);
+        } catch (InvalidStateStoreException closed) {
+            if (!isOpen) throw closed;
+            return new StoreEntries<>(Collections.emptyIterator());
+        }
     }
 
     @Override
@@ -174,10 +192,7 @@ final class DiskSegments implements DiskDatabases {
         if (!changelogOffsets.isEmpty()) offsets = Map.copyOf(changelogOffsets);
         committedMs = observedMs;
         progress.committed(position);
-        deleteExpired();
-    }
-
-    private void deleteExpired() {
+        uncommitted.clear();
         while (!expired.isEmpty()) expired.pollFirstEntry().getValue().destroy();
     }
 

@@ -5,6 +5,8 @@ import java.util.function.LongSupplier;
 import moldau.client.TopicPartition;
 import moldau.client.common.header.Headers;
 import moldau.client.common.utils.Bytes;
+import moldau.streams.errors.ProcessorStateException;
+import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.RecordContext;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
@@ -96,9 +98,22 @@ final class KeptLifecycle implements Layer {
         context.origin(origin);
         try {
             drain.drained(key, value, origin, below);
+        } catch (Exception thrown) {
+            throw lost(thrown);
+        } catch (Error thrown) {
+            lost(thrown);
+            throw thrown;
         } finally {
             context.origin(before);
         }
+    }
+
+    /// The task is told, because a full cache is flushed inside a processor's `put`, which may catch the exception.
+    private StreamsException lost(Throwable thrown) {
+        StreamsException why = thrown instanceof StreamsException own ? own
+                : new ProcessorStateException("Store " + name + " could not flush its cache: " + thrown, thrown);
+        context.lostChange(why);
+        return why;
     }
 
     /// Whether the store below has to be read before it takes a change that leaves the cache.

@@ -2,6 +2,7 @@ package moldau.streams.engine.store;
 
 import moldau.client.common.header.Headers;
 import moldau.streams.engine.metrics.StoreMeters;
+import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.RecordContext;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
@@ -70,6 +71,9 @@ public interface StoreContext extends StateStoreContext {
     default long waitingBytesMax() {
         return 0;
     }
+
+    /// Tells that a change has left the cache and has not reached all who need it, so that the task must not commit.
+    default void lostChange(StreamsException why) {}
 
     /// Counts an entry that came too late for its window.
     void expired(String store);

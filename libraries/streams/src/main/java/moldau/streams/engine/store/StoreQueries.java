@@ -50,7 +50,7 @@ final class StoreQueries<R> {
             @SuppressWarnings("unchecked")
             R typed = (R) answer;
             return QueryResult.forResult(typed);
-        } catch (RuntimeException failed) {
+        } catch (Exception failed) {
             StringWriter trace = new StringWriter();
             failed.printStackTrace(new PrintWriter(trace, true));
             return QueryResult.forFailure(FailureReason.STORE_EXCEPTION,

@@ -8,7 +8,6 @@ import moldau.client.producer.ProducerRecord;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.store.CorruptStoreException;
-import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.DeserializationExceptionHandler;
 import moldau.streams.errors.LogAndContinueExceptionHandler;
 import moldau.streams.errors.LogAndFailProcessingExceptionHandler;
@@ -28,7 +27,7 @@ final class Failures {
     Failures(StreamTask task, StreamsConfig config) {
         this.task = task;
         deserialization = config.deserializationExceptionHandler();
-        boolean isAsked = task.id().subtopology() != TopologyPlan.GLOBALS
+        boolean isAsked = !task.isGlobal()
                 || config.settings().get(StreamsSettings.PROCESSING_EXCEPTION_HANDLER_GLOBAL_ENABLED);
         processing = isAsked ? config.processingExceptionHandler() : new LogAndFailProcessingExceptionHandler();
         production = config.productionExceptionHandler();
@@ -44,7 +43,7 @@ final class Failures {
 
     /// A record could not be read. Returns if it is to be dropped.
     void reading(
-            String source, ConsumerRecord<byte[], byte[]> raw, RuntimeException thrown) {
+            String source, ConsumerRecord<byte[], byte[]> raw, Exception thrown) {
         RecordOrigin origin = new RecordOrigin(raw.topic(), raw.partition(), raw.offset(), raw.timestamp(),
                 raw.headers(), raw.key(), raw.value());
         DeserializationExceptionHandler.Response response;
@@ -52,7 +51,7 @@ final class Failures {
             FailureSite place = new FailureSite(origin, source, task.id(), new WorkContext(source, task, Set.of()));
             response = Objects.requireNonNull(deserialization.handleError(place, raw, thrown),
                     NO_ANSWER);
-        } catch (RuntimeException fatal) {
+        } catch (Exception fatal) {
             throw new Failed("The deserialization exception handler failed for " + at(origin),
                     fatal);
         }
@@ -68,18 +67,20 @@ final class Failures {
     /// A processor threw. Returns if the record is to be dropped.
     ///
     /// @param record null if it was a punctuator
-    void processing(String node, Record<?, ?> record, RuntimeException thrown) {
+    void processing(String node, Record<?, ?> record, Exception thrown) {
         // The record is not at fault, so no handler may drop it: it is processed again when the store is restored.
         if (task.corruption() != null) throw new Failed(task.corruption().getMessage(), thrown);
         if (thrown instanceof CorruptStoreException global && global.isRebuildable()) {
             throw new Failed(global.getMessage(), thrown);
         }
+        // A change of another record was lost on its way out of a cache, so dropping this record would not help.
+        if (thrown == task.failure()) throw task.failure();
         FailureSite place = place(node);
         ProcessingExceptionHandler.Response response;
         try {
             response = Objects.requireNonNull(processing.handleError(place, record, thrown),
                     NO_ANSWER);
-        } catch (RuntimeException fatal) {
+        } catch (Exception fatal) {
             throw new Failed("The processing exception handler failed for " + at(place.origin()),
                     fatal);
         }
@@ -92,7 +93,7 @@ final class Failures {
     }
 
     /// A result could not be made bytes. Returns if it is to be dropped.
-    void writing(String sink, ProducerRecord<?, ?> record, RuntimeException thrown,
+    void writing(String sink, ProducerRecord<?, ?> record, Exception thrown,
             ProductionExceptionHandler.SerializationExceptionOrigin origin) {
         FailureSite place = place(sink);
         ProductionExceptionHandler.Response response;
@@ -100,7 +101,7 @@ final class Failures {
             response = Objects.requireNonNull(
                     production.handleSerializationError(place, record, thrown, origin),
                     NO_ANSWER);
-        } catch (RuntimeException fatal) {
+        } catch (Exception fatal) {
             throw new Failed("The production exception handler failed for a record to topic "
                     + record.topic(), fatal);
         }

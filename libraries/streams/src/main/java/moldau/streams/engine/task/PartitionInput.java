@@ -9,7 +9,6 @@ import moldau.client.consumer.ConsumerRecord;
 import moldau.client.engine.TracingAgent;
 import moldau.streams.engine.metrics.TaskMeters;
 import moldau.streams.engine.topology.TopologyNode;
-import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.TimestampExtractor;
 import moldau.streams.processor.api.Record;
 
@@ -23,6 +22,7 @@ final class PartitionInput {
     private final String source;
     private final Deserializer<Object> keyDeserializer;
     private final Deserializer<Object> valueDeserializer;
+    /// Null for a global store, whose records keep their own timestamps as in Kafka Streams.
     private final TimestampExtractor extractor;
     private final boolean ownTimestamp;
     private final TaskStep[] children;
@@ -49,9 +49,9 @@ final class PartitionInput {
         NodeSerdes serdes = new NodeSerdes(task, node.name());
         keyDeserializer = serdes.deserializer(node.reading().keyDeserializer(), true);
         valueDeserializer = serdes.deserializer(node.reading().valueDeserializer(), false);
-        extractor = node.reading().extractor() != null
-                ? node.reading().extractor() : task.stores.extractor();
-        ownTimestamp = Extractors.takeOwnTimestamp(extractor);
+        if (task.isGlobal()) extractor = null;
+        else extractor = node.reading().extractor() != null ? node.reading().extractor() : task.stores.extractor();
+        ownTimestamp = extractor == null || Extractors.takeOwnTimestamp(extractor);
         this.nodeMeters = task.meters.node(source, true);
         this.topicMeters = task.meters.consumed(source, partition.topic());
         this.children = children.toArray(TaskStep[]::new);
@@ -137,14 +137,14 @@ final class PartitionInput {
         try {
             key = keyDeserializer.deserialize(raw.topic(), headers, raw.key());
             value = valueDeserializer.deserialize(raw.topic(), headers, raw.value());
-        } catch (RuntimeException thrown) {
+        } catch (Exception thrown) {
             task.failures.reading(source, raw, thrown);
             task.progressed();
             return null;
         }
         long timestamp = raw.timestamp();
         if (!ownTimestamp || timestamp < 0) {
-            timestamp = extract(Raw.read(raw, key, value));
+            timestamp = extractor == null ? 0 : extract(Raw.read(raw, key, value));
         }
         if (timestamp < 0) {
             task.meters.dropped();
@@ -157,12 +157,9 @@ final class PartitionInput {
     private long extract(ConsumerRecord<Object, Object> record) {
         try {
             return extractor.extract(record, partitionTimeMs);
-        } catch (StreamsException own) {
-            throw own;
-        } catch (RuntimeException thrown) {
-            throw new StreamsException(extractor.getClass().getName() + " failed to extract the timestamp of record "
-                    + record.topic() + "-" + record.partition() + " offset "
-                    + record.offset(), thrown);
+        } catch (Exception thrown) {
+            throw UserCode.ofTask(extractor.getClass().getName() + " failed to extract the timestamp of record "
+                    + record.topic() + "-" + record.partition() + " offset " + record.offset(), thrown);
         }
     }
 

@@ -2,7 +2,6 @@ package moldau.streams.engine.task;
 
 import moldau.streams.engine.metrics.TaskMeters;
 import moldau.streams.engine.topology.TopologyNode;
-import moldau.streams.errors.StreamsException;
 import moldau.streams.errors.TaskCorruptedException;
 import moldau.streams.errors.TaskMigratedException;
 import moldau.streams.errors.TopologyException;
@@ -46,8 +45,8 @@ final class ProcessorStep extends TaskStep {
         if (context.isTerminal()) meters = context.task.meters.node(name, false);
         try {
             processor.init(context);
-        } catch (RuntimeException thrown) {
-            throw failed("start", thrown);
+        } catch (Exception thrown) {
+            throw UserCode.ofTask("Processor " + name + " could not start", thrown);
         }
     }
 
@@ -63,7 +62,7 @@ final class ProcessorStep extends TaskStep {
                     + " match what the Serdes above it read? It was given a key of type "
                     + Failures.type(record.key()) + " and a value of type "
                     + Failures.type(record.value()) + ".", wrongTypes);
-        } catch (RuntimeException thrown) {
+        } catch (Exception thrown) {
             context.task.failures.processing(name, record, thrown);
             context.task.now.forwarded(record.timestamp(), record.headers());
         }
@@ -73,15 +72,9 @@ final class ProcessorStep extends TaskStep {
     void close() {
         try {
             processor.close();
-        } catch (RuntimeException thrown) {
-            throw failed("close", thrown);
+        } catch (Exception thrown) {
+            throw UserCode.ofTask("Processor " + name + " could not close", thrown);
         }
-    }
-
-    /// What the library itself has to say goes on as it is: whoever runs the task acts by its class.
-    private StreamsException failed(String deed, RuntimeException thrown) {
-        return thrown instanceof StreamsException own ? own
-                : new StreamsException("Processor " + name + " could not " + deed + ": " + thrown, thrown);
     }
 
     private record FixedKey(FixedKeyProcessor<Object, Object, Object> processor)

@@ -95,12 +95,13 @@ final class Punctuations {
             Due due = queue.remove();
             if (due.cancelled) continue;
             called = true;
+            task.now.hasPunctuated = true;
             task.now.set(RecordOrigin.at(nowMs));
             try {
                 due.callback.punctuate(nowMs);
             } catch (Failed | TaskCorruptedException | TaskMigratedException already) {
                 throw already;
-            } catch (RuntimeException thrown) {
+            } catch (Exception thrown) {
                 task.now.set(RecordOrigin.at(nowMs));
                 task.failures.processing(due.node, null, thrown);
             }
@@ -110,6 +111,11 @@ final class Punctuations {
             }
         }
         return called;
+    }
+
+    /// Whether a call by stream time is due, or one that was cancelled.
+    boolean isDue(long streamTimeMs) {
+        return !byStreamTime.isEmpty() && byStreamTime.peek().atMs <= streamTimeMs;
     }
 
     void clear() {

@@ -2,6 +2,7 @@ package moldau.streams.engine.task;
 
 import java.util.Optional;
 import java.util.Set;
+import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.serialization.Serializer;
@@ -9,6 +10,7 @@ import moldau.client.producer.ProducerRecord;
 import moldau.streams.engine.metrics.TaskMeters;
 import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
+import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.StreamPartitioner;
 import moldau.streams.processor.TopicNameExtractor;
 import moldau.streams.processor.api.Record;
@@ -48,13 +50,13 @@ final class SinkStep extends TaskStep {
         byte[] value;
         try {
             key = keySerializer.serialize(topic, record.headers(), record.key());
-        } catch (RuntimeException thrown) {
+        } catch (Exception thrown) {
             refused(topic, record, thrown, SerializationExceptionOrigin.KEY);
             return;
         }
         try {
             value = valueSerializer.serialize(topic, record.headers(), record.value());
-        } catch (RuntimeException thrown) {
+        } catch (Exception thrown) {
             refused(topic, record, thrown, SerializationExceptionOrigin.VALUE);
             return;
         }
@@ -63,7 +65,7 @@ final class SinkStep extends TaskStep {
                 ? null : new RecordHeaders(record.headers());
         if (partitioner != null) {
             Optional<Set<Integer>> chosen = partitioner.partitions(topic, record.key(),
-                    record.value(), record.headers(), task.output.partitions(topic));
+                    record.value(), record.headers(), partitionCount(topic));
             if (chosen.isPresent()) {
                 if (chosen.get().isEmpty()) task.meters.dropped();
                 for (int partition : chosen.get()) {
@@ -75,13 +77,23 @@ final class SinkStep extends TaskStep {
         send(topic, -1, key, value, record.timestamp(), headers);
     }
 
+    private int partitionCount(String topic) {
+        try {
+            return task.output.partitions(topic);
+        } catch (StreamsException failed) {
+            // The record is not at fault if the cluster is silent, so no handler may drop it.
+            if (failed.getCause() instanceof TimeoutException silent) throw new Failed(failed.getMessage(), silent);
+            throw failed;
+        }
+    }
+
     private void send(String topic, int partition, byte[] key, byte[] value, long timestampMs, Headers headers) {
         task.output.sendResult(topic, partition, key, value, timestampMs, headers, name, task.now);
         (fixedMeters != null ? fixedMeters : task.meters.produced(name, topic)).passed(key, value, headers);
         nodeMeters.reached(task.now.wallClockMs - timestampMs);
     }
 
-    private void refused(String topic, Record<Object, Object> record, RuntimeException thrown,
+    private void refused(String topic, Record<Object, Object> record, Exception thrown,
             SerializationExceptionOrigin origin) {
         if (thrown instanceof ClassCastException) {
             boolean isKey = origin == SerializationExceptionOrigin.KEY;

@@ -21,6 +21,7 @@ import moldau.streams.engine.store.Times;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyNode;
 import moldau.streams.engine.topology.TopologyPlan;
+import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.PunctuationType;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.TaskId;
@@ -54,6 +55,7 @@ public final class StreamTask {
     private Map<TopicPartition, OffsetAndMetadata> resumed = Map.of();
     private boolean commitWanted;
     private boolean progressed;
+    private StreamsException failure;
 
     /// How far a store has its changelog.
     ///
@@ -70,7 +72,7 @@ public final class StreamTask {
         this.around = around;
         this.output = around.output();
         // Global stores are filled from topics that have nothing to do with each other.
-        this.idleMsMax = sub.id() == TopologyPlan.GLOBALS ? StreamsConfig.MAX_TASK_IDLE_MS_DISABLED
+        this.idleMsMax = isGlobal() ? StreamsConfig.MAX_TASK_IDLE_MS_DISABLED
                 : around.config().settings().get(StreamsSettings.MAX_TASK_IDLE_MS);
         this.meters = new TaskMeters(around.metrics(), id);
         this.stores = new TaskStores(this, sub, around);
@@ -89,18 +91,52 @@ public final class StreamTask {
         return meters;
     }
 
+    /// Whether it fills the global stores.
+    boolean isGlobal() {
+        return sub.id() == TopologyPlan.GLOBALS;
+    }
+
+    /// Null unless an exception has cut some of the task's work short. Its stores and results may then be half changed,
+    /// so it must be closed without a commit, whoever has caught that exception.
+    public StreamsException failure() {
+        return failure;
+    }
+
+    StreamsException fail(StreamsException why) {
+        if (failure == null) failure = why;
+        progressed = true;
+        return why;
+    }
+
+    /// Every call that reaches the application's code goes through here or through [#failed]: see [UserCode].
+    private void guarded(String what, Runnable work) {
+        try {
+            work.run();
+        } catch (Exception thrown) {
+            throw failed(what, thrown);
+        }
+    }
+
+    private StreamsException failed(String what, Exception thrown) {
+        return fail(UserCode.ofTask("Task " + id + " could not " + what, thrown));
+    }
+
     /// Opens the stores. They may be read then, and restored.
     public void open() {
-        stores.open();
+        guarded("open its stores", stores::open);
     }
 
     public List<ChangelogState> changelogs() {
-        return stores.changelogs();
+        try {
+            return stores.changelogs();
+        } catch (Exception thrown) {
+            throw failed("read the offsets of its stores", thrown);
+        }
     }
 
     /// Puts records of a changelog back, in order.
     public void restore(String store, List<ConsumerRecord<byte[], byte[]>> records) {
-        stores.restore(store, records);
+        guarded("restore store " + store, () -> stores.restore(store, records));
     }
 
     /// Null unless a store with a changelog has been found corrupt, by whichever thread. Then the task's work must not
@@ -144,8 +180,13 @@ public final class StreamTask {
     public void activate(long wallClockMs) {
         now.wallClockMs = wallClockMs;
         now.worker = Thread.currentThread();
+        now.hasPunctuated = false;
         now.set(RecordOrigin.at(Math.max(0, now.streamTimeMs)));
         meters.activate(() -> Arrays.stream(inlets).mapToInt(PartitionInput::size).sum());
+        guarded("start", this::assemble);
+    }
+
+    private void assemble() {
         assembly = new Assembly(this, sub);
         steps = assembly.steps();
         for (TopicPartition partition : inputs) {
@@ -178,7 +219,7 @@ public final class StreamTask {
         if (!records.isEmpty()) cutAt(partition, records.getFirst().offset());
         PartitionInput inlet = byPartition.get(partition);
         boolean wasEmpty = inlet.isEmpty();
-        inlet.add(records);
+        guarded("read its input", () -> inlet.add(records));
         inlet.deadlineMs = -1;
         if (wasEmpty && !inlet.isEmpty()) ready.add(inlet);
     }
@@ -224,7 +265,11 @@ public final class StreamTask {
         boolean isEnforced = ready.size() < inlets.length;
         PartitionInput first = ready.poll();
         meters.processed(Math.max(0, now.streamTimeMs - first.headTimestamp()), isEnforced);
-        first.process(now);
+        try {
+            first.process(now);
+        } catch (Exception thrown) {
+            throw failed("process a record of " + first.partition, thrown);
+        }
         if (!first.isEmpty()) ready.add(first);
         return true;
     }
@@ -247,6 +292,11 @@ public final class StreamTask {
         return wait;
     }
 
+    /// Whether the last record has made a punctuator of stream time due, which is to be called before the next record.
+    public boolean isPunctuationDue() {
+        return punctuations.isDue(now.streamTimeMs);
+    }
+
     /// Calls punctuators that are due.
     ///
     /// @return whether any was called
@@ -257,17 +307,22 @@ public final class StreamTask {
 
     public boolean punctuateStreamTime(long wallClockMs) {
         now.wallClockMs = wallClockMs;
-        boolean called = now.streamTimeMs >= 0
-                && punctuations.call(PunctuationType.STREAM_TIME, now.streamTimeMs);
-        progressed |= called;
-        return called;
+        return now.streamTimeMs >= 0 && punctuate(PunctuationType.STREAM_TIME, now.streamTimeMs);
     }
 
     public boolean punctuateWallClock(long wallClockMs) {
         now.wallClockMs = wallClockMs;
-        boolean called = punctuations.call(PunctuationType.WALL_CLOCK_TIME, wallClockMs);
-        progressed |= called;
-        return called;
+        return punctuate(PunctuationType.WALL_CLOCK_TIME, wallClockMs);
+    }
+
+    private boolean punctuate(PunctuationType type, long nowMs) {
+        try {
+            boolean called = punctuations.call(type, nowMs);
+            progressed |= called;
+            return called;
+        } catch (Exception thrown) {
+            throw failed("call a punctuator", thrown);
+        }
     }
 
     /// When a punctuator of the wall clock is due next; the largest number if none is.
@@ -296,7 +351,7 @@ public final class StreamTask {
     /// Lets changes go on that stores hold back, so that all results of the records so far are with
     /// the output.
     public void prepareCommit() {
-        stores.release();
+        guarded("flush its caches", stores::release);
     }
 
     /// Where each partition's reading would begin anew; empty if nothing happened since
@@ -342,7 +397,7 @@ public final class StreamTask {
 
     /// Makes all stores durable as far as they are [#logged]: also those of the program, to which it may be dear.
     public void checkpoint() {
-        stores.commit();
+        guarded("commit its stores", stores::commit);
     }
 
     /// Closes the processors and leaves the stores open, which may go on as copies on standby. What
@@ -361,7 +416,7 @@ public final class StreamTask {
         now.worker = null;
         progressed = false;
         commitWanted = false;
-        cleanup.rethrow();
+        guarded("close its processors", cleanup::rethrow);
     }
 
     /// As [#deactivate], for stores that others change from now on: what a cache remembers of them would be old when
@@ -389,7 +444,7 @@ public final class StreamTask {
         }
         cleanup.run(() -> stores.close(isWritten && !cleanup.hasFailed()));
         meters.close();
-        cleanup.rethrow();
+        guarded("close", cleanup::rethrow);
     }
 
     /// Closes processors and stores, and deletes what these have on disk, so that they are restored

@@ -37,6 +37,7 @@ import moldau.streams.engine.store.ValueLayout;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.ProcessorStateException;
+import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.BatchingStateRestoreCallback;
 import moldau.streams.processor.CommitCallback;
 import moldau.streams.processor.RecordContext;
@@ -253,7 +254,13 @@ final class TaskStores implements StoreContext {
     /// Puts records of a changelog back.
     void restore(String name, List<ConsumerRecord<byte[], byte[]>> records) {
         StorePosition position = positions.get(name);
-        if (position != null) for (ConsumerRecord<byte[], byte[]> each : records) position.restore(each.headers());
+        if (position != null) {
+            for (ConsumerRecord<byte[], byte[]> each : records) {
+                // A global table is restored from its input, so each record is its own position.
+                if (task.isGlobal()) position.note(each.topic(), each.partition(), each.offset());
+                else position.restore(each.headers());
+            }
+        }
         task.meters.restored(records.size());
         task.meters.store(name).time("restore", () -> apply(name, records));
     }
@@ -409,6 +416,11 @@ final class TaskStores implements StoreContext {
     }
 
     @Override
+    public void lostChange(StreamsException why) {
+        task.fail(why);
+    }
+
+    @Override
     public void expired(String store) {
         task.meters.dropped();
     }
@@ -425,7 +437,7 @@ final class TaskStores implements StoreContext {
 
     @Override
     public Optional<RecordMetadata> recordMetadata() {
-        return task.now.topic == null ? Optional.empty() : Optional.of(task.now.origin());
+        return task.now.topic == null && !task.now.hasPunctuated ? Optional.empty() : Optional.of(task.now.origin());
     }
 
     @Override
@@ -464,7 +476,7 @@ final class TaskStores implements StoreContext {
 
     @Override
     public void restoresPosition(String store, StorePosition position) {
-        if (logsPositions) positions.put(store, position);
+        if (logsPositions || task.isGlobal()) positions.put(store, position);
     }
 
     @Override

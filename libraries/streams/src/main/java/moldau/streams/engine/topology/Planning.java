@@ -49,7 +49,7 @@ final class Planning {
             } else {
                 String topic = clusterName(global.source().topics().getFirst());
                 globalTables.add(new TopologyPlan.GlobalTable(id, topic, new TopologyDraft.GlobalStore(
-                        resolved(global.store()), global.source(), global.worker())));
+                        resolved(global.store()), global.source(), global.worker(), global.isTable())));
             }
         }
         return new TopologyPlan(applicationId, List.copyOf(subTopologies), List.copyOf(globalTables));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import moldau.streams.AutoOffsetReset;
 import moldau.streams.engine.store.Changelog;
 import moldau.streams.state.StoreBuilder;
 
@@ -60,6 +61,13 @@ public record SubTopology(int id, List<TopologyNode> nodes, Map<String, Topology
 
     public Set<String> sourceTopics() {
         return sources.keySet();
+    }
+
+    /// Where an input is read without a valid offset; null if `auto.offset.reset` says it, or the topic is no input.
+    public AutoOffsetReset resetPolicy(String topic) {
+        if (!sources.containsKey(topic)) return null;
+        // What waits between sub-topologies has been read from an input already, so none of it may be skipped.
+        return repartitionTopics.containsKey(topic) ? AutoOffsetReset.earliest() : sources.get(topic).reading().reset();
     }
 
     /// The topic a sink always writes to, by its name in the cluster; null if it chooses.

@@ -44,7 +44,10 @@ public class TopologyDraft {
     record Shared(StoreBuilder<?> builder, Set<String> users) {}
 
     /// A store that every instance has in full, and the two nodes that fill it.
-    public record GlobalStore(StoreBuilder<?> store, TopologyNode.Source source, TopologyNode.Worker worker) {}
+    ///
+    /// @param isTable whether the store has the topic's records as they are, so that it can be restored from the bytes
+    public record GlobalStore(
+            StoreBuilder<?> store, TopologyNode.Source source, TopologyNode.Worker worker, boolean isTable) {}
 
     /// Adds a node; its parents must be there already. A worker's own stores come with it.
     public TopologyDraft add(TopologyNode given) {
@@ -184,6 +187,19 @@ public class TopologyDraft {
     /// changelog: the topic is one.
     public TopologyDraft addGlobalStore(
             StoreBuilder<?> builder, TopologyNode.Source source, TopologyNode.Worker worker) {
+        return add(new GlobalStore(builder, source, worker, false));
+    }
+
+    /// As [#addGlobalStore], for the store of a `GlobalKTable`.
+    public TopologyDraft addGlobalTable(
+            StoreBuilder<?> builder, TopologyNode.Source source, TopologyNode.Worker worker) {
+        return add(new GlobalStore(builder, source, worker, true));
+    }
+
+    private TopologyDraft add(GlobalStore global) {
+        StoreBuilder<?> builder = global.store();
+        TopologyNode.Source source = global.source();
+        TopologyNode.Worker worker = global.worker();
         checkNew(source.name());
         checkNew(worker.name());
         if (source.name().equals(worker.name())) {
@@ -201,7 +217,7 @@ public class TopologyDraft {
         checkTopics(source);
         nodes.put(source.name(), source);
         nodes.put(worker.name(), worker);
-        globalStores.put(builder.name(), new GlobalStore(builder, source, worker));
+        globalStores.put(builder.name(), global);
         return this;
     }
 

@@ -1,10 +1,12 @@
 package moldau.streams.engine.topology;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import moldau.streams.AutoOffsetReset;
 import moldau.streams.state.StoreBuilder;
 
 /// A topology of one application, on the topics of one cluster.
@@ -24,6 +26,19 @@ public record TopologyPlan(
             if (each.id() == id) return each;
         }
         throw new IllegalArgumentException("There is no sub-topology " + id);
+    }
+
+    /// The reset policies that inputs have apart from `auto.offset.reset`, also those of patterns that match nothing.
+    public Set<AutoOffsetReset> resetPolicies() {
+        Set<AutoOffsetReset> policies = new HashSet<>();
+        for (SubTopology sub : subTopologies) {
+            for (String topic : sub.sourceTopics()) policies.add(sub.resetPolicy(topic));
+            for (TopologyNode node : sub.nodes()) {
+                if (node instanceof TopologyNode.Source source) policies.add(source.reading().reset());
+            }
+        }
+        policies.remove(null);
+        return policies;
     }
 
     /// The number that stands for [#globals], which is none of the sub-topologies.

@@ -19,7 +19,8 @@ public interface ProcessingContext {
 
     TaskId taskId();
 
-    /// Where the record at work came from; empty in a punctuator.
+    /// Where the current record came from. It is empty in `init`. In a punctuator, and for what a punctuator forwards,
+    /// the topic is null, and the partition and offset are -1.
     Optional<RecordMetadata> recordMetadata();
 
     /// The serde of keys set for the application.

@@ -1,0 +1,59 @@
+package moldau.streams.engine.task;
+
+import java.util.function.Supplier;
+import moldau.streams.errors.StreamsException;
+import moldau.streams.errors.TaskCorruptedException;
+import moldau.streams.errors.TaskMigratedException;
+
+/// The rule for what the application's code throws. A stream thread decides by the class of an exception whether the
+/// cluster is slow, an offset is out of range or the group has moved on, and then carries on. Serdes, processors and
+/// listeners use Kafka clients of their own and throw the same classes, so none of those may reach the thread as it is.
+///
+/// Checked exceptions count like unchecked ones, because Kotlin and Scala throw them freely. An `Error` is shown to no
+/// handler but the uncaught exception handler.
+///
+/// | call | an exception goes to |
+/// |---|---|
+/// | deserializer of a source | the deserialization exception handler |
+/// | serializer of a sink | the production exception handler |
+/// | processor or punctuator, with the stores and partitioners that it calls | the processing exception handler |
+/// | anything else that a task calls | the uncaught exception handler, through [#ofTask] |
+/// | restore listener, standby listener, task assignor | the uncaught exception handler, through [#call] |
+///
+/// A task whose call ended with an exception is never committed: see [StreamTask#failure].
+public final class UserCode {
+    private UserCode() {}
+
+    /// What the thread hears of an exception in a task. A [TaskMigratedException] or [TaskCorruptedException] stays
+    /// what it is, as in Kafka Streams: the work since the last commit is then done again.
+    ///
+    /// @param what failed, as the start of a sentence
+    static StreamsException ofTask(String what, Throwable thrown) {
+        return thrown instanceof StreamsException own ? own : wrapped(what, thrown);
+    }
+
+    /// Calls code that belongs to no task, so that nothing can be done again for it.
+    ///
+    /// @param who names the code, as the start of a sentence
+    public static <R> R call(String who, Supplier<R> code) {
+        try {
+            return code.get();
+        } catch (TaskMigratedException | TaskCorruptedException thrown) {
+            throw wrapped(who + " failed", thrown);
+        } catch (Exception thrown) {
+            throw ofTask(who + " failed", thrown);
+        }
+    }
+
+    /// As [#call], without a result.
+    public static void run(String who, Runnable code) {
+        call(who, () -> {
+            code.run();
+            return null;
+        });
+    }
+
+    private static StreamsException wrapped(String what, Throwable thrown) {
+        return new StreamsException(what + ": " + thrown, thrown);
+    }
+}
