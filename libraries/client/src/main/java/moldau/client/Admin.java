@@ -41,10 +41,10 @@ import moldau.wire.message.ListOffsetsResponse;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.Response;
 
-/// Administers a cluster: topics, configs, offsets by time. Groups are [Groups]. Every method blocks
-/// until it is answered, and throws [Refused] with the broker's words, or [Unreachable].
+/// Administers a cluster: topics, settings and offsets. [#groups] administers groups. Every method blocks until the
+/// cluster responds. It throws [Refused] with the broker's message, or [Unreachable].
 public final class Admin implements AutoCloseable {
-    /// Offsets that ListOffsets knows by name.
+    /// The special timestamps of ListOffsets, which name a position instead of a time.
     public static final long EARLIEST = -2;
     public static final long LATEST = -1;
     public static final long MAX_TIMESTAMP = -3;
@@ -63,10 +63,11 @@ public final class Admin implements AutoCloseable {
         this.links = links;
     }
 
-    /// Of `bootstrap.servers`, or else of `bootstrap.controllers`, where it can ask less (KIP-919).
+    /// Opens an admin client. It connects to `bootstrap.servers`, or else to `bootstrap.controllers`, which serve fewer
+    /// requests (KIP-919).
     ///
-    /// @param settings texts by key, as in [AdminSettings]
-    /// @throws IllegalArgumentException naming all settings that are wrong
+    /// @param settings see [AdminSettings]
+    /// @throws IllegalArgumentException if settings are invalid; the message names all of them
     public static Admin open(Map<String, String> settings) {
         Settings checked = Settings.parse(AdminSettings.TABLE, settings).orThrow();
         IgnoredClientSettings.warn(IgnoredClientSettings.ADMIN, checked);
@@ -80,7 +81,7 @@ public final class Admin implements AutoCloseable {
         return new Admin(Links.toControllers(checked, controllers, timeoutMs));
     }
 
-    /// The connections, for requests that nothing here asks.
+    /// Returns the client's connections, for requests that have no method here.
     public Links links() {
         return links;
     }
@@ -90,13 +91,13 @@ public final class Admin implements AutoCloseable {
         links.close();
     }
 
-    /// A topic to be.
+    /// A topic to create.
     ///
-    /// @param partitions -1: the cluster's default
-    /// @param replication -1: the cluster's default
+    /// @param partitions -1 for the cluster's default
+    /// @param replication the replication factor, or -1 for the cluster's default
     public record NewTopic(String name, int partitions, short replication, Map<String, String> configs) {}
 
-    /// @return the topic as it was made
+    /// Creates a topic, and returns its id, size and settings.
     public CreateTopicsResponse.Topic createTopic(NewTopic topic, boolean validateOnly) {
         var configs = new ArrayList<CreateTopicsRequest.Config>();
         topic.configs().forEach((key, value) -> configs.add(new CreateTopicsRequest.Config(key, value)));
@@ -107,7 +108,7 @@ public final class Admin implements AutoCloseable {
                 .withConfigs(configs), validateOnly);
     }
 
-    /// As above, with everything the protocol can say.
+    /// Creates a topic with all the options of the protocol, such as replica assignments.
     public CreateTopicsResponse.Topic createTopic(CreateTopicsRequest.Topic topic, boolean validateOnly) {
         var request = CreateTopicsRequest.DEFAULT
                 .withTopics(List.of(topic))
@@ -129,15 +130,15 @@ public final class Admin implements AutoCloseable {
         Refused.check(result.errorCode(), "topic " + name, result.errorMessage(), answer.throttleTimeMs());
     }
 
-    /// Makes the topic have `count` partitions in all.
+    /// Adds partitions until the topic has `count` of them.
     public void createPartitions(String topic, int count, List<List<Integer>> assignments) {
         createPartitions(topic, count, assignments, false);
     }
 
-    /// As above.
+    /// Adds partitions until the topic has `count` of them.
     ///
-    /// @param assignments brokers of each that is added; null to leave it to the cluster
-    /// @param validateOnly whether it is only said what would be wrong
+    /// @param assignments the brokers of each new partition, or null to let the cluster choose
+    /// @param validateOnly true to check the request without carrying it out
     public void createPartitions(
             String topic, int count, List<List<Integer>> assignments, boolean validateOnly) {
         var row = CreatePartitionsRequest.Topic.DEFAULT.withName(topic).withCount(count)
@@ -150,14 +151,14 @@ public final class Admin implements AutoCloseable {
         Refused.check(result.errorCode(), "topic " + topic, result.errorMessage(), answer.throttleTimeMs());
     }
 
-    /// Names, partitions, leaders of all topics, in order of names, internal ones included.
+    /// Returns the partitions and leaders of all topics, including internal ones, sorted by name.
     public List<MetadataResponse.Topic> topics() {
         var topics = new ArrayList<>(links.metadata(null, false).topics());
         topics.sort((one, two) -> one.name().compareTo(two.name()));
         return topics;
     }
 
-    /// One topic; null if there is none.
+    /// Returns the partitions and leaders of a topic, or null if it does not exist.
     public MetadataResponse.Topic topic(String name) {
         var topic = links.metadata(List.of(name), false).topics().getFirst();
         if (topic.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION) return null;
@@ -165,9 +166,9 @@ public final class Admin implements AutoCloseable {
         return topic;
     }
 
-    /// Topics with all that is known of their partitions, eligible leaders included (KIP-966).
+    /// Describes topics in detail, including their eligible leader replicas (KIP-966).
     ///
-    /// @param names null for all
+    /// @param names null for all topics
     public List<DescribeTopicPartitionsResponse.Topic> describeTopics(List<String> names) {
         var found = new TreeMap<String, DescribeTopicPartitionsResponse.Topic>();
         DescribeTopicPartitionsRequest.Cursor cursor = null;
@@ -197,14 +198,16 @@ public final class Admin implements AutoCloseable {
         return describeCluster(false);
     }
 
-    /// Its brokers, or its controllers where those are asked.
+    /// Describes the brokers, or the controllers if the client is connected to those.
     ///
-    /// @param withFenced whether brokers that are registered and away are named too (KIP-1073)
+    /// @param withFenced true to include fenced brokers (KIP-1073)
     public DescribeClusterResponse describeCluster(boolean withFenced) {
         return describeCluster(withFenced, false);
     }
 
-    /// @param withOperations whether it is told what the caller may do with the cluster
+    /// Describes the brokers, or the controllers if the client is connected to those.
+    ///
+    /// @param withOperations true to include the caller's permissions on the cluster
     public DescribeClusterResponse describeCluster(boolean withFenced, boolean withOperations) {
         var request = DescribeClusterRequest.DEFAULT.withIncludeFencedBrokers(withFenced)
                 .withIncludeClusterAuthorizedOperations(withOperations)
@@ -214,9 +217,9 @@ public final class Admin implements AutoCloseable {
         return answer;
     }
 
-    /// Configs of a resource. A broker is asked about itself.
+    /// Returns the settings of a resource. A broker's settings come from that broker.
     ///
-    /// @param keys null for all
+    /// @param keys null for all settings
     public List<DescribeConfigsResponse.Config> configs(byte type, String name, List<String> keys) {
         var request = DescribeConfigsRequest.DEFAULT
                 .withResources(List.of(new DescribeConfigsRequest.Resource(type, name, keys)))
@@ -231,15 +234,15 @@ public final class Admin implements AutoCloseable {
         return result.configs();
     }
 
-    /// Configs of resources of one type that any broker knows, by name. Those that cannot be had are
-    /// left out.
+    /// Returns the settings of several resources of one type, by name. The type must be one that every broker can
+    /// describe. Resources that cannot be described are left out.
     public Map<String, List<DescribeConfigsResponse.Config>> configs(byte type, List<String> names) {
         return configs(type, names, null);
     }
 
-    /// As above.
+    /// Returns some settings of several resources of one type, by name.
     ///
-    /// @param keys of those that are wanted; null for all
+    /// @param keys null for all settings
     public Map<String, List<DescribeConfigsResponse.Config>> configs(
             byte type, List<String> names, List<String> keys) {
         var resources = new ArrayList<DescribeConfigsRequest.Resource>();
@@ -253,7 +256,7 @@ public final class Admin implements AutoCloseable {
         return found;
     }
 
-    /// Names of the resources of a type that have configs of their own (KIP-1142).
+    /// Returns the names of the resources of a type that have settings of their own (KIP-1142).
     public List<String> configured(byte type) {
         links.checkBrokers();
         var answer = links.askAny(ListConfigResourcesRequest.DEFAULT.withResourceTypes(List.of(type)),
@@ -270,7 +273,9 @@ public final class Admin implements AutoCloseable {
         }
     }
 
-    /// @param op 0 set, 1 delete, 2 append, 3 subtract
+    /// A change of one setting.
+    ///
+    /// @param op 0 to set, 1 to delete, 2 to append, 3 to subtract
     public record ConfigOp(String key, byte op, String value) {
         public static final byte SET = 0;
         public static final byte DELETE = 1;
@@ -278,14 +283,14 @@ public final class Admin implements AutoCloseable {
         public static final byte SUBTRACT = 3;
     }
 
-    /// Changes configs of a resource: at the broker itself, or at the active controller.
+    /// Changes the settings of a resource. The request goes to the broker concerned, or to the active controller.
     public void alterConfigs(byte type, String name, List<ConfigOp> ops) {
         alterConfigs(type, name, ops, false);
     }
 
-    /// As above.
+    /// Changes the settings of a resource.
     ///
-    /// @param validateOnly whether it is only said what would be wrong
+    /// @param validateOnly true to check the request without carrying it out
     public void alterConfigs(byte type, String name, List<ConfigOp> ops, boolean validateOnly) {
         var rows = new ArrayList<IncrementalAlterConfigsRequest.Config>();
         for (ConfigOp each : ops) {
@@ -303,9 +308,9 @@ public final class Admin implements AutoCloseable {
         Refused.check(result.errorCode(), name, result.errorMessage());
     }
 
-    /// The partitions of a topic, in order.
+    /// Returns the partitions of a topic, in order.
     ///
-    /// @throws Refused with UNKNOWN_TOPIC_OR_PARTITION if there is no such topic
+    /// @throws Refused with `UNKNOWN_TOPIC_OR_PARTITION` if the topic does not exist
     public List<TopicPartition> partitions(String topic) {
         var heard = links.metadata(List.of(topic), false).topics().getFirst();
         Refused.check(heard.errorCode(), "topic " + topic, null);
@@ -315,14 +320,14 @@ public final class Admin implements AutoCloseable {
         return partitions;
     }
 
-    /// Where in a partition a time or a named position is.
+    /// The result of an offset lookup.
     ///
-    /// @param offset -1: nothing there
+    /// @param offset -1 if no record matches
     public record Position(long offset, long timestampMs, int leaderEpoch) {}
 
-    /// The offset of the same time in many partitions; -1 where no record is that young.
+    /// Returns the first offset at or after a time in each partition, or -1 if there is no such record.
     ///
-    /// @param timestamp in ms, or [#EARLIEST], [#LATEST], [#MAX_TIMESTAMP]
+    /// @param timestamp epoch milliseconds, [#EARLIEST], [#LATEST] or [#MAX_TIMESTAMP]
     public SortedMap<TopicPartition, Long> offsets(Collection<TopicPartition> partitions, long timestamp) {
         var wanted = new TreeMap<TopicPartition, Long>();
         for (TopicPartition each : partitions) wanted.put(each, timestamp);
@@ -331,14 +336,16 @@ public final class Admin implements AutoCloseable {
         return found;
     }
 
-    /// @param wanted timestamps in ms, or [#EARLIEST], [#LATEST], [#MAX_TIMESTAMP]
+    /// Looks up an offset in each partition.
+    ///
+    /// @param wanted epoch milliseconds, [#EARLIEST], [#LATEST] or [#MAX_TIMESTAMP] for each partition
     public Map<TopicPartition, Position> offsets(Map<TopicPartition, Long> wanted) {
         return offsets(wanted, (byte) 0);
     }
 
-    /// Asks again those whose leader has moved, until the time for a call is over.
+    /// Looks up an offset in each partition. It retries after a leader change, until the call times out.
     ///
-    /// @param isolation 1: the end is that of what is committed
+    /// @param isolation 1 for `read_committed`, where a partition ends at its last stable offset
     public Map<TopicPartition, Position> offsets(Map<TopicPartition, Long> wanted, byte isolation) {
         var found = new TreeMap<TopicPartition, Position>();
         var left = new TreeMap<>(wanted);
@@ -351,7 +358,7 @@ public final class Admin implements AutoCloseable {
         return found;
     }
 
-    /// Asks each leader once, and leaves out what is not found so.
+    /// Looks up offsets without retries, and leaves out the partitions for which that fails.
     public Map<TopicPartition, Position> offsetsAtOnce(Map<TopicPartition, Long> wanted, byte isolation) {
         var found = new TreeMap<TopicPartition, Position>();
         ask(wanted, isolation, found);
@@ -403,10 +410,10 @@ public final class Admin implements AutoCloseable {
                 ? new Unreachable("the broker did not answer for every partition") : why;
     }
 
-    /// Raises the start of partitions.
+    /// Deletes the records before an offset in each partition.
     ///
-    /// @param before first offset that stays; -1: everything committed goes
-    /// @return the start now, or why it was not moved
+    /// @param before the first offset to keep, or -1 to delete everything below the high watermark
+    /// @return the new start offset or the error of each partition
     public SortedMap<TopicPartition, DeleteRecordsResponse.Partition> deleteRecords(Map<TopicPartition, Long> before) {
         var found = new TreeMap<TopicPartition, DeleteRecordsResponse.Partition>();
         byLeader(before.keySet()).forEach((leader, partitions) -> {
@@ -447,12 +454,12 @@ public final class Admin implements AutoCloseable {
         return byLeader;
     }
 
-    /// Features the cluster has, and what each broker's software could have (KIP-584).
+    /// Returns the cluster's finalized features, and the features that a broker supports (KIP-584).
     public ApiVersionsResponse features() {
         return checked(links.askAny(Link.HELLO, ApiVersionsResponse.class));
     }
 
-    /// As one node knows them.
+    /// Returns the features as one node reports them.
     public ApiVersionsResponse features(int node) {
         return checked((ApiVersionsResponse) links.await(links.ask(links.broker(node), Link.HELLO)));
     }
@@ -462,34 +469,34 @@ public final class Admin implements AutoCloseable {
         return answer;
     }
 
-    /// Apis and versions of every broker, by address.
+    /// Returns the APIs and versions that each broker supports, by address.
     public Map<Endpoint, Map<Api, ApiVersionsResponse.ApiVersion>> apiVersions() {
         var found = new LinkedHashMap<Endpoint, Map<Api, ApiVersionsResponse.ApiVersion>>();
         for (Endpoint each : links.brokers()) found.put(each, links.versions(each));
         return found;
     }
 
-    /// Who may log in.
+    /// Returns the administration of SCRAM users.
     public Users users() {
         return new Users(links);
     }
 
-    /// Who votes on the cluster's metadata.
+    /// Returns the administration of the controller quorum.
     public Quorum quorum() {
         return new Quorum(links);
     }
 
-    /// Who holds and leads partitions.
+    /// Returns the administration of replicas and leaders.
     public Replicas replicas() {
         return new Replicas(links);
     }
 
-    /// Who the cluster's groups are, and what they have committed.
+    /// Returns the administration of groups and their offsets.
     public Groups groups() {
         return new Groups(links);
     }
 
-    /// Transactions of producers: which are open, and how those end that hang.
+    /// Returns the administration of transactions.
     public TransactionStates transactions() {
         return new TransactionStates(links);
     }

@@ -6,94 +6,92 @@ import java.util.Set;
 import moldau.client.engine.group.PlainAssignors;
 import moldau.client.engine.group.StickyAssignment;
 
-/// How the leader of a classic group shares partitions out, and what its members tell each other for
-/// it. Called on the thread that polls; a member keeps its place in the group while it is at work.
+/// Assigns partitions to the members of a classic group. It is called on the thread that polls, and the member stays in
+/// its group while the assignor runs.
 public interface Assignor {
-    /// The name in the protocol. Members have to have one in common.
+    /// Returns the assignor's name in the protocol. All members of a group need one assignor in common.
     String label();
 
-    /// Whether members keep what they read while the group joins anew, and then give up only what
-    /// goes to others (KIP-429).
+    /// Returns whether members keep their partitions during a rebalance, and release only those that move (KIP-429).
     default boolean isCooperative() {
         return false;
     }
 
-    /// What this member tells the leader each time it joins; null for nothing.
+    /// Returns the data that this member sends to the group's leader whenever it joins, or null.
     default byte[] userData() {
         return null;
     }
 
-    /// As above, for one who tells something of its topics.
+    /// Returns the data that this member sends to the group's leader, given its subscribed topics.
     default byte[] userData(Set<String> topics) {
         return userData();
     }
 
-    /// As the leader, shares out.
+    /// Computes the assignment of all members. It is called on the group's leader.
     ///
-    /// @param counts partitions by topic, of all that members asked for and that are there
+    /// @param counts the number of partitions of each subscribed topic that exists
     Plan assign(List<Member> members, Map<String, Integer> counts);
 
-    /// As above, for one who prefers members that are near a replica (KIP-881).
+    /// Computes the assignment of all members, preferring members in the rack of a replica (KIP-881).
     ///
-    /// @param racks in which each partition has replicas; empty if no member names its own
+    /// @param racks the racks of each partition's replicas; empty if no member has a rack
     default Plan assign(List<Member> members, Map<String, Integer> counts, Map<TopicPartition, Set<String>> racks) {
         return assign(members, counts);
     }
 
-    /// What this member was given: before it gives up what it is not to read any more, and reads what is
-    /// new.
+    /// Receives this member's assignment, before any partition is revoked or added.
     default void assigned(Share share) {}
 
-    /// As above, with the generation in which it is given that.
+    /// Receives this member's assignment, with the generation that it belongs to.
     default void assigned(Share share, int generation) {
         assigned(share);
     }
 
-    /// Consecutive partitions of each topic for each member in order; the first ones get one more. With racks,
-    /// members choose among those that are near first.
+    /// Returns the assignor that gives each member consecutive partitions of each topic. If they do not divide evenly,
+    /// the first members get one more. Members get partitions in their own rack where possible.
     static Assignor range() {
         return PlainAssignors.RANGE;
     }
 
-    /// All partitions of all topics, one after the other to the members in turn.
+    /// Returns the assignor that gives the partitions of all topics to the members in turn.
     static Assignor roundRobin() {
         return PlainAssignors.ROUND_ROBIN;
     }
 
-    /// As evenly as can be, and as much as can be with those who have it.
+    /// Returns the assignor that balances the members and moves as few partitions as possible.
     ///
-    /// @param isCooperative whether members go on reading while the group joins anew
+    /// @param isCooperative true to let members keep reading during a rebalance
     static Assignor sticky(boolean isCooperative) {
         return new StickyAssignment(isCooperative);
     }
 
-    /// By its name in the protocol or in `partition.assignment.strategy`; null if it is none of these.
+    /// Returns the built-in assignor with this protocol name or class name, or null if there is none.
     static Assignor named(String name) {
         if (name.equals("cooperative-sticky") || name.endsWith("CooperativeStickyAssignor")) return sticky(true);
         if (name.equals("sticky") || name.endsWith("StickyAssignor")) return sticky(false);
         return PlainAssignors.named(name);
     }
 
-    /// Who takes part and what it said.
+    /// A member of the group, with its subscription.
     ///
     /// @param instanceId null for a dynamic member
-    /// @param owned what it reads now, if it is cooperative
-    /// @param generation in which it was given that; -1 if it does not say
-    /// @param userData null for none
-    /// @param rack its `client.rack`; null for none
+    /// @param owned the partitions that it holds, if it is cooperative
+    /// @param generation the generation in which it got those partitions, or -1 if that is unknown
+    /// @param userData null if it sent none
+    /// @param rack its `client.rack`, or null
     record Member(String memberId, String instanceId, List<String> topics, List<TopicPartition> owned,
             int generation, byte[] userData, String rack) implements Comparable<Member> {
         public Member {
             if (rack != null && rack.isEmpty()) rack = null;
         }
 
-        /// One that names no rack.
+        /// Creates a member without a rack.
         public Member(String memberId, String instanceId, List<String> topics, List<TopicPartition> owned,
                 int generation, byte[] userData) {
             this(memberId, instanceId, topics, owned, generation, userData, null);
         }
 
-        /// Static members first, by the name that stays; dynamic ones by theirs.
+        /// Orders static members first, by instance id, and then dynamic members by member id.
         @Override
         public int compareTo(Member other) {
             if (instanceId != null && other.instanceId != null) {
@@ -105,13 +103,15 @@ public interface Assignor {
         }
     }
 
-    /// What one member gets.
+    /// The assignment of one member.
     ///
-    /// @param userData what else the leader tells it; null for nothing
+    /// @param userData further data for that member, or null
     record Share(List<TopicPartition> partitions, byte[] userData) {}
 
-    /// @param shares by member id; every member has one
-    /// @param counts partitions by topic as they were shared out, which may be more than was known
-    ///     before: an assignor may make topics. When they change, the group joins anew.
+    /// The assignment of a whole group.
+    ///
+    /// @param shares the assignment of every member, by member id
+    /// @param counts the number of partitions of each assigned topic, including topics that the assignor has created.
+    ///     The group rebalances when a count changes.
     record Plan(Map<String, Share> shares, Map<String, Integer> counts) {}
 }

@@ -13,7 +13,7 @@ import moldau.client.common.Uuid;
 import moldau.wire.Errors;
 import moldau.wire.message.MetadataResponse;
 
-/// What a broker says of a cluster, in the words of programs written for Kafka.
+/// Converts a broker's metadata response to the classes of Kafka's API.
 public final class ClusterView {
     private ClusterView() {}
 
@@ -37,7 +37,7 @@ public final class ClusterView {
                 nodes.get(heard.controllerId()), ids);
     }
 
-    /// The brokers by id.
+    /// Returns the brokers by id.
     public static Map<Integer, Node> nodes(MetadataResponse heard) {
         var nodes = new TreeMap<Integer, Node>();
         for (var each : heard.brokers()) {

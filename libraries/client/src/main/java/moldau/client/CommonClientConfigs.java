@@ -125,7 +125,7 @@ public final class CommonClientConfigs {
     public CommonClientConfigs() {
     }
 
-    /// Whoever sets the first pause before connecting again, and not the longest, gets pauses that do not grow.
+    /// Turns off the growth of the reconnect backoff if the program sets only `reconnect.backoff.ms`, and no maximum.
     public static Map<String, Object> postProcessReconnectBackoffConfigs(
             AbstractConfig config, Map<String, Object> parsedValues) {
         var changes = new HashMap<String, Object>();

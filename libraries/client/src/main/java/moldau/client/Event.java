@@ -3,11 +3,11 @@ package moldau.client;
 import java.util.List;
 import moldau.wire.batch.Header;
 
-/// What is to be sent: one record for a topic.
+/// A record to send.
 ///
-/// @param partition [#ANY] leaves it to the key's hash or, without a key, to chance
+/// @param partition [#ANY] to choose by the key's hash, or at random if there is no key
 /// @param timestampMs [#NOW] for the time of sending
-/// @param key null for none
+/// @param key may be null
 /// @param value null for a tombstone
 public record Event(
         String topic, int partition, long timestampMs, byte[] key, byte[] value,

@@ -7,33 +7,35 @@ import moldau.client.engine.group.GroupBytes;
 import moldau.wire.message.ConsumerGroupDescribeResponse;
 import moldau.wire.message.DescribeGroupsResponse;
 
-/// A group as its coordinator describes it, whichever of the two protocols it keeps.
+/// A group as its coordinator describes it, with either group protocol.
 ///
-/// @param protocolType of whom the group is: `consumer`, `streams`, or what else classic members say;
-///                     empty if nobody ever joined
-/// @param state as [ListGroups][moldau.wire.message.ListGroupsResponse.Group#groupState] has it
-/// @param assignor by which partitions are given out; empty for none
-/// @param epoch of what the members want; [#UNKNOWN] in a classic group
-/// @param targetEpoch of what they wanted when the target was worked out; [#UNKNOWN] in a classic group
+/// @param protocolType `consumer`, `streams`, or whatever classic members have sent; empty if no member has ever joined
+/// @param state as in [ListGroups][moldau.wire.message.ListGroupsResponse.Group#groupState]
+/// @param assignor the name of the group's assignor; empty if it has none
+/// @param epoch the group epoch; [#UNKNOWN] in a classic group
+/// @param targetEpoch the group epoch of the target assignment; [#UNKNOWN] in a classic group
 public record GroupDescription(String group, Type type, String protocolType, String state, String assignor,
         int epoch, int targetEpoch, List<Member> members) {
-    /// In place of an epoch.
+    /// Stands for an epoch that is not known.
     public static final int UNKNOWN = -1;
 
-    /// Which protocol a group keeps. A consumer group may have members that speak the classic one. A streams group
-    /// counts as one, too, for its broker assigns.
+    /// The protocol of a group. A consumer group can have members with the classic protocol. A streams group counts as
+    /// a consumer group, because its broker computes the assignment.
     public enum Type { CLASSIC, CONSUMER }
 
-    /// Which protocol a member speaks; older brokers do not say it of the members of consumer groups.
+    /// The protocol of a member. Older brokers do not report it for the members of consumer groups.
     public enum Speaks { CLASSIC, CONSUMER, UNTOLD }
 
-    /// @param instance of a static member; empty for none
-    /// @param rack empty for none
-    /// @param epoch it has reached; [#UNKNOWN] in a classic group
-    /// @param topics it asked for by name; in a classic group none, since only its members read that
-    /// @param regex it asks for topics by; empty for none
-    /// @param assigned what it has, in the coordinator's order
-    /// @param target what it is to have; in a classic group nothing
+    /// A member of the group.
+    ///
+    /// @param instance the instance id of a static member, or else empty
+    /// @param rack empty if it has none
+    /// @param epoch its member epoch; [#UNKNOWN] in a classic group
+    /// @param topics the topics that it subscribes to by name; empty in a classic group, whose coordinator does not
+    ///     read subscriptions
+    /// @param regex the regular expression that it subscribes to, or else empty
+    /// @param assigned its partitions, in the coordinator's order
+    /// @param target its target assignment; empty in a classic group
     public record Member(String id, String instance, String rack, String clientId, String host, Speaks speaks,
             int epoch, List<String> topics, String regex, List<TopicPartition> assigned,
             List<TopicPartition> target) {}

@@ -38,7 +38,7 @@ import moldau.wire.message.ShareGroupDescribeResponse;
 import moldau.wire.message.StreamsGroupDescribeResponse;
 import moldau.wire.message.StreamsGroupHeartbeatResponse;
 
-/// Consumer groups as an administrator sees them. Every method blocks, as in [Admin].
+/// Administers groups and their offsets. Every method blocks, as in [Admin].
 public final class Groups {
     /// From the next version on topics go by id.
     private static final short BY_NAME_MAX = 9;
@@ -51,20 +51,20 @@ public final class Groups {
         this.links = links;
     }
 
-    /// What only share groups have.
+    /// Returns the operations that only share groups have.
     public ShareGroups shares() {
         return new ShareGroups(this);
     }
 
-    /// What only streams groups have.
+    /// Returns the operations that only streams groups have.
     public StreamsGroups streams() {
         return new StreamsGroups(this, links);
     }
 
-    /// All groups of all brokers, by name.
+    /// Lists the groups of all brokers, sorted by name.
     ///
-    /// @param states only these; empty for all
-    /// @param types only these; empty for all
+    /// @param states the states to include; empty for all
+    /// @param types the types to include; empty for all
     public List<ListGroupsResponse.Group> list(List<String> states, List<String> types) {
         var found = new TreeMap<String, ListGroupsResponse.Group>();
         for (Endpoint broker : links.brokers()) {
@@ -76,13 +76,13 @@ public final class Groups {
         return List.copyOf(found.values());
     }
 
-    /// A group and what it has committed.
+    /// A group with its committed offsets.
     public record Progress(ListGroupsResponse.Group group, Map<TopicPartition, Committed> committed) {}
 
-    /// The groups that one broker looks after, with what they have committed: a few requests for any number
-    /// of groups. Those that go meanwhile are left out. Share groups count as having committed their starts.
+    /// Returns the groups that one broker coordinates, with their committed offsets, or with the start offsets of share
+    /// groups. It takes a few requests for any number of groups. Groups that are deleted meanwhile are left out.
     ///
-    /// @param broker its number
+    /// @param broker the broker's id
     public List<Progress> progressAt(int broker) {
         Endpoint at = links.broker(broker);
         var listed = (ListGroupsResponse) links.await(links.ask(at, ListGroupsRequest.DEFAULT));
@@ -134,13 +134,14 @@ public final class Groups {
         return found;
     }
 
-    /// The broker that looks after a group.
+    /// Finds the broker that coordinates a group.
     public FindCoordinatorResponse.Coordinator coordinator(String group) {
         return links.coordinatorOf(group);
     }
 
-    /// State and members, of a classic group, a consumer group or a streams group. A group nobody knows is refused
-    /// with GROUP_ID_NOT_FOUND.
+    /// Describes a classic group, a consumer group or a streams group.
+    ///
+    /// @throws Refused with `GROUP_ID_NOT_FOUND` if the group does not exist
     public GroupDescription describe(String group) {
         try {
             return describe(group, false).group();
@@ -155,10 +156,13 @@ public final class Groups {
         }
     }
 
-    /// @param operations what the caller may do with the group, a bit for each; the least `int` if nobody asked
+    /// A group's description, with the caller's permissions.
+    ///
+    /// @param operations one bit for each permitted operation; `Integer.MIN_VALUE` if they were not requested
     public record Described(GroupDescription group, int operations) {}
 
-    /// Of a group of consumers only: a consumer group is asked for first, as Apache Kafka's clients do.
+    /// Describes a group of consumers. It asks for a consumer group first and then for a classic group, as Apache
+    /// Kafka's clients do.
     public Described describe(String group, boolean withOperations) {
         try {
             return describeConsumer(group, withOperations);
@@ -170,22 +174,24 @@ public final class Groups {
         return describeClassic(group, withOperations);
     }
 
-    /// A group of the classic protocol, whatever its members are.
+    /// Describes a classic group, whatever its protocol type.
     public Described describeClassic(String group, boolean withOperations) {
         var found = classic(group, withOperations);
         return new Described(GroupDescription.of(found), found.authorizedOperations());
     }
 
-    /// A member of a classic group, with what it said when it joined and what the leader gave it.
+    /// A member of a classic group, with its subscription and its assignment.
     public record Participant(String clientId, String host, Assignor.Member said, Assignor.Share given) {}
 
-    /// The members of a classic group as their leader knows them; none while the group is not stable, since
-    /// nothing is settled then. What the user data means is the assignor's.
+    /// The members of a classic group. There are none unless the group is stable. Their user data has the assignor's
+    /// format.
     ///
-    /// @param assignor that all of them use; empty if there are none
+    /// @param assignor the name of the group's assignor; empty if there are no members
     public record Participants(String state, String assignor, List<Participant> all) {}
 
-    /// @throws moldau.base.fault.Malformed if the members are no consumers
+    /// Returns the subscriptions and assignments of a classic group's members.
+    ///
+    /// @throws moldau.base.fault.Malformed if the members are not consumers
     public Participants participants(String group) {
         var result = classic(group, false);
         var all = new ArrayList<Participant>();
@@ -198,7 +204,7 @@ public final class Groups {
         return new Participants(result.groupState(), result.protocolData(), List.copyOf(all));
     }
 
-    /// A group of the classic protocol as its coordinator describes it, with the bytes that its members have sent.
+    /// Describes a classic group, with the raw metadata of its members.
     public DescribeGroupsResponse.Group classic(String group, boolean withOperations) {
         var request = new DescribeGroupsRequest(List.of(group), withOperations);
         var answer = ask(group, request, Short.MAX_VALUE, DescribeGroupsResponse.class);
@@ -223,23 +229,23 @@ public final class Groups {
         throw new Refused(Errors.UNKNOWN_SERVER_ERROR, "group " + group, "the response does not mention it");
     }
 
-    /// What a group has committed for a partition.
+    /// The committed offset of a partition.
     public record Committed(long offset, int leaderEpoch, String metadata) {}
 
     public Map<TopicPartition, Committed> committed(String group) {
         return committed(group, false, null);
     }
 
-    /// As above, and waits for transactions that are just committing offsets. A broker does not mention a partition
-    /// whose first offset is being committed unless it is asked for that partition: see
+    /// Returns a group's committed offsets, and waits for transactions that are committing offsets. It does not wait
+    /// for a partition's very first commit, because brokers report that only for named partitions. For that, use
     /// [#committedStable(String, Collection)].
     public Map<TopicPartition, Committed> committedStable(String group) {
         return committedStable(group, null);
     }
 
-    /// What the group has committed of these partitions, once no transaction is committing offsets of them.
+    /// Returns the committed offsets of these partitions, and waits for transactions that are committing them.
     ///
-    /// @param partitions null for all that have a committed offset
+    /// @param partitions null for all partitions that have a committed offset
     public Map<TopicPartition, Committed> committedStable(String group, Collection<TopicPartition> partitions) {
         long deadlineMs = links.nowMs() + links.timeoutMs();
         while (true) {
@@ -278,7 +284,7 @@ public final class Groups {
         return offsets(result);
     }
 
-    /// Commits on behalf of a group without members: a reset.
+    /// Resets the offsets of a group that has no members.
     public void commit(String group, Map<TopicPartition, Long> offsets) {
         var topics = new ArrayList<OffsetCommitRequest.Topic>();
         offsets.forEach((partition, offset) -> topics.add(OffsetCommitRequest.Topic.DEFAULT
@@ -295,9 +301,9 @@ public final class Groups {
         }
     }
 
-    /// As above, with a text beside each offset.
+    /// Resets the offsets of a group that has no members, with their metadata.
     ///
-    /// @return of each partition, [Errors#NONE] or why it was not done
+    /// @return the error code of each partition, which is [Errors#NONE] on success
     public SortedMap<TopicPartition, Short> commitOffsets(
             String group, Map<TopicPartition, OffsetAndMetadata> offsets) {
         var topics = new ArrayList<OffsetCommitRequest.Topic>();
@@ -318,9 +324,9 @@ public final class Groups {
         return done;
     }
 
-    /// Forgets what a group has committed.
+    /// Deletes committed offsets.
     ///
-    /// @return of each partition, [Errors#NONE] or why it was not done
+    /// @return the error code of each partition, which is [Errors#NONE] on success
     public SortedMap<TopicPartition, Short> deleteOffsets(String group, Collection<TopicPartition> partitions) {
         var topics = new ArrayList<OffsetDeleteRequest.Topic>();
         for (TopicPartition each : partitions) {
@@ -339,8 +345,8 @@ public final class Groups {
         return done;
     }
 
-    /// Takes members out of a classic group or a streams group that will not come back, so that nobody waits for
-    /// them. Those that it does not know are passed over.
+    /// Removes members from a classic group or a streams group, so that the group does not wait for their sessions to
+    /// expire. Unknown members are ignored.
     public void remove(String group, Collection<String> memberIds) {
         var rows = new ArrayList<LeaveGroupRequest.Member>();
         for (String each : memberIds) {
@@ -355,9 +361,9 @@ public final class Groups {
         }
     }
 
-    /// Takes members out by their ids or, if they are static, their instances.
+    /// Removes members by their member ids, or by the instance ids of static members.
     ///
-    /// @return what became of each
+    /// @return the result for each member
     public List<LeaveGroupResponse.Member> leave(String group, List<LeaveGroupRequest.Member> members) {
         var request = LeaveGroupRequest.DEFAULT.withGroupId(group).withMembers(members);
         var answer = ask(group, request, Short.MAX_VALUE, LeaveGroupResponse.class);

@@ -2,7 +2,7 @@ package moldau.client;
 
 import java.util.Locale;
 
-/// The values of `metadata.recovery.strategy`: what a client does when no broker that it knows answers.
+/// The values of `metadata.recovery.strategy`, which says what a client does when no known broker responds.
 public enum MetadataRecoveryStrategy {
     NONE, REBOOTSTRAP;
 

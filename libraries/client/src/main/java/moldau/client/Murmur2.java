@@ -1,7 +1,7 @@
 package moldau.client;
 
-/// The hash by which keys are spread over partitions. Every Kafka client must agree on it, or equal
-/// keys would part ways. MurmurHash2 by Austin Appleby, 32 bits, seed 0x9747b28c.
+/// The hash that maps keys to partitions. All Kafka clients must use the same one, or equal keys would go to different
+/// partitions. It is Austin Appleby's MurmurHash2, with 32 bits and the seed 0x9747b28c.
 public final class Murmur2 {
     private static final int SEED = 0x9747b28c;
     private static final int M = 0x5bd1e995;
@@ -9,12 +9,12 @@ public final class Murmur2 {
 
     private Murmur2() {}
 
-    /// @return the partition of `key`, of `count`
+    /// Returns the partition of `key` in a topic with `count` partitions.
     public static int partition(byte[] key, int count) {
         return (hash(key) & Integer.MAX_VALUE) % count;
     }
 
-    /// @return all 32 bits, the sign among them
+    /// Returns the whole hash, which may be negative.
     public static int hash(byte[] bytes) {
         int h = SEED ^ bytes.length;
         int whole = bytes.length & ~3;

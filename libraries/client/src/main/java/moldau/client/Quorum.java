@@ -10,7 +10,7 @@ import moldau.wire.message.DescribeQuorumResponse;
 import moldau.wire.message.RemoveRaftVoterRequest;
 import moldau.wire.message.RemoveRaftVoterResponse;
 
-/// The controllers that vote on metadata (KIP-595, KIP-853). Every method blocks, as in [Admin].
+/// Administers the controller quorum (KIP-595, KIP-853). Every method blocks, as in [Admin].
 public final class Quorum {
     private static final String METADATA = "__cluster_metadata";
 
@@ -20,11 +20,11 @@ public final class Quorum {
         this.links = links;
     }
 
-    /// Who leads, votes and reads along, and how far each is.
+    /// The leader, voters and observers of the quorum, with their offsets.
     ///
-    /// @param nodes where each listens; empty from a cluster that does not say so
+    /// @param nodes their listeners; empty if the cluster does not report them
     public record Status(DescribeQuorumResponse.Partition partition, List<DescribeQuorumResponse.Node> nodes) {
-        /// Records the slowest voter lacks.
+        /// Returns the lag of the slowest voter, in records.
         public long lagMax() {
             long end = leader() == null ? partition.highWatermark() : leader().logEndOffset();
             long lag = 0;
@@ -32,7 +32,7 @@ public final class Quorum {
             return lag;
         }
 
-        /// How long ago the slowest voter had all that the leader has, -1 if that is unknown.
+        /// Returns how long ago the slowest voter was caught up, or -1 if that is unknown.
         public long lagMsMax() {
             if (leader() == null) return -1;
             long oldest = Long.MAX_VALUE;
@@ -40,7 +40,7 @@ public final class Quorum {
             return oldest < 0 ? -1 : Math.max(0, leader().lastCaughtUpTimestamp() - oldest);
         }
 
-        /// @return null if it is no voter
+        /// Returns the leader's state, or null if the leader is not a voter.
         public DescribeQuorumResponse.ReplicaState leader() {
             for (var each : partition.currentVoters()) if (each.replicaId() == partition.leaderId()) return each;
             return null;
@@ -57,12 +57,14 @@ public final class Quorum {
         return new Status(partition, answer.nodes());
     }
 
-    /// Makes a controller that runs and reads along a voter.
+    /// Makes a controller a voter. It must be running as an observer.
     public void add(int node, Uuid directory, List<AddRaftVoterRequest.Listener> listeners) {
         add(null, node, directory, listeners);
     }
 
-    /// @param cluster the id that the cluster has to have; null for any
+    /// Changes the voters, but only in the expected cluster.
+    ///
+    /// @param cluster the expected cluster id, or null to accept any
     public void add(String cluster, int node, Uuid directory, List<AddRaftVoterRequest.Listener> listeners) {
         var request = AddRaftVoterRequest.DEFAULT.withClusterId(cluster).withTimeoutMs((int) links.timeoutMs())
                 .withVoterId(node).withVoterDirectoryId(directory).withListeners(listeners);
@@ -74,7 +76,9 @@ public final class Quorum {
         remove(null, node, directory);
     }
 
-    /// @param cluster the id that the cluster has to have; null for any
+    /// Changes the voters, but only in the expected cluster.
+    ///
+    /// @param cluster the expected cluster id, or null to accept any
     public void remove(String cluster, int node, Uuid directory) {
         var request = new RemoveRaftVoterRequest(cluster, node, directory);
         var answer = links.askAny(request, RemoveRaftVoterResponse.class);

@@ -2,17 +2,17 @@ package moldau.client;
 
 import java.util.Collection;
 
-/// Hears, on the thread that polls, which partitions a member of a group is given and loses.
+/// Is notified when a group member gains or loses partitions. It is called on the thread that polls.
 public interface RebalanceListener {
     RebalanceListener NONE = new RebalanceListener() {};
 
-    /// About to be given up: the last chance to commit.
+    /// Is called before partitions are released. This is the last chance to commit their offsets.
     default void revoked(Collection<TopicPartition> partitions) {}
 
-    /// These are read now.
+    /// Is called when partitions have been added.
     default void assigned(Collection<TopicPartition> partitions) {}
 
-    /// Gone without having been given up: others may read them already.
+    /// Is called when partitions were taken away without a revocation. Other members may already be reading them.
     default void lost(Collection<TopicPartition> partitions) {
         revoked(partitions);
     }

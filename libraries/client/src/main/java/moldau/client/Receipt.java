@@ -1,12 +1,16 @@
 package moldau.client;
 
-/// Hears what became of one record that was sent, on the producer's loop, where it must not block. For
-/// programs that send many records and need no future for each.
+/// Receives the result of a send, for programs that do not need a future for each record. It is called on the
+/// producer's event loop, so it must not block.
 public interface Receipt {
-    /// @param offset -1 where the broker does not tell: acks 0, or a repetition of what it has
-    /// @param timestampMs the record's, or the broker's if the topic has append times
+    /// Is called when the record has been written.
+    ///
+    /// @param offset -1 if the broker does not report it, as with `acks=0` or for a duplicate
+    /// @param timestampMs the record's timestamp, or the broker's time if the topic uses `LogAppendTime`
     void written(TopicPartition partition, long offset, long timestampMs);
 
-    /// @param why [Refused] or [Unreachable]
+    /// Is called when the record has failed.
+    ///
+    /// @param why a [Refused] or an [Unreachable]
     void refused(RuntimeException why);
 }

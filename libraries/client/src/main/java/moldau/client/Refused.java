@@ -2,7 +2,7 @@ package moldau.client;
 
 import moldau.wire.Errors;
 
-/// The cluster said no. Carries Kafka's error code and, where there is one, the broker's own words.
+/// The cluster rejected a request. The exception has Kafka's error code, and the broker's message if there is one.
 public final class Refused extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -11,8 +11,10 @@ public final class Refused extends RuntimeException {
     private final boolean isByTls;
     private final int throttleTimeMs;
 
-    /// @param subject what it is about, such as a topic; empty for none
-    /// @param words of the broker; null for none
+    /// Creates an exception for an error code.
+    ///
+    /// @param subject what the error concerns, such as a topic; may be empty
+    /// @param words the broker's message, or null
     public Refused(short code, String subject, String words) {
         this(code, subject, words, false, 0);
     }
@@ -26,23 +28,23 @@ public final class Refused extends RuntimeException {
         this.throttleTimeMs = throttleTimeMs;
     }
 
-    /// The two ends could not agree on whom they speak to, or how: trying again is in vain. Kafka's
-    /// protocol has no code for it.
+    /// Creates an exception for a failed TLS handshake. Retrying does not help, and Kafka's protocol has no error code
+    /// for it.
     public static Refused unsafe(String subject, String words) {
         return new Refused(Errors.SASL_AUTHENTICATION_FAILED, subject, words, true, 0);
     }
 
-    /// Whether it failed before anything was asked, at the handshake of TLS.
+    /// Returns whether the TLS handshake failed, before any request was sent.
     public boolean isByTls() {
         return isByTls;
     }
 
-    /// The broker's own words, or what the code means; the message without its subject.
+    /// Returns the message without its subject: the broker's own, or else the meaning of the error code.
     public String words() {
         return words;
     }
 
-    /// How long to wait before asking again, if it is a quota that refused; else 0.
+    /// Returns how long to wait before retrying if a quota was exceeded, and otherwise 0.
     public int throttleTimeMs() {
         return throttleTimeMs;
     }
@@ -51,7 +53,7 @@ public final class Refused extends RuntimeException {
         return code;
     }
 
-    /// Such as `UNKNOWN_TOPIC_OR_PARTITION`.
+    /// Returns the name of the error code, such as `UNKNOWN_TOPIC_OR_PARTITION`.
     public String codeName() {
         return isByTls ? "TLS_HANDSHAKE_FAILED" : Errors.name(code);
     }
@@ -61,9 +63,9 @@ public final class Refused extends RuntimeException {
         if (code != Errors.NONE) throw new Refused(code, subject, words);
     }
 
-    /// As above, where a quota may refuse.
+    /// Throws if `code` is an error, for a request that a quota can reject.
     ///
-    /// @param throttleTimeMs of the answer
+    /// @param throttleTimeMs the throttle time of the response
     public static void check(short code, String subject, String words, int throttleTimeMs) {
         if (code == Errors.THROTTLING_QUOTA_EXCEEDED) throw new Refused(code, subject, words, false, throttleTimeMs);
         check(code, subject, words);

@@ -20,7 +20,7 @@ import moldau.wire.message.ElectLeadersResponse;
 import moldau.wire.message.ListPartitionReassignmentsRequest;
 import moldau.wire.message.ListPartitionReassignmentsResponse;
 
-/// Which brokers hold and lead partitions. Every method blocks, as in [Admin].
+/// Elects leaders and reassigns replicas. Every method blocks, as in [Admin].
 public final class Replicas {
     private final Links links;
 
@@ -28,19 +28,19 @@ public final class Replicas {
         this.links = links;
     }
 
-    /// What became of one partition's election or move.
+    /// The result of one partition's election or reassignment.
     ///
-    /// @param error [Errors#NONE] if it was done
-    /// @param words of the controller, or what the code means
+    /// @param error [Errors#NONE] on success
+    /// @param words the controller's message, or else the meaning of the error code
     public record Outcome(short error, String words) {
         static Outcome of(short error, String message) {
             return new Outcome(error, message == null || message.isEmpty() ? Errors.message(error) : message);
         }
     }
 
-    /// Has leaders elected: the preferred ones, or anybody who is there.
+    /// Elects the preferred leaders, or in an unclean election any replica that is running.
     ///
-    /// @param partitions null for all
+    /// @param partitions null for all partitions
     public SortedMap<TopicPartition, Outcome> elect(Collection<TopicPartition> partitions, boolean unclean) {
         List<ElectLeadersRequest.TopicPartitions> topics = null;
         if (partitions != null) {
@@ -66,16 +66,17 @@ public final class Replicas {
         return found;
     }
 
-    /// Moves partitions to other brokers; they go on meanwhile.
+    /// Reassigns partitions to other brokers. The partitions stay available meanwhile.
     ///
-    /// @param wanted brokers of each, the preferred leader first; an empty list calls a move off
+    /// @param wanted the brokers of each partition, with the preferred leader first; an empty list cancels a
+    ///     reassignment
     public SortedMap<TopicPartition, Outcome> move(Map<TopicPartition, List<Integer>> wanted) {
         return move(wanted, true);
     }
 
-    /// As above.
+    /// Reassigns partitions to other brokers.
     ///
-    /// @param mayResize whether a partition may get another number of replicas
+    /// @param mayResize whether the replication factor may change
     public SortedMap<TopicPartition, Outcome> move(
             Map<TopicPartition, List<Integer>> wanted, boolean mayResize) {
         var byTopic = new TreeMap<String, List<AlterPartitionReassignmentsRequest.Partition>>();
@@ -99,7 +100,7 @@ public final class Replicas {
         return found;
     }
 
-    /// Moves that are under way.
+    /// Returns the reassignments that are in progress.
     public SortedMap<TopicPartition, ListPartitionReassignmentsResponse.Partition> moving() {
         var request = ListPartitionReassignmentsRequest.DEFAULT
                 .withTimeoutMs((int) links.timeoutMs()).withTopics(null);
@@ -112,9 +113,9 @@ public final class Replicas {
         return found;
     }
 
-    /// Moves replicas between the directories of one broker; answers when that has begun.
+    /// Moves replicas between the log directories of one broker, and returns when the moves have begun.
     ///
-    /// @param wanted directory of each
+    /// @param wanted the target directory of each replica
     public SortedMap<TopicPartition, Outcome> moveInside(int broker, Map<TopicPartition, String> wanted) {
         var byDirectory = new TreeMap<String, TreeMap<String, List<Integer>>>();
         wanted.forEach((each, directory) -> byDirectory.computeIfAbsent(directory, _ -> new TreeMap<>())
@@ -137,7 +138,7 @@ public final class Replicas {
         return found;
     }
 
-    /// What one broker has in its directories.
+    /// Describes the log directories of one broker.
     public List<DescribeLogDirsResponse.LogDir> logDirs(int broker) {
         Endpoint at = links.broker(broker);
         var answer = (DescribeLogDirsResponse) links.await(

@@ -3,17 +3,18 @@ package moldau.client;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Records;
 
-/// What records become as they are read. Made where the bytes lie, so that a program that wants text or
-/// numbers has no array made for each of them first.
+/// Converts records directly from the fetched bytes, so that no array has to be allocated for each key and value.
 ///
-/// What it throws stops the reading in front of that record: each [Consumer#poll] throws it again, until the
-/// program seeks to another place.
+/// If it throws, the consumer stops before that record. Each [Consumer#poll] throws the same exception until the
+/// program seeks.
 public interface Shape<R> {
-    /// Records that own their bytes.
+    /// Copies each record into a [Received].
     Shape<Received> RECEIVED = (partition, batch, at) -> new Received(partition.topic(), partition.partition(),
             at.offset(), at.timestamp(), batch.isAppendTime(), at.keyBytes(), at.valueBytes(), at.headers(),
             batch.leaderEpoch());
 
-    /// @param at the record, borrowed until this returns
+    /// Converts one record.
+    ///
+    /// @param at the record, which is valid only during this call
     R of(TopicPartition partition, Batch batch, Records at);
 }

@@ -22,17 +22,16 @@ import moldau.wire.message.Response;
 import moldau.wire.message.ShareGroupDescribeRequest;
 import moldau.wire.message.ShareGroupDescribeResponse;
 
-/// Share groups (KIP-932) as an administrator sees them. Every method blocks, as in [Admin]. They are listed and
-/// deleted as all [Groups] are.
+/// Administers share groups (KIP-932). Every method blocks, as in [Admin]. Use [Groups] to list and delete them.
 public final class ShareGroups {
     private final Groups groups;
 
-    /// How far a group is with a partition. Each is -1 where it is not known.
+    /// A group's progress in one partition. A value that is unknown is -1.
     ///
-    /// @param start all records before it are finished
-    /// @param lag how many records are not
-    /// @param redeliveries how many of those were delivered before, and then released or not acknowledged in time.
-    ///     Apache Kafka does not report them, so the count is 0 there
+    /// @param start the offset before which all records are finished
+    /// @param lag the number of unfinished records
+    /// @param redeliveries how many of those were released or timed out before. Apache Kafka does not report them, so
+    ///     the count is 0 there.
     public record Standing(long start, int leaderEpoch, long lag, long redeliveries) {
         public Standing(long start, int leaderEpoch, long lag) {
             this(start, leaderEpoch, lag, 0);
@@ -43,7 +42,9 @@ public final class ShareGroups {
         this.groups = groups;
     }
 
-    /// State and members. A group that is none of this kind is refused with GROUP_ID_NOT_FOUND.
+    /// Describes a share group.
+    ///
+    /// @throws Refused with `GROUP_ID_NOT_FOUND` if there is no share group of that name
     public ShareGroupDescribeResponse.Group describe(String group, boolean withOperations) {
         var answer = ask(group, new ShareGroupDescribeRequest(List.of(group), withOperations),
                 ShareGroupDescribeResponse.class);
@@ -52,9 +53,9 @@ public final class ShareGroups {
         return found;
     }
 
-    /// As [#describe], where a group may be of any kind and a cluster may have no share groups.
+    /// Describes a group that may be of another type, in a cluster that may not support share groups.
     ///
-    /// @return null if it is no share group
+    /// @return null if it is not a share group
     public ShareGroupDescribeResponse.Group find(String group) {
         try {
             return describe(group, false);
@@ -65,7 +66,7 @@ public final class ShareGroups {
         }
     }
 
-    /// The partitions that a member fetches from.
+    /// Returns the partitions that a member fetches from.
     public static SortedSet<TopicPartition> assigned(ShareGroupDescribeResponse.Member member) {
         var all = new TreeSet<TopicPartition>();
         for (var topic : member.assignment().topicPartitions()) {
@@ -74,8 +75,9 @@ public final class ShareGroups {
         return all;
     }
 
-    /// @param wanted null for all that the group has begun with
-    /// @return without those that may not be seen or do not exist
+    /// Returns a group's progress. Partitions that do not exist, or that the caller may not describe, are left out.
+    ///
+    /// @param wanted null for all partitions in which the group has a start offset
     public SortedMap<TopicPartition, Standing> offsets(String group, Collection<TopicPartition> wanted) {
         var request = new DescribeShareGroupOffsetsRequest(List.of(new DescribeShareGroupOffsetsRequest.Group(group,
                 wanted == null ? null : byTopic(wanted, TopicPartition::partition,
@@ -96,7 +98,7 @@ public final class ShareGroups {
         return all;
     }
 
-    /// Where a group starts in the partitions with which it has begun, in the terms of other groups.
+    /// Returns a group's start offsets in the form of committed offsets.
     public SortedMap<TopicPartition, Groups.Committed> starts(String group) {
         var starts = new TreeMap<TopicPartition, Groups.Committed>();
         offsets(group, null).forEach((each, it) -> {
@@ -105,9 +107,9 @@ public final class ShareGroups {
         return starts;
     }
 
-    /// Puts a group without members to other offsets; what it knew of single records there is forgotten.
+    /// Resets the start offsets of a group that has no members. The state of single records is discarded.
     ///
-    /// @return why it was not done, for those of which that is so
+    /// @return the error of each partition that failed
     public SortedMap<TopicPartition, Refused> alterOffsets(String group, Map<TopicPartition, Long> starts) {
         var request = new AlterShareGroupOffsetsRequest(group, byTopic(starts.keySet(),
                 each -> new AlterShareGroupOffsetsRequest.Partition(each.partition(), starts.get(each)),
@@ -125,9 +127,9 @@ public final class ShareGroups {
         return refusals;
     }
 
-    /// Has a group without members forget these topics.
+    /// Deletes the offsets of these topics from a group that has no members.
     ///
-    /// @return why it was not done, for those of which that is so
+    /// @return the error of each topic that failed
     public SortedMap<String, Refused> deleteOffsets(String group, Collection<String> topics) {
         var request = new DeleteShareGroupOffsetsRequest(
                 group, topics.stream().map(DeleteShareGroupOffsetsRequest.Topic::new).toList());

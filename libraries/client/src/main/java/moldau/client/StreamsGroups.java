@@ -13,8 +13,7 @@ import moldau.wire.message.StreamsGroupDescribeResponse.Subtopology;
 import moldau.wire.message.StreamsGroupHeartbeatRequest;
 import moldau.wire.message.StreamsGroupHeartbeatResponse;
 
-/// Streams groups (KIP-1071) as an administrator sees them. Their offsets are those of any group: see [Groups]. Every
-/// method blocks.
+/// Administers streams groups (KIP-1071). Every method blocks, as in [Admin]. Use [Groups] for their offsets.
 public final class StreamsGroups {
     private static final int LEAVES = -1;
 
@@ -26,14 +25,14 @@ public final class StreamsGroups {
         this.links = links;
     }
 
-    /// A streams group, and how many partitions the topics have that it reads.
+    /// A streams group, with the number of partitions of each of its input topics.
     public record Running(StreamsGroupDescribeResponse.Group group, Map<String, Integer> partitions) {
-        /// None if the broker does not tell them.
+        /// Returns the subtopologies, or none if the broker does not report them.
         public List<Subtopology> subtopologies() {
             return StreamsGroups.subtopologies(group);
         }
 
-        /// What one task reads.
+        /// Returns the input partitions of one task.
         public SortedSet<TopicPartition> inputs(String subtopology, int partition) {
             var inputs = new TreeSet<TopicPartition>();
             for (Subtopology each : subtopologies()) {
@@ -45,7 +44,7 @@ public final class StreamsGroups {
             return inputs;
         }
 
-        /// What the active tasks of an assignment read.
+        /// Returns the input partitions of the active tasks in an assignment.
         public List<TopicPartition> inputs(StreamsGroupDescribeResponse.Assignment assignment) {
             var inputs = new TreeSet<TopicPartition>();
             for (var row : assignment.activeTasks()) {
@@ -55,7 +54,9 @@ public final class StreamsGroups {
         }
     }
 
-    /// @throws Refused with GROUP_ID_NOT_FOUND if there is none of that name, or it is of another kind
+    /// Describes a streams group.
+    ///
+    /// @throws Refused with `GROUP_ID_NOT_FOUND` if there is no streams group of that name
     public Running describe(String group) {
         var request = StreamsGroupDescribeRequest.DEFAULT.withGroupIds(List.of(group));
         var answer = groups.ask(group, request, Short.MAX_VALUE, StreamsGroupDescribeResponse.class);

@@ -2,7 +2,7 @@ package moldau.client;
 
 import java.io.Serializable;
 
-/// A partition of a topic, named.
+/// A topic's name and a partition number.
 public record TopicPartition(String topic, int partition) implements Comparable<TopicPartition>, Serializable {
     /// That of Apache's class, so that each reads what the other has put into a checkpoint.
     private static final long serialVersionUID = -613627415771699627L;

@@ -18,7 +18,7 @@ public final class TopicTrash {
         this.admin = admin;
     }
 
-    /// Those that the caller may describe, the oldest deletion first.
+    /// Lists the deleted topics that the caller may describe, with the oldest deletion first.
     public List<DescribeClusterResponse.DeletedTopic> list() {
         var request = DescribeClusterRequest.DEFAULT.withIncludeDeletedTopics(true);
         var answer = admin.links().askAny(request, DescribeClusterResponse.class);
@@ -43,9 +43,9 @@ public final class TopicTrash {
         }
     }
 
-    /// Deletes a topic for good, whether it is in use or already deleted.
+    /// Deletes a topic permanently, whether it is in use or already deleted.
     ///
-    /// @param name for messages
+    /// @param name is used only in error messages
     public void purge(String name, Uuid id) {
         var request = DeleteTopicsRequest.DEFAULT.withTopics(List.of(new DeleteTopicsRequest.Topic(null, id)))
                 .withPurge(true).withTimeoutMs((int) admin.links().timeoutMs());

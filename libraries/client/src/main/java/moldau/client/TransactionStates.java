@@ -23,9 +23,9 @@ import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.WriteTxnMarkersRequest;
 import moldau.wire.message.WriteTxnMarkersResponse;
 
-/// Transactions as an administrator sees them (KIP-664). Every method blocks, as in [Admin].
+/// Lists, describes and aborts transactions (KIP-664). Every method blocks, as in [Admin].
 public final class TransactionStates {
-    /// The partition's leader, for [#producers].
+    /// Stands for the partition's leader in [#producers].
     public static final int LEADER = -1;
     private static final byte TRANSACTION = 1;
     /// Until the next producer of the id says another.
@@ -40,9 +40,9 @@ public final class TransactionStates {
     /// A transactional id, and the broker that coordinates it.
     public record Listed(int coordinator, ListTransactionsResponse.Transaction transaction) {}
 
-    /// Transactional ids of all brokers, by broker and name.
+    /// Lists the transactional ids of all brokers, sorted by broker and name.
     ///
-    /// @param request says which
+    /// @param request holds the filters
     public List<Listed> list(ListTransactionsRequest request) {
         var found = new TreeMap<Integer, TreeMap<String, Listed>>();
         for (MetadataResponse.Broker broker : links.metadata(List.of(), false).brokers()) {
@@ -58,17 +58,17 @@ public final class TransactionStates {
         return found.values().stream().flatMap(each -> each.values().stream()).toList();
     }
 
-    /// What became of a transactional id, and the broker that coordinates it.
+    /// The state of a transactional id, and the broker that coordinates it.
     public record Described(int coordinator, DescribeTransactionsResponse.Transaction transaction) {
-        /// Whether the partition takes part in what is open.
+        /// Returns whether the partition is part of the open transaction.
         public boolean has(TopicPartition partition) {
             return transaction.topics().stream().anyMatch(each -> each.topic().equals(partition.topic())
                     && each.partitions().contains(partition.partition()));
         }
     }
 
-    /// What coordinators know of the transactions of these producers, by producer id. Of one that is missing
-    /// here nobody will end what it has open (KIP-664).
+    /// Returns what the coordinators know about these producers, by producer id. If a producer is missing from the
+    /// result, its open transactions are hanging: no coordinator will end them (KIP-664).
     public Map<Long, Described> known(Collection<Long> producerIds) {
         Map<Long, Described> known = new TreeMap<>();
         if (producerIds.isEmpty()) return known;
@@ -82,7 +82,9 @@ public final class TransactionStates {
         return known;
     }
 
-    /// @throws Refused with TRANSACTIONAL_ID_NOT_FOUND if nobody knows it
+    /// Describes a transactional id.
+    ///
+    /// @throws Refused with `TRANSACTIONAL_ID_NOT_FOUND` if it does not exist
     public Described describe(String transactionalId) {
         var request = DescribeTransactionsRequest.DEFAULT.withTransactionalIds(List.of(transactionalId));
         var coordinator = new FindCoordinatorResponse.Coordinator[1];
@@ -95,9 +97,9 @@ public final class TransactionStates {
         return new Described(coordinator[0].nodeId(), answer);
     }
 
-    /// Producers that a partition remembers, by rising id.
+    /// Returns the producers that a partition remembers, sorted by id.
     ///
-    /// @param broker whose copy is asked; [#LEADER] for the one that counts
+    /// @param broker the broker whose replica is described, or [#LEADER]
     public List<DescribeProducersResponse.Producer> producers(TopicPartition partition, int broker) {
         var request = new DescribeProducersRequest(List.of(new DescribeProducersRequest.Topic(
                 partition.topic(), List.of(partition.partition()))));
@@ -110,8 +112,8 @@ public final class TransactionStates {
         return answer.activeProducers();
     }
 
-    /// Writes the end of a transaction into one partition, whatever its coordinator knows: for one that hangs
-    /// because nobody else will.
+    /// Writes an abort marker into one partition, without involving the coordinator. Use it only for a hanging
+    /// transaction.
     public void abort(TopicPartition partition, long producerId, short epoch, int coordinatorEpoch) {
         var marker = WriteTxnMarkersRequest.Marker.DEFAULT
                 .withProducerId(producerId).withProducerEpoch(epoch).withCoordinatorEpoch(coordinatorEpoch)
@@ -125,9 +127,9 @@ public final class TransactionStates {
         Refused.check(answer.errorCode(), partition.toString(), null);
     }
 
-    /// Aborts what is open under a transactional id, and fences the producer that has it.
+    /// Aborts the open transaction of a transactional id, and fences its producer.
     ///
-    /// @return with which id and epoch the next producer would go on
+    /// @return the id's new producer id and epoch
     public InitProducerIdResponse terminate(String transactionalId) {
         var request = InitProducerIdRequest.DEFAULT.withTransactionalId(transactionalId)
                 .withTransactionTimeoutMs(NEXT_TIMEOUT_MS);

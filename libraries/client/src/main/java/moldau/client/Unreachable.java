@@ -1,7 +1,7 @@
 package moldau.client;
 
-/// No broker could be reached, or none answered in time. The message names the addresses tried. Also what a
-/// thread is told that was interrupted while it waited; its interrupt status is set again.
+/// No broker could be reached, or none responded in time. The message names the addresses that were tried. It is also
+/// thrown to a thread that is interrupted while it waits, and that thread's interrupt status is set again.
 public final class Unreachable extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -16,7 +16,7 @@ public final class Unreachable extends RuntimeException {
         this.isInterruption = isInterruption;
     }
 
-    /// Sets the interrupt status of this thread.
+    /// Creates the exception for an interrupted wait, and sets this thread's interrupt status.
     public static Unreachable interrupted() {
         Thread.currentThread().interrupt();
         return new Unreachable("interrupted", true);

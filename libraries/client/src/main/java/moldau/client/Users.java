@@ -14,8 +14,8 @@ import moldau.wire.message.AlterUserScramCredentialsResponse;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 
-/// Who may log in by SCRAM (KIP-554). Passwords do not leave this process, only what is made from them.
-/// Every method blocks, as in [Admin].
+/// Administers SCRAM users (KIP-554). Only salted hashes are sent, and passwords never leave this process. Every method
+/// blocks, as in [Admin].
 public final class Users {
     private static final int SALT_BYTES = 26;
 
@@ -25,9 +25,9 @@ public final class Users {
         this.links = links;
     }
 
-    /// Gives a user a password, or another one.
+    /// Sets or replaces a user's password.
     ///
-    /// @param iterations how much work a log-in is: from [ScramMechanism#ITERATIONS_MIN] on
+    /// @param iterations the hash iterations, at least [ScramMechanism#ITERATIONS_MIN]
     public void set(String user, ScramMechanism mechanism, int iterations, Secret password) {
         byte[] salt = new byte[SALT_BYTES];
         new SecureRandom().nextBytes(salt);
@@ -36,22 +36,24 @@ public final class Users {
         alter(AlterUserScramCredentialsRequest.DEFAULT.withUpsertions(List.of(upsertion)));
     }
 
+    /// Removes a user's credential for one mechanism.
+    ///
     /// @throws Refused if the user has no such credential
     public void remove(String user, ScramMechanism mechanism) {
         alter(AlterUserScramCredentialsRequest.DEFAULT.withDeletions(List.of(
                 new AlterUserScramCredentialsRequest.Deletion(user, mechanism.code()))));
     }
 
-    /// As the request says, which has no password in it.
+    /// Sends a prepared request, which holds salted hashes instead of passwords.
     public void alter(AlterUserScramCredentialsRequest request) {
         for (var each : links.askAny(request, AlterUserScramCredentialsResponse.class).results()) {
             Refused.check(each.errorCode(), "user " + each.user(), each.errorMessage());
         }
     }
 
-    /// By which mechanisms users can log in, with their iterations.
+    /// Returns the mechanisms of each user, with their iterations. Users without credentials are left out.
     ///
-    /// @param users empty for all; those who cannot are left out
+    /// @param users empty for all users
     public Map<String, Map<ScramMechanism, Integer>> describe(List<String> users) {
         var asked = new ArrayList<DescribeUserScramCredentialsRequest.User>();
         for (String each : users) asked.add(new DescribeUserScramCredentialsRequest.User(each));

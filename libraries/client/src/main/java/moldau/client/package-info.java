@@ -1,8 +1,9 @@
-/// The plain face of the client: producer, consumer and admin on bytes. The machinery is in `engine`.
+/// A producer, a consumer and an admin client for raw bytes. The subpackages have Kafka's API, and `engine` has the
+/// implementation.
 ///
-/// Read [moldau.client.Producer], [moldau.client.Consumer] and [moldau.client.Admin].
-/// Each client has one loop of its own for its connections ([moldau.client.net.Links]).
+/// Start with [moldau.client.Producer], [moldau.client.Consumer] and [moldau.client.Admin]. Each client has one event
+/// loop for its connections ([moldau.client.net.Links]).
 ///
-/// Cost: a record sent is copied once into its batch, and a batch once more when it is built; a
-/// fetched frame is copied once, and each record once out of it.
+/// A record that is sent is copied into its batch, and the batch is copied once more when it is built. A fetched
+/// response is copied once, and each record is copied out of it.
 package moldau.client;

@@ -14,7 +14,7 @@ import moldau.base.LogDir;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
 
-/// A node for a test: broker and controller, in this process, on a port of its own.
+/// An embedded node for tests. It is a broker and a controller, runs in this process, and has its own port.
 ///
 /// ```java
 ///   try (var node = Moldau.start()) {
@@ -22,7 +22,7 @@ import moldau.broker.config.NodeSettings;
 ///   }
 /// ```
 ///
-/// Any number may run at a time. All methods may be called on any thread.
+/// Any number of nodes can run at once. All methods are thread-safe.
 public final class Moldau implements AutoCloseable {
     private final MoldauCluster cluster;
     private final NodeSettings settings;
@@ -48,12 +48,12 @@ public final class Moldau implements AutoCloseable {
         return builder().start();
     }
 
-    /// For a node with topics, settings, a folder or a port, and for a cluster.
+    /// Returns a builder for a cluster, or for a node with topics, settings, a data directory or a fixed port.
     public static Builder builder() {
         return new Builder();
     }
 
-    /// What a node or a cluster is to be like. It may start any number of them.
+    /// The options of a node or a cluster. One builder can start any number of them.
     public static final class Builder {
         private final Map<String, String> settings = new LinkedHashMap<>();
         private final Map<String, Integer> topics = new LinkedHashMap<>();
@@ -62,7 +62,7 @@ public final class Moldau implements AutoCloseable {
 
         private Builder() {}
 
-        /// A setting of `server.properties`. In a cluster `node.id` is that of the first node.
+        /// Adds a setting of `server.properties`. In a cluster, `node.id` is the id of the first node.
         public Builder setting(String key, Object value) {
             settings.put(Objects.requireNonNull(key, "key"), Objects.requireNonNull(value, key).toString());
             return this;
@@ -73,107 +73,107 @@ public final class Moldau implements AutoCloseable {
             return this;
         }
 
-        /// A topic that is there from the start. One that a folder has already stays as it is.
+        /// Adds a topic that is created at startup, unless the data directory already has it.
         public Builder topic(String name, int partitions) {
             topics.put(Objects.requireNonNull(name, "name"), partitions);
             return this;
         }
 
-        /// Keeps the data in `folder`, which stays when the node is closed and may hold those of an earlier one. The
-        /// nodes of a cluster each take a folder below it.
+        /// Stores the data in a directory, which may hold an earlier node's data and remains after `close`. Each node
+        /// of a cluster uses a subdirectory.
         public Builder inFolder(Path folder) {
             this.folder = Objects.requireNonNull(folder, "folder");
             return this;
         }
 
-        /// The port for clients, one for each node; 0 is a free one, as without this call.
+        /// Sets the client port of each node. The default is 0, which takes a free port.
         public Builder port(int... ofEachNode) {
             ports.clear();
             for (int each : ofEachNode) ports.add(each);
             return this;
         }
 
-        /// Starts a node and waits until clients can use it.
+        /// Starts a node, and waits until clients can use it.
         ///
-        /// @throws IllegalArgumentException if a setting or a topic cannot be used
+        /// @throws IllegalArgumentException if a setting or a topic is invalid
         public Moldau start() {
             return startCluster(1).nodes().getFirst();
         }
 
-        /// Starts `nodes` nodes, each a broker and a voting controller, and waits until clients can use all.
+        /// Starts a cluster in which each node is a broker and a controller, and waits until clients can use all nodes.
         ///
-        /// @throws IllegalArgumentException if a setting or a topic cannot be used
+        /// @throws IllegalArgumentException if a setting or a topic is invalid
         public MoldauCluster startCluster(int nodes) {
             return MoldauCluster.start(new ClusterPlan(nodes, settings, ports, folder), topics);
         }
     }
 
-    /// What clients take for `bootstrap.servers`, as `host:port`. It stays the same through kills and restarts.
+    /// Returns the value for `bootstrap.servers`, as `host:port`. It stays the same after a restart.
     public String bootstrapServers() {
         return ClusterPlan.address(settings);
     }
 
-    /// Its `node.id`.
+    /// Returns the node's `node.id`.
     public int id() {
         return settings.nodeId();
     }
 
-    /// Makes a topic, and waits until it is served. Others are made when a client first asks for them.
+    /// Creates a topic, and waits until clients can use it. Other topics are created automatically on first use.
     ///
-    /// @throws IllegalArgumentException if the cluster refuses it
+    /// @throws IllegalArgumentException if the cluster rejects the topic
     public Moldau createTopic(String name, int partitions) {
         return createTopic(name, partitions, Map.of());
     }
 
-    /// @param topicSettings such as `cleanup.policy`
+    /// Creates a topic with settings, such as `cleanup.policy`.
     public Moldau createTopic(String name, int partitions, Map<String, String> topicSettings) {
         cluster.createTopic(name, partitions, topicSettings);
         return this;
     }
 
-    /// The time of this node, and of its cluster.
+    /// Returns the clock of this node, which all nodes of a cluster share.
     public NodeClock clock() {
         return cluster.clock();
     }
 
-    /// Answers each request of a kind with an error, and does not carry it out, until the fault is closed.
+    /// Rejects every request of one kind with an error, without executing it, until the fault is closed.
     ///
-    /// @param error its name in the protocol, such as `NOT_ENOUGH_REPLICAS`
+    /// @param error the error's name in the protocol, such as `NOT_ENOUGH_REPLICAS`
     public OrderedFault refuse(RequestKind kind, String error) {
         return faults.order(kind, Long.MAX_VALUE, new OrderedFault.Refusal(ErrorAnswers.code(error)));
     }
 
-    /// As [#refuse(RequestKind, String)], for the next `times` requests.
+    /// Rejects the next `times` requests of one kind. See [#refuse(RequestKind, String)].
     public OrderedFault refuse(RequestKind kind, String error, int times) {
         return faults.order(kind, times, new OrderedFault.Refusal(ErrorAnswers.code(error)));
     }
 
-    /// Carries out the next `times` requests of a kind, and closes their connections in the place of an answer: the
-    /// client cannot know what became of them.
+    /// Executes the next `times` requests of one kind, and closes their connections instead of responding. The client
+    /// cannot know whether they succeeded.
     public OrderedFault loseAnswers(RequestKind kind, int times) {
         return faults.order(kind, times, new OrderedFault.Loss());
     }
 
-    /// Carries out each request of a kind, and holds its answer back for `delay` of the node's clock, until the fault
-    /// is closed. What was asked later on the same connection waits behind it.
+    /// Executes every request of one kind, and delays its response on the node's clock, until the fault is closed.
+    /// Later responses on the same connection wait behind it.
     public OrderedFault delayAnswers(RequestKind kind, Duration delay) {
         if (delay.isNegative()) throw new IllegalArgumentException("a response delay cannot be negative: " + delay);
         return faults.order(kind, Long.MAX_VALUE, new OrderedFault.Delay(delay.toNanos()));
     }
 
-    /// Ends the node as `kill -9` would: connections break, nothing is handed over, and the next start checks the
-    /// logs. What was written stays. Nothing happens if it is down.
+    /// Stops the node as `kill -9` does. Connections break, written data stays, and the next start recovers the logs.
+    /// It does nothing if the node is down.
     public synchronized void kill() {
         end(false);
     }
 
-    /// Stops the node in good order, as a signal would. Nothing happens if it is down.
+    /// Shuts the node down cleanly. It does nothing if the node is down.
     public synchronized void stop() {
         end(true);
     }
 
-    /// Starts the node again with its data and its port; one that runs is stopped first. Waits until clients can use
-    /// it, unless so many of its cluster are down that it has to wait for them.
+    /// Restarts the node with its data and its port, and stops it first if it is running. It waits until clients can
+    /// use the node, unless its cluster lacks a majority.
     public void restart() {
         synchronized (this) {
             if (isClosed) throw new IllegalStateException("this node was closed: kill() and stop() allow a restart");
@@ -183,9 +183,9 @@ public final class Moldau implements AutoCloseable {
         cluster.awaitReady();
     }
 
-    /// Ends the node for good: its threads, files and ports are given back, and data in memory are dropped.
+    /// Stops the node permanently. It releases threads, files and ports, and discards data in memory.
     ///
-    /// @throws IllegalStateException if something went wrong inside of it meanwhile
+    /// @throws IllegalStateException if the node has had an internal failure
     @Override
     public synchronized void close() {
         if (isClosed) return;

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import moldau.broker.coordinator.CoordinatorTopics;
 
-/// Nodes for a test that are one cluster: [Moldau.Builder#startCluster] starts it. It serves while more than half of
-/// them run. Topics have up to three replicas.
+/// An embedded cluster for tests, which [Moldau.Builder#startCluster] starts. It works while more than half of its
+/// nodes run. Topics have up to three replicas.
 public final class MoldauCluster implements AutoCloseable {
     private final List<Moldau> nodes = new ArrayList<>();
     private final NodeClock clock = new NodeClock(this::lives);
@@ -43,35 +43,35 @@ public final class MoldauCluster implements AutoCloseable {
         });
     }
 
-    /// In the order of their ids.
+    /// Returns the nodes, sorted by id.
     public List<Moldau> nodes() {
         return Collections.unmodifiableList(nodes);
     }
 
-    /// The node with that `node.id`, as clients name a leader.
+    /// Returns the node with this `node.id`, such as a leader that a client reports.
     public Moldau node(int id) {
         return nodes.stream().filter(each -> each.id() == id).findFirst().orElseThrow(() ->
                 new IllegalArgumentException("there is no node " + id + ", only " + nodes));
     }
 
-    /// The addresses of all nodes, by commas.
+    /// Returns the addresses of all nodes, separated by commas.
     public String bootstrapServers() {
         return nodes.stream().map(Moldau::bootstrapServers).collect(Collectors.joining(","));
     }
 
-    /// The one clock of all nodes.
+    /// Returns the clock that all nodes share.
     public NodeClock clock() {
         return clock;
     }
 
-    /// Makes a topic, and waits until all nodes that run serve it.
+    /// Creates a topic, and waits until all running nodes serve it.
     ///
-    /// @throws IllegalArgumentException if the cluster refuses it
+    /// @throws IllegalArgumentException if the cluster rejects the topic
     public MoldauCluster createTopic(String name, int partitions) {
         return createTopic(name, partitions, Map.of());
     }
 
-    /// @param topicSettings such as `min.insync.replicas`
+    /// Creates a topic with settings, such as `min.insync.replicas`.
     public MoldauCluster createTopic(String name, int partitions, Map<String, String> topicSettings) {
         List<NodeLife> running = lives();
         if (!isQuorum(running)) {
@@ -85,7 +85,7 @@ public final class MoldauCluster implements AutoCloseable {
 
     /// Closes all nodes.
     ///
-    /// @throws IllegalStateException if something went wrong inside of one meanwhile
+    /// @throws IllegalStateException if a node has had an internal failure
     @Override
     public void close() {
         List<RuntimeException> failures = closeAll();

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
-/// Gives JUnit's tests a node, as a parameter of type [Moldau], and closes it after them.
+/// A JUnit extension that passes a node to tests as a parameter of type [Moldau], and closes it afterwards.
 ///
 /// ```java
 ///   @ExtendWith(MoldauExtension.class)
@@ -17,18 +17,18 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 ///   }
 /// ```
 ///
-/// Each test has a node of its own, which its `@BeforeEach` and `@AfterEach` methods get too. If a `@BeforeAll` method
-/// or the constructor asks for one, the whole class shares that.
+/// Each test gets its own node, which its `@BeforeEach` and `@AfterEach` methods get too. If a `@BeforeAll` method or
+/// the constructor takes a node, the whole class shares it.
 public final class MoldauExtension implements ParameterResolver, AfterEachCallback, AfterAllCallback {
     private final ExtensionContext.Namespace namespace = ExtensionContext.Namespace.create(this);
     private final Moldau.Builder builder;
 
-    /// For `@ExtendWith`: nodes as of [Moldau#start].
+    /// Creates the extension for `@ExtendWith`. It starts nodes as [Moldau#start] does.
     public MoldauExtension() {
         this(Moldau.builder());
     }
 
-    /// For a static field with `@RegisterExtension`: nodes as `builder` says.
+    /// Creates the extension for a static field with `@RegisterExtension`. It starts nodes with `builder`.
     public MoldauExtension(Moldau.Builder builder) {
         this.builder = Objects.requireNonNull(builder, "builder");
     }

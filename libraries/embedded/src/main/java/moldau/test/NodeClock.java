@@ -5,12 +5,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// The time of a node in a test. It runs as the machine's does, from wherever the test puts it; clients keep the
-/// machine's.
+/// The clock of an embedded node. A test can move it, and it then keeps running. Clients keep the machine's time.
 ///
-/// When it leaps ahead, all that would have fallen due meanwhile does so at once: retention and compaction, the ends of
-/// transactions, of silent members' sessions and of locks on records. The nodes do not miss each other, and a member
-/// that goes on sending heartbeats stays in its group.
+/// When the clock jumps ahead, everything that became due happens at once. Retention and compaction run, and
+/// transactions, record locks and the sessions of silent members time out. Brokers keep their sessions, and so do group
+/// members that keep sending heartbeats.
 public final class NodeClock {
     private final Supplier<List<NodeLife>> running;
     private volatile long aheadMs;
@@ -23,8 +22,9 @@ public final class NodeClock {
         return Instant.ofEpochMilli(System.currentTimeMillis() + aheadMs);
     }
 
-    /// Lets `time` pass. What fell due has begun when this returns; what it has to write or delete may take a moment.
-    /// It waits for the next heartbeat of each group member, up to `heartbeat.interval.ms` in a classic group.
+    /// Moves the clock forward. Work that became due has started when this method returns, but writing and deleting can
+    /// take a moment longer. It waits for the next heartbeat of each group member, which takes up to
+    /// `heartbeat.interval.ms` in a classic group.
     public synchronized void advance(Duration time) {
         if (time.isNegative()) {
             throw new IllegalArgumentException("the clock cannot advance by a negative time: use set(...) to go back");
@@ -40,7 +40,8 @@ public final class NodeClock {
         }
     }
 
-    /// Puts the clock to `time`. Forwards that is [#advance]; backwards only the date changes, and no deadline moves.
+    /// Sets the clock. Setting it forward is the same as [#advance]. Setting it back changes the date, but moves no
+    /// deadline.
     public synchronized void set(Instant time) {
         if (time.isBefore(Instant.EPOCH)) throw new IllegalArgumentException("the time cannot be before 1970: " + time);
         Duration step = Duration.between(now(), time);

@@ -2,8 +2,8 @@ package moldau.test;
 
 import moldau.wire.message.Api;
 
-/// A fault that a test has ordered of a node. It holds for requests that arrive from then on, also after a restart,
-/// until it has struck as often as ordered or is closed.
+/// A fault that a test has injected into a node. It applies to requests that arrive afterwards, also after a restart,
+/// until it has affected the given number of requests or is closed.
 public final class OrderedFault implements AutoCloseable {
     private final Api api;
     private final Effect effect;
@@ -24,12 +24,12 @@ public final class OrderedFault implements AutoCloseable {
         this.effect = effect;
     }
 
-    /// How many requests it has struck so far: a test can make sure that it did.
+    /// Returns how many requests the fault has affected, so that a test can check that it took effect.
     public synchronized long hits() {
         return hits;
     }
 
-    /// Later requests are left alone.
+    /// Ends the fault.
     @Override
     public synchronized void close() {
         left = 0;

@@ -2,10 +2,10 @@ package moldau.test;
 
 import moldau.wire.message.Api;
 
-/// The requests of clients for which a fault can be ordered, by their names in the protocol.
+/// The client requests into which a test can inject faults, by their names in the protocol.
 public enum RequestKind {
     PRODUCE,
-    /// Of consumers. Replicas go on copying.
+    /// The fetches of consumers. Replication is not affected.
     FETCH,
     LIST_OFFSETS,
     FIND_COORDINATOR,

@@ -1,5 +1,5 @@
-/// A real node in the process of a test: [Moldau] starts one, [MoldauExtension] does so for JUnit.
+/// An embedded node for tests. [Moldau] starts one, and [MoldauExtension] does so for JUnit.
 ///
-/// It is the broker that runs in production, on real sockets. Its disk may lie in memory, its clock may be set, and
-/// faults may be ordered. No client comes along: a test uses the one that its program has.
+/// It is the production broker, on real sockets. Its data can be in memory, and a test can move its clock and inject
+/// faults. No client is included, so a test uses the same client as its program.
 package moldau.test;

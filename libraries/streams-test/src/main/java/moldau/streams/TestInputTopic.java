@@ -7,8 +7,8 @@ import java.util.Objects;
 import moldau.client.common.serialization.Serializer;
 import moldau.streams.test.TestRecord;
 
-/// Pipes records into a topic of a [TopologyTestDriver]. Each is processed to the end before the
-/// call returns.
+/// Writes records to an input topic of a [TopologyTestDriver]. Each record is completely processed before the call
+/// returns.
 public class TestInputTopic<K, V> {
     private final TopologyTestDriver driver;
     private final String topic;
@@ -34,7 +34,7 @@ public class TestInputTopic<K, V> {
         return advance;
     }
 
-    /// Moves the time of records that are given none.
+    /// Advances the timestamp that is given to records without one.
     public void advanceTime(Duration advance) {
         if (advance.isNegative()) {
             throw new IllegalArgumentException(
@@ -88,7 +88,7 @@ public class TestInputTopic<K, V> {
         for (V value : values) pipeInput(value);
     }
 
-    /// Each record is `advance` later than the one before.
+    /// Writes the records, with timestamps that are `advance` apart.
     public void pipeKeyValueList(
             List<KeyValue<K, V>> keyValues, Instant startTimestamp, Duration advance) {
         Instant time = startTimestamp;
@@ -98,7 +98,7 @@ public class TestInputTopic<K, V> {
         }
     }
 
-    /// Each record is `advance` later than the one before.
+    /// Writes the records, with timestamps that are `advance` apart.
     public void pipeValueList(List<V> values, Instant startTimestamp, Duration advance) {
         Instant time = startTimestamp;
         for (V value : values) {

@@ -9,7 +9,7 @@ import moldau.client.common.serialization.Deserializer;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.test.TestRecord;
 
-/// Reads what a topology wrote to a topic, each record once.
+/// Reads the records that a topology has written to a topic. Each record is returned once.
 public class TestOutputTopic<K, V> {
     private final TopologyTestDriver driver;
     private final String topic;
@@ -33,6 +33,8 @@ public class TestOutputTopic<K, V> {
         return new KeyValue<>(record.key(), record.value());
     }
 
+    /// Reads the next record.
+    ///
     /// @throws java.util.NoSuchElementException if there is none
     public TestRecord<K, V> readRecord() {
         ProducerRecord<byte[], byte[]> raw = driver.read(topic);
@@ -47,7 +49,7 @@ public class TestOutputTopic<K, V> {
         return records;
     }
 
-    /// The last value of each key; records must have keys.
+    /// Reads all records, and returns the latest value of each key. No key may be null.
     public Map<K, V> readKeyValuesToMap() {
         Map<K, V> values = new HashMap<>();
         while (!isEmpty()) {

@@ -52,9 +52,9 @@ import moldau.streams.state.WindowStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Runs a topology without a broker, one record at a time: pipe records in, read results, look into
-/// stores. Everything runs in one task, and each topic has one partition. Caches are emptied after
-/// each record, as by a commit.
+/// Runs a topology without a broker, one record at a time. A test writes input records, reads the results and inspects
+/// the stores. Everything runs in one task, and each topic has one partition. Caches are flushed after each record, as
+/// in a commit.
 ///
 /// ```java
 /// try (TopologyTestDriver driver = new TopologyTestDriver(topology)) {
@@ -88,7 +88,9 @@ public class TopologyTestDriver implements Closeable {
         this(topology, new Properties());
     }
 
-    /// @param config `application.id` and `bootstrap.servers` may be left out
+    /// Creates a driver.
+    ///
+    /// @param config needs no `application.id` or `bootstrap.servers`
     public TopologyTestDriver(Topology topology, Properties config) {
         this(topology, config, null);
     }
@@ -97,7 +99,9 @@ public class TopologyTestDriver implements Closeable {
         this(topology, new Properties(), initialWallClockTime);
     }
 
-    /// @param initialWallClockTime null: now
+    /// Creates a driver with its own wall clock.
+    ///
+    /// @param initialWallClockTime null for the current time
     public TopologyTestDriver(
             Topology topology, Properties config, Instant initialWallClockTime) {
         wallClockMs = initialWallClockTime == null
@@ -132,12 +136,12 @@ public class TopologyTestDriver implements Closeable {
         return started;
     }
 
-    /// The numbers of the task, its nodes and stores, and the sensors of its processors.
+    /// Returns the metrics of the task, its nodes and its stores, including the sensors that processors have added.
     public Map<MetricName, ? extends Metric> metrics() {
         return metrics.metrics();
     }
 
-    /// Lets time pass, and calls punctuators that are due by it.
+    /// Advances the wall clock, and calls the punctuators that become due.
     public void advanceWallClockTime(Duration advance) {
         Objects.requireNonNull(advance, "advance is null");
         wallClockMs += advance.toMillis();
@@ -146,15 +150,19 @@ public class TopologyTestDriver implements Closeable {
         processAll();
     }
 
-    /// @param topicName must be read by the topology
+    /// Creates an input for the test.
+    ///
+    /// @param topicName a topic that the topology reads
     public final <K, V> TestInputTopic<K, V> createInputTopic(
             String topicName, Serializer<K> keySerializer, Serializer<V> valueSerializer) {
         return createInputTopic(
                 topicName, keySerializer, valueSerializer, Instant.now(), Duration.ZERO);
     }
 
-    /// @param startTimestamp the time of the first record that is given none
-    /// @param autoAdvance how much later the next one is
+    /// Creates an input whose timestamps advance automatically.
+    ///
+    /// @param startTimestamp the timestamp of the first record that has none
+    /// @param autoAdvance how much later each further record is
     public final <K, V> TestInputTopic<K, V> createInputTopic(String topicName,
             Serializer<K> keySerializer, Serializer<V> valueSerializer, Instant startTimestamp,
             Duration autoAdvance) {
@@ -167,7 +175,7 @@ public class TopologyTestDriver implements Closeable {
         return new TestOutputTopic<>(this, topicName, keyDeserializer, valueDeserializer);
     }
 
-    /// Topics that were written to so far, changelogs and repartition topics too.
+    /// Returns the topics that have been written to, including changelogs and repartition topics.
     public final Set<String> producedTopicNames() {
         return written.topics();
     }
@@ -257,16 +265,16 @@ public class TopologyTestDriver implements Closeable {
         return records.remove();
     }
 
-    /// All stores by name, as the library has them.
+    /// Returns all stores by name, in their internal form.
     public Map<String, StateStore> getAllStateStores() {
         Map<String, StateStore> all = new HashMap<>(task.stateStores());
         all.putAll(globals.stateStores());
         return all;
     }
 
-    /// A store that a program made itself.
+    /// Returns a custom store.
     ///
-    /// @throws IllegalArgumentException for built-in kinds: they have methods of their own here
+    /// @throws IllegalArgumentException for a built-in type of store, which has its own method
     public StateStore getStateStore(String name) throws IllegalArgumentException {
         StateStore store = store(name);
         String method = switch (store) {
@@ -290,13 +298,13 @@ public class TopologyTestDriver implements Closeable {
         return store != null ? store : globals.stateStores().get(name);
     }
 
-    /// A key-value store, seen as one of plain values; null if there is none.
+    /// Returns a key-value store without its timestamps, or null if there is none.
     public <K, V> KeyValueStore<K, V> getKeyValueStore(String name) {
         return store(name) instanceof KeyValueStore<?, ?> found
                 ? KeyValuesSeen.of(found, Seen.VALUES) : null;
     }
 
-    /// A key-value store with timestamps; null if there is none.
+    /// Returns a key-value store with timestamps, or null if there is none.
     public <K, V> KeyValueStore<K, ValueAndTimestamp<V>> getTimestampedKeyValueStore(String name) {
         return store(name) instanceof KeyValueStore<?, ?> found
                 && (found instanceof TimestampedKeyValueStore
@@ -304,7 +312,7 @@ public class TopologyTestDriver implements Closeable {
                 ? KeyValuesSeen.of(found, Seen.TIMESTAMPED) : null;
     }
 
-    /// A key-value store with timestamps and headers; null if there is none.
+    /// Returns a key-value store with timestamps and headers, or null if there is none.
     @SuppressWarnings("unchecked")
     public <K, V> KeyValueStore<K, ValueTimestampHeaders<V>>
             getTimestampedKeyValueStoreWithHeaders(String name) {
@@ -312,20 +320,20 @@ public class TopologyTestDriver implements Closeable {
                 ? (KeyValueStore<K, ValueTimestampHeaders<V>>) (KeyValueStore<?, ?>) found : null;
     }
 
-    /// A versioned store; null if there is none.
+    /// Returns a versioned store, or null if there is none.
     @SuppressWarnings("unchecked")
     public <K, V> VersionedKeyValueStore<K, V> getVersionedKeyValueStore(String name) {
         return store(name) instanceof VersionedKeyValueStore<?, ?> found
                 ? (VersionedKeyValueStore<K, V>) found : null;
     }
 
-    /// A window store, seen as one of plain values; null if there is none.
+    /// Returns a window store without its timestamps, or null if there is none.
     public <K, V> WindowStore<K, V> getWindowStore(String name) {
         return store(name) instanceof WindowStore<?, ?> found
                 ? WindowsSeen.of(found, Seen.VALUES) : null;
     }
 
-    /// A window store with timestamps; null if there is none.
+    /// Returns a window store with timestamps, or null if there is none.
     public <K, V> WindowStore<K, ValueAndTimestamp<V>> getTimestampedWindowStore(String name) {
         return store(name) instanceof WindowStore<?, ?> found
                 && (found instanceof TimestampedWindowStore
@@ -333,7 +341,7 @@ public class TopologyTestDriver implements Closeable {
                 ? WindowsSeen.of(found, Seen.TIMESTAMPED) : null;
     }
 
-    /// A window store with timestamps and headers; null if there is none.
+    /// Returns a window store with timestamps and headers, or null if there is none.
     @SuppressWarnings("unchecked")
     public <K, V> WindowStore<K, ValueTimestampHeaders<V>> getTimestampedWindowStoreWithHeaders(
             String name) {
@@ -341,7 +349,7 @@ public class TopologyTestDriver implements Closeable {
                 ? (WindowStore<K, ValueTimestampHeaders<V>>) (WindowStore<?, ?>) found : null;
     }
 
-    /// A session store, seen as one of plain aggregates; null if there is none.
+    /// Returns a session store without its headers, or null if there is none.
     @SuppressWarnings("unchecked")
     public <K, V> SessionStore<K, V> getSessionStore(String name) {
         if (store(name) instanceof SessionStoreWithHeaders<?, ?> found) {
@@ -350,14 +358,14 @@ public class TopologyTestDriver implements Closeable {
         return store(name) instanceof SessionStore<?, ?> found ? (SessionStore<K, V>) found : null;
     }
 
-    /// A session store with headers; null if there is none.
+    /// Returns a session store with headers, or null if there is none.
     @SuppressWarnings("unchecked")
     public <K, V> SessionStoreWithHeaders<K, V> getSessionStoreWithHeaders(String name) {
         return store(name) instanceof SessionStoreWithHeaders<?, ?> found
                 ? (SessionStoreWithHeaders<K, V>) found : null;
     }
 
-    /// Closes processors and stores, and deletes what these left on disk.
+    /// Closes the processors and stores, and deletes their files.
     @Override
     public void close() {
         try {

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Where reading begins if the group has committed nothing for a partition.
+/// Where a source starts reading if the group has no committed offset for a partition.
 public class AutoOffsetReset {
     private final String strategy;
     private final Duration duration;
@@ -14,7 +14,7 @@ public class AutoOffsetReset {
         this.duration = duration;
     }
 
-    /// Not at all: it is an error.
+    /// Makes a missing offset an error.
     public static AutoOffsetReset none() {
         return new AutoOffsetReset("none", null);
     }
@@ -27,7 +27,7 @@ public class AutoOffsetReset {
         return new AutoOffsetReset("latest", null);
     }
 
-    /// At the first record that is at most `duration` old.
+    /// Starts at the first record that is at most `duration` old.
     public static AutoOffsetReset byDuration(Duration duration) {
         if (duration.isNegative()) {
             throw new IllegalArgumentException("The duration of an offset reset cannot be negative: " + duration + ".");
@@ -35,12 +35,12 @@ public class AutoOffsetReset {
         return new AutoOffsetReset("by_duration", duration);
     }
 
-    /// `none`, `earliest`, `latest` or `by_duration`.
+    /// Returns `none`, `earliest`, `latest` or `by_duration`.
     public String strategy() {
         return strategy;
     }
 
-    /// Only for `by_duration`.
+    /// Returns the duration of `by_duration`, and is empty for the other strategies.
     public Optional<Duration> duration() {
         return Optional.ofNullable(duration);
     }

@@ -3,13 +3,13 @@ package moldau.streams;
 import java.util.Map;
 import moldau.client.common.Uuid;
 
-/// The names under which the clients of an instance push their metrics to brokers.
+/// The ids under which an instance's clients push their metrics to brokers.
 public interface ClientInstanceIds {
     Uuid adminInstanceId();
 
-    /// By the name of the client.
+    /// Returns the ids by client name.
     Map<String, Uuid> consumerInstanceIds();
 
-    /// By the name of the client.
+    /// Returns the ids by client name.
     Map<String, Uuid> producerInstanceIds();
 }

@@ -4,15 +4,16 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
-/// How an instance is closed.
+/// Options for closing an instance.
 public class CloseOptions {
-    /// Whether the threads leave their group.
+    /// Whether the instance's threads leave their group.
     public enum GroupMembershipOperation {
-        /// As [#REMAIN_IN_GROUP] if there is state on disk and another instance; else as [#LEAVE_GROUP].
+        /// Acts as [#REMAIN_IN_GROUP] if the instance has state on disk and another instance runs, and otherwise as
+        /// [#LEAVE_GROUP].
         DEFAULT,
-        /// Others take over at once.
+        /// The threads leave, so that other instances take over at once.
         LEAVE_GROUP,
-        /// Others take over if this instance is not back within `session.timeout.ms`.
+        /// Other instances take over only if this one does not return within `session.timeout.ms`.
         REMAIN_IN_GROUP
     }
 
@@ -34,7 +35,7 @@ public class CloseOptions {
         return new CloseOptions().withGroupMembershipOperation(operation);
     }
 
-    /// How long to wait for the threads.
+    /// Sets how long `close` waits for the threads.
     public CloseOptions withTimeout(Duration timeout) {
         this.timeout = Optional.ofNullable(timeout);
         return this;

@@ -2,7 +2,7 @@ package moldau.streams;
 
 import java.util.Locale;
 
-/// What stores of the DSL keep beside each value.
+/// What the DSL's stores keep in addition to each value.
 public enum DslStoreFormat {
     /// Nothing.
     PLAIN("PLAIN"),
@@ -17,7 +17,7 @@ public enum DslStoreFormat {
         this.name = name;
     }
 
-    /// The format named so, in any case of letters.
+    /// Returns the format with this name, ignoring case.
     public static DslStoreFormat of(String name) {
         return valueOf(name.toUpperCase(Locale.ROOT));
     }

@@ -2,14 +2,15 @@ package moldau.streams;
 
 import java.util.Locale;
 
-/// The values of `group.protocol`. Tasks are assigned by one of the instances, or by the broker (KIP-1071).
+/// The values of `group.protocol`. One of the instances assigns tasks with `classic`, and the broker does with
+/// `streams` (KIP-1071).
 public enum GroupProtocol {
     CLASSIC,
     STREAMS;
 
     public final String name = name();
 
-    /// Whatever the case of its letters.
+    /// Returns the protocol with this name, ignoring case.
     public static GroupProtocol of(String name) {
         return valueOf(name.toUpperCase(Locale.ROOT));
     }

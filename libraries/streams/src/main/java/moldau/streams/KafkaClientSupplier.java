@@ -5,23 +5,23 @@ import moldau.client.admin.Admin;
 import moldau.client.consumer.Consumer;
 import moldau.client.producer.Producer;
 
-/// Makes the producers and consumers of an instance, for programs that put something around them, such as tracing.
-/// Each call is to return a new client with all of the settings that it is given. The instance closes it.
+/// Creates the producers and consumers of an instance, so that a program can wrap them, for example for tracing. Each
+/// call must return a new client that has all the given settings. The instance closes it.
 public interface KafkaClientSupplier {
-    /// Not called by an instance, which administers over connections of its own.
+    /// Is never called, because an instance uses its own connections for administration.
     default Admin getAdmin(Map<String, Object> config) {
         throw new UnsupportedOperationException(getClass().getName() + " does not create Admin clients");
     }
 
-    /// One for each thread. It writes results and changelogs.
+    /// Creates a thread's producer, which writes results and changelogs.
     Producer<byte[], byte[]> getProducer(Map<String, Object> config);
 
-    /// One for each thread. It is the member of the application's group, and reads the inputs.
+    /// Creates a thread's main consumer, which joins the application's group and reads the input topics.
     Consumer<byte[], byte[]> getConsumer(Map<String, Object> config);
 
-    /// One for each thread. It reads changelogs.
+    /// Creates a thread's consumer of changelogs.
     Consumer<byte[], byte[]> getRestoreConsumer(Map<String, Object> config);
 
-    /// One for the instance. It reads the topics of global stores.
+    /// Creates the instance's one consumer of global stores' topics.
     Consumer<byte[], byte[]> getGlobalConsumer(Map<String, Object> config);
 }

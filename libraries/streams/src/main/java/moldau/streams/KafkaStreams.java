@@ -23,9 +23,8 @@ import moldau.streams.processor.StreamPartitioner;
 import moldau.streams.query.StateQueryRequest;
 import moldau.streams.query.StateQueryResult;
 
-/// One instance of an application that transforms streams: it reads topics, processes their records as
-/// its [Topology] says, and writes results to topics. Instances with the same `application.id` share
-/// the work.
+/// One instance of a Streams application. It reads topics, processes their records with its [Topology], and writes the
+/// results to topics. Instances with the same `application.id` share the work.
 ///
 /// ```java
 /// KafkaStreams streams = new KafkaStreams(builder.build(), properties);
@@ -37,8 +36,8 @@ public class KafkaStreams implements AutoCloseable {
 
     private final Engine engine;
 
-    /// What an instance is about. It takes part in the work in RUNNING, and while the tasks are shared
-    /// out anew in REBALANCING.
+    /// The state of an instance. It processes records in `RUNNING`, and is in `REBALANCING` while tasks are being
+    /// assigned.
     public enum State {
         CREATED(false),
         REBALANCING(false),
@@ -58,7 +57,7 @@ public class KafkaStreams implements AutoCloseable {
             return this == CREATED;
         }
 
-        /// Whether an instance may go from this state to that one.
+        /// Returns whether an instance may change from this state to `newState`.
         public boolean isValidTransition(State newState) {
             return switch (this) {
                 case CREATED -> newState == REBALANCING || newState == PENDING_SHUTDOWN;
@@ -87,14 +86,14 @@ public class KafkaStreams implements AutoCloseable {
         }
     }
 
-    /// Hears of each change of the state, on the thread that made it.
+    /// Is notified of each change of state, on the thread that caused it.
     public interface StateListener {
         void onChange(State newState, State oldState);
     }
 
-    /// How an instance is closed.
+    /// Options for closing an instance.
     ///
-    /// @deprecated for [moldau.streams.CloseOptions]
+    /// @deprecated Use [moldau.streams.CloseOptions].
     @Deprecated
     public static class CloseOptions {
         private Duration timeout = FOR_EVER;
@@ -119,8 +118,10 @@ public class KafkaStreams implements AutoCloseable {
         this(topology, new StreamsConfig(props), clientSupplier);
     }
 
-    /// @param time what processors are told of the wall clock, by which they are punctuated, and from which
-    ///     `by_duration` counts back. Commits and timeouts go by the system's clock.
+    /// Creates an instance with its own clock.
+    ///
+    /// @param time the wall clock for processors, punctuation and `by_duration`. Commits and timeouts use the system's
+    ///     clock.
     public KafkaStreams(Topology topology, Properties props, Time time) {
         this(topology, new StreamsConfig(props), time);
     }
@@ -150,44 +151,46 @@ public class KafkaStreams implements AutoCloseable {
         return engine.state();
     }
 
-    /// Before [#start].
+    /// Sets the listener for changes of state. Call it before [#start].
     public void setStateListener(StateListener listener) {
         engine.stateListener(listener);
     }
 
-    /// Says what happens when a thread fails; without one the instance ends. Before [#start].
+    /// Sets the handler that decides what happens when a thread fails. Without one, the instance shuts down. Call it
+    /// before [#start].
     public void setUncaughtExceptionHandler(StreamsUncaughtExceptionHandler userStreamsUncaughtExceptionHandler) {
         engine.uncaughtExceptionHandler(userStreamsUncaughtExceptionHandler);
     }
 
-    /// Hears how stores are filled from their changelogs. Before [#start].
+    /// Sets the listener for the restoration of stores from their changelogs. Call it before [#start].
     public void setGlobalStateRestoreListener(StateRestoreListener globalStateRestoreListener) {
         engine.restoreListener(globalStateRestoreListener);
     }
 
-    /// Hears how copies on standby follow their changelogs. Before [#start].
+    /// Sets the listener for the progress of standby replicas. Call it before [#start].
     public void setStandbyUpdateListener(StandbyUpdateListener standbyListener) {
         engine.standbyListener(standbyListener);
     }
 
-    /// Fills the global stores, if there are any, starts the threads and returns.
+    /// Restores the global stores, starts the stream threads, and returns.
     ///
-    /// @throws moldau.streams.errors.StreamsException if a global store cannot be filled; the instance ends then
+    /// @throws moldau.streams.errors.StreamsException if a global store cannot be restored; the instance then shuts
+    ///     down
     public void start() {
         engine.start();
     }
 
-    /// Ends all threads after a last commit, and waits for them. Tasks with state go on running here until other
-    /// instances are ready for them, for `moldau.handover.timeout.ms` at most. Those on disk that are still here then
-    /// go to others only if this instance is not back within `session.timeout.ms`.
+    /// Commits, stops all threads, and waits for them. Stateful tasks first keep running until other instances have
+    /// caught up, for at most `moldau.handover.timeout.ms`. Tasks with persistent state that have not moved by then
+    /// wait `session.timeout.ms` for this instance to return.
     @Override
     public void close() {
         engine.close(FOR_EVER, GroupMembershipOperation.DEFAULT);
     }
 
-    /// As above, but waits no longer than this, and for other instances no longer than half of it.
+    /// Closes the instance as [#close()] does, but waits at most `timeout`, and at most half of it for the handover.
     ///
-    /// @return whether all threads have ended
+    /// @return whether all threads have stopped
     public boolean close(Duration timeout) {
         return engine.close(checked(timeout), GroupMembershipOperation.DEFAULT);
     }
@@ -196,7 +199,7 @@ public class KafkaStreams implements AutoCloseable {
         return engine.close(checked(options.timeout.orElse(FOR_EVER)), options.operation);
     }
 
-    /// @deprecated for [#close(moldau.streams.CloseOptions)]
+    /// @deprecated Use [#close(moldau.streams.CloseOptions)].
     @Deprecated
     public boolean close(CloseOptions options) {
         return engine.close(checked(options.timeout),
@@ -208,53 +211,52 @@ public class KafkaStreams implements AutoCloseable {
         return timeout;
     }
 
-    /// Starts one thread more.
+    /// Starts another stream thread.
     ///
-    /// @return its name; empty if the instance does not run
+    /// @return its name; empty if the instance is not running
     public Optional<String> addStreamThread() {
         return engine.addThread();
     }
 
-    /// Ends one thread and waits for it; the others take its tasks.
+    /// Stops one stream thread, and waits for it. The other threads take over its tasks.
     ///
-    /// @return its name; empty if there is none
+    /// @return its name; empty if there is no thread
     public Optional<String> removeStreamThread() {
         return engine.removeThread(FOR_EVER);
     }
 
-    /// As above, but waits no longer than this.
+    /// Stops one stream thread, and waits at most `timeout` for it.
     ///
-    /// @throws moldau.client.common.errors.TimeoutException if the thread takes longer; it goes on ending
+    /// @throws moldau.client.common.errors.TimeoutException if it takes longer; the thread still stops
     public Optional<String> removeStreamThread(Duration timeout) {
         return engine.removeThread(timeout);
     }
 
-    /// Deletes what this instance keeps on disk. Before [#start] or after [#close].
+    /// Deletes this instance's state on disk. Call it before [#start] or after [#close].
     public void cleanUp() {
         engine.cleanUp();
     }
 
-    /// The names under which the clients push their metrics to brokers. Those of this library push none.
-    ///
-    /// @throws IllegalStateException always, as with `enable.metrics.push=false`
+    /// Always throws `IllegalStateException`, as with `enable.metrics.push=false`, because this library pushes no
+    /// metrics to brokers.
     public ClientInstanceIds clientInstanceIds(Duration timeout) {
         checked(timeout);
         throw new IllegalStateException("The clients of this instance push no metrics to brokers, so they have no"
                 + " instance ids. Read metrics(), or name a reporter in metric.reporters.");
     }
 
-    /// Numbers of this instance, its threads, tasks, stores and clients, under Kafka's names. Each is read when it is
-    /// asked for its value.
+    /// Returns the metrics of this instance and of its threads, tasks, stores and clients, under Kafka's names. Each
+    /// value is computed when you ask for it.
     public Map<MetricName, ? extends Metric> metrics() {
         return engine.metrics();
     }
 
-    /// The threads of this instance and their tasks.
+    /// Returns the threads of this instance, with their tasks.
     public Set<ThreadMetadata> metadataForLocalThreads() {
         return engine.threads();
     }
 
-    /// How far the stores that are here have their changelogs, by store and partition.
+    /// Returns how far each local store is behind its changelog, by store and partition.
     public Map<String, Map<Integer, LagInfo>> allLocalStorePartitionLags() {
         return engine.lags();
     }
@@ -263,7 +265,7 @@ public class KafkaStreams implements AutoCloseable {
         return engine.isPaused();
     }
 
-    /// Has the tasks stop processing; they keep their place in the group.
+    /// Pauses processing. The instance keeps its tasks and stays in its group.
     public void pause() {
         engine.pause(true);
     }
@@ -272,18 +274,18 @@ public class KafkaStreams implements AutoCloseable {
         engine.pause(false);
     }
 
-    /// A view of a store's partitions that are on this instance. It follows them as tasks come and go;
-    /// while they are elsewhere its methods throw an [moldau.streams.errors.InvalidStateStoreException].
+    /// Returns a view of a store's partitions on this instance. The view follows them through rebalances. While they
+    /// are on another instance, its methods throw an [moldau.streams.errors.InvalidStateStoreException].
     public <T> T store(StoreQueryParameters<T> storeQueryParameters) {
         return engine.store(storeQueryParameters);
     }
 
-    /// Asks a store's partitions that are on this instance.
+    /// Runs a query on a store's partitions on this instance.
     public <R> StateQueryResult<R> query(StateQueryRequest<R> request) {
         return engine.query(request);
     }
 
-    /// Which instance has a key of a store. Instances need `application.server` to be found.
+    /// Finds the instance that has a key of a store. Only instances with an `application.server` can be found.
     public <K> KeyQueryMetadata queryMetadataForKey(String storeName, K key, Serializer<K> keySerializer) {
         return queryMetadataForKey(storeName, key, new RecordHeaders(), keySerializer);
     }
@@ -294,7 +296,7 @@ public class KafkaStreams implements AutoCloseable {
                 Murmur2.partition(keySerializer.serialize(topic, headers, key), count));
     }
 
-    /// As above, where a partitioner chose the partitions of the store's topic.
+    /// Finds the instance that has a key of a store whose topic uses a custom partitioner.
     public <K> KeyQueryMetadata queryMetadataForKey(
             String storeName, K key, StreamPartitioner<? super K, ?> partitioner) {
         return queryMetadataForKey(storeName, key, new RecordHeaders(), partitioner);
@@ -312,12 +314,12 @@ public class KafkaStreams implements AutoCloseable {
         });
     }
 
-    /// All instances that have an `application.server`.
+    /// Returns all instances that have an `application.server`.
     public Collection<StreamsMetadata> metadataForAllStreamsClients() {
         return engine.instances();
     }
 
-    /// Those that have some of a store.
+    /// Returns the instances that have partitions of a store.
     public Collection<StreamsMetadata> streamsMetadataForStore(String storeName) {
         return engine.instances(storeName);
     }

@@ -4,9 +4,9 @@ import java.util.Objects;
 import java.util.Set;
 import moldau.streams.state.HostInfo;
 
-/// Who has a key: the instance whose task works on it, and those that keep copies.
+/// The instance with the active task for a key, and the instances with standby replicas.
 public class KeyQueryMetadata {
-    /// While tasks are shared out anew nobody can say it. Ask again.
+    /// The result during a rebalance, when the owner is not known. Try again.
     public static final KeyQueryMetadata NOT_AVAILABLE =
             new KeyQueryMetadata(HostInfo.unavailable(), Set.of(), -1);
 
@@ -28,7 +28,7 @@ public class KeyQueryMetadata {
         return standbyHosts;
     }
 
-    /// Of the store, for [StoreQueryParameters#withPartition].
+    /// Returns the store's partition, for [StoreQueryParameters#withPartition].
     public int partition() {
         return partition;
     }

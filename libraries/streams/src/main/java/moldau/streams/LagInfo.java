@@ -2,7 +2,7 @@ package moldau.streams;
 
 import java.util.Objects;
 
-/// How far a store has its changelog.
+/// How far a store is behind its changelog.
 public class LagInfo {
     private final long currentOffsetPosition;
     private final long endOffsetPosition;

@@ -3,7 +3,7 @@ package moldau.streams;
 import java.util.Objects;
 import moldau.streams.state.QueryableStoreType;
 
-/// Which store to read, as what, and whether a copy will do.
+/// The name and type of a store to query, and whether stale results are acceptable.
 public class StoreQueryParameters<T> {
     private final Integer partition;
     private final boolean staleStores;
@@ -23,12 +23,12 @@ public class StoreQueryParameters<T> {
         return new StoreQueryParameters<>(storeName, queryableStoreType, null, false);
     }
 
-    /// Reads this partition alone; null for all that are here.
+    /// Reads only this partition. Null reads all partitions on this instance.
     public StoreQueryParameters<T> withPartition(Integer partition) {
         return new StoreQueryParameters<>(storeName, queryableStoreType, partition, staleStores);
     }
 
-    /// Reads copies on standby and stores that are being filled, too: what they say may be old.
+    /// Also reads standby replicas and stores that are being restored, whose contents may be out of date.
     public StoreQueryParameters<T> enableStaleStores() {
         return new StoreQueryParameters<>(storeName, queryableStoreType, partition, true);
     }

@@ -15,7 +15,7 @@ import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.state.KeyValueStore;
 import moldau.streams.state.StoreBuilder;
 
-/// The beginning of a program of streams and tables.
+/// Builds a [Topology] from streams and tables.
 ///
 /// ```java
 /// StreamsBuilder builder = new StreamsBuilder();
@@ -36,14 +36,16 @@ public class StreamsBuilder {
         this.program = new Program(topology.blueprint(), Topology::checkNew);
     }
 
-    /// @param topologyConfigs settings that matter while the topology is built
+    /// Creates a builder.
+    ///
+    /// @param topologyConfigs the settings that apply while the topology is built
     @SuppressWarnings("this-escape")
     public StreamsBuilder(TopologyConfig topologyConfigs) {
         this.topology = newTopology(topologyConfigs);
         this.program = new Program(topology.blueprint(), Topology::checkNew);
     }
 
-    /// For builders that make a kind of topology of their own. Called by the constructor.
+    /// Creates the empty topology. The constructor calls this, and a subclass can return its own type.
     protected Topology newTopology(TopologyConfig topologyConfigs) {
         return new Topology(topologyConfigs);
     }
@@ -57,7 +59,7 @@ public class StreamsBuilder {
         return stream(List.of(topic), consumed);
     }
 
-    /// Reads several topics as one stream, without any order between them.
+    /// Reads several topics as one stream. Records of different topics have no defined order.
     public synchronized <K, V> KStream<K, V> stream(Collection<String> topics) {
         return stream(topics, Consumed.with(null, null));
     }
@@ -67,7 +69,7 @@ public class StreamsBuilder {
         return program.stream(topics, consumed);
     }
 
-    /// Reads all topics whose names match as one stream, also those that come later.
+    /// Reads all topics whose names match as one stream, including topics that are created later.
     public synchronized <K, V> KStream<K, V> stream(Pattern topicPattern) {
         return stream(topicPattern, Consumed.with(null, null));
     }
@@ -77,7 +79,7 @@ public class StreamsBuilder {
         return program.stream(topicPattern, consumed);
     }
 
-    /// Reads a topic as a table: the last value of a key counts, null deletes it.
+    /// Reads a topic as a table, which has the latest value of each key. A null value deletes its key.
     public synchronized <K, V> KTable<K, V> table(
             String topic, Consumed<K, V> consumed,
             Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
@@ -97,7 +99,7 @@ public class StreamsBuilder {
         return table(topic, Consumed.with(null, null), materialized);
     }
 
-    /// Reads a topic as a table of which every instance has all rows.
+    /// Reads a topic as a table of which every instance holds all rows.
     public synchronized <K, V> GlobalKTable<K, V> globalTable(
             String topic, Consumed<K, V> consumed) {
         return globalTable(topic, consumed, Materialized.with(null, null));
@@ -118,14 +120,13 @@ public class StreamsBuilder {
         return globalTable(topic, Consumed.with(null, null), materialized);
     }
 
-    /// Adds a store, which processors use by its name.
+    /// Adds a store, which processors access by its name.
     public synchronized StreamsBuilder addStateStore(StoreBuilder<?> builder) {
         program.addStateStore(builder);
         return this;
     }
 
-    /// Adds a store that every instance fills for itself: the processor gets all records of the
-    /// topic and must put them as they are.
+    /// Adds a store that every instance fills from the whole topic. The processor must store the records unchanged.
     public synchronized <KIn, VIn> StreamsBuilder addGlobalStore(
             StoreBuilder<?> storeBuilder, String topic, Consumed<KIn, VIn> consumed,
             ProcessorSupplier<KIn, VIn, Void, Void> stateUpdateSupplier) {
@@ -133,12 +134,12 @@ public class StreamsBuilder {
         return this;
     }
 
-    /// The topology of all that was asked for.
+    /// Returns the topology that has been defined.
     public synchronized Topology build() {
         return build(null);
     }
 
-    /// The same, optimized as `topology.optimization` in the properties says.
+    /// Returns the topology, optimized as `topology.optimization` in the properties says.
     public synchronized Topology build(Properties props) {
         program.build(props);
         return topology;

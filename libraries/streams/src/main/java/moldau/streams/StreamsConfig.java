@@ -30,8 +30,8 @@ import moldau.streams.processor.internals.DefaultKafkaClientSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The settings of an application, checked. Names are constants here, as programs know them; what
-/// each means, its default and limits are in [StreamsSettings].
+/// The names of an application's settings, and a validated set of values. [StreamsSettings] has their meanings,
+/// defaults and limits.
 public class StreamsConfig extends AbstractConfig {
     @Deprecated
     public static final int DUMMY_THREAD_INDEX = 1;
@@ -227,7 +227,7 @@ public class StreamsConfig extends AbstractConfig {
 
     private final Settings settings;
 
-    /// Settings for tests and frameworks, which applications leave alone.
+    /// Settings for tests and frameworks. Applications should not use them.
     public static class InternalConfig {
         public static final String EMIT_INTERVAL_MS_KSTREAMS_OUTER_JOIN_SPURIOUS_RESULTS_FIX =
                 "__emit.interval.ms.kstreams.outer.join.spurious.results.fix__";
@@ -249,7 +249,9 @@ public class StreamsConfig extends AbstractConfig {
         }
     }
 
-    /// @throws ConfigException if a setting is missing or has a value that it cannot have
+    /// Validates the settings.
+    ///
+    /// @throws ConfigException if a setting is missing or invalid
     public StreamsConfig(Map<?, ?> props) {
         this(props, true);
     }
@@ -271,13 +273,13 @@ public class StreamsConfig extends AbstractConfig {
         StreamsConfigChecks.check(this);
     }
 
-    /// A copy of the definitions of all settings.
+    /// Returns a copy of the definitions of all settings.
     public static ConfigDef configDef() {
         return new ConfigDef(DEFINITION);
     }
 
-    /// Two defaults depend on more than the settings' table. Commits are more frequent under exactly-once, where
-    /// others see results only after them. Without RocksDB's library, the stores of the DSL are in memory.
+    /// Adjusts two defaults. Commits are more frequent under exactly-once, because results are visible only after a
+    /// commit. Without RocksDB on the class path, the DSL's stores are in memory.
     @Override
     protected Map<String, Object> postProcessParsedConfig(Map<String, Object> parsedValues) {
         boolean isExact = EXACTLY_ONCE_V2.equals(parsedValues.get(PROCESSING_GUARANTEE_CONFIG));
@@ -334,7 +336,7 @@ public class StreamsConfig extends AbstractConfig {
         return CLIENT_TAG_PREFIX + clientTagKey;
     }
 
-    /// The optimizations that a value of `topology.optimization` stands for.
+    /// Returns the optimizations that a value of `topology.optimization` turns on.
     public static Set<String> verifyTopologyOptimizationConfigs(String config) {
         Set<String> all = Set.of(
                 REUSE_KTABLE_SOURCE_TOPICS, MERGE_REPARTITION_TOPICS, SINGLE_STORE_SELF_JOIN);
@@ -349,7 +351,7 @@ public class StreamsConfig extends AbstractConfig {
         return Set.copyOf(asked);
     }
 
-    /// Typed values, by the handles of [StreamsSettings].
+    /// Returns the typed values, which you look up with the constants of [StreamsSettings].
     public Settings settings() {
         return settings;
     }
@@ -390,16 +392,16 @@ public class StreamsConfig extends AbstractConfig {
         return super.getList(key);
     }
 
-    /// What processors and stores are shown: all that was given, and the defaults of the rest.
+    /// Returns the settings that processors and stores see: the given values, and the defaults of all others.
     public Map<String, Object> appConfigs() {
         Map<String, Object> all = new HashMap<>(originals());
         all.putAll(values());
         return all;
     }
 
-    /// Of a thread's consumer in the group.
+    /// Returns the settings of a thread's main consumer.
     ///
-    /// @param threadIdx tells static members of one instance apart
+    /// @param threadIdx distinguishes the static members of one instance
     public Map<String, Object> getMainConsumerConfigs(String groupId, String clientId, int threadIdx) {
         return new StreamsClientConfigs(this).mainConsumer(groupId, clientId, threadIdx);
     }
@@ -420,7 +422,7 @@ public class StreamsConfig extends AbstractConfig {
         return new StreamsClientConfigs(this).admin(clientId);
     }
 
-    /// The settings `client.tag.*`, without that beginning.
+    /// Returns the settings `client.tag.*`, without that prefix.
     public Map<String, String> getClientTags() {
         Map<String, String> tags = new HashMap<>();
         originalsWithPrefix(CLIENT_TAG_PREFIX).forEach((key, value) -> tags.put(key, String.valueOf(value)));
@@ -444,7 +446,7 @@ public class StreamsConfig extends AbstractConfig {
         return settings.get(StreamsSettings.PROCESSING_GUARANTEE).equals(EXACTLY_ONCE_V2);
     }
 
-    /// Bytes for caches of all threads, by the new name of the setting or the old one.
+    /// Returns the cache size of all threads together, from the current setting or its deprecated form.
     public long cacheBytes() {
         boolean old = settings.isGiven(StreamsSettings.CACHE_MAX_BYTES_BUFFERING)
                 && !settings.isGiven(StreamsSettings.STATESTORE_CACHE_MAX_BYTES);
@@ -452,14 +454,14 @@ public class StreamsConfig extends AbstractConfig {
                 : StreamsSettings.STATESTORE_CACHE_MAX_BYTES);
     }
 
-    /// A new serde, configured.
+    /// Creates and configures the default serde.
     ///
     /// @throws ConfigException if none is set
     public Serde<?> defaultKeySerde() {
         return serde(DEFAULT_KEY_SERDE_CLASS_CONFIG, true);
     }
 
-    /// A new serde, configured.
+    /// Creates and configures the default serde.
     ///
     /// @throws ConfigException if none is set
     public Serde<?> defaultValueSerde() {
@@ -479,7 +481,7 @@ public class StreamsConfig extends AbstractConfig {
         }
     }
 
-    /// What `default.client.supplier` names.
+    /// Returns an instance of the class in `default.client.supplier`.
     public KafkaClientSupplier getKafkaClientSupplier() {
         KafkaClientSupplier named = instance(DEFAULT_CLIENT_SUPPLIER_CONFIG, KafkaClientSupplier.class);
         return named == null ? new DefaultKafkaClientSupplier() : named;
@@ -520,8 +522,8 @@ public class StreamsConfig extends AbstractConfig {
         return !originals().containsKey(name) && originals().containsKey(oldName) ? oldName : name;
     }
 
-    /// A new object of the class that a setting names, configured; null if it names none. Names of
-    /// Kafka's classes stand for ours, so that files of settings need no change.
+    /// Creates and configures the class that a setting names, or returns null if it names none. The name of an Apache
+    /// Kafka class selects Moldau's counterpart, so that configuration files need no change.
     public <T> T instance(String key, Class<T> kind) {
         Object named = originals().get(key);
         if (named == null) named = get(key);
@@ -531,7 +533,7 @@ public class StreamsConfig extends AbstractConfig {
         return made;
     }
 
-    /// Prints the manual of all settings, as HTML.
+    /// Prints all settings as HTML.
     public static void main(String[] args) {
         System.out.println(DEFINITION.toHtml(4, key -> "streamsconfigs_" + key));
     }

@@ -4,18 +4,18 @@ import java.util.Set;
 import moldau.client.TopicPartition;
 import moldau.streams.state.HostInfo;
 
-/// An instance of the application that can be asked, and what it has.
+/// An instance of the application that can be queried, with its stores and partitions.
 public interface StreamsMetadata {
-    /// Its `application.server`.
+    /// Returns the instance's `application.server`.
     HostInfo hostInfo();
 
-    /// Stores of which it has the active copy of some partition.
+    /// Returns the stores of the instance's active tasks.
     Set<String> stateStoreNames();
 
-    /// What its tasks read.
+    /// Returns the input partitions of the instance's active tasks.
     Set<TopicPartition> topicPartitions();
 
-    /// What the tasks read whose stores it keeps on standby.
+    /// Returns the input partitions of the instance's standby tasks.
     Set<TopicPartition> standbyTopicPartitions();
 
     Set<String> standbyStateStoreNames();

@@ -6,32 +6,35 @@ import moldau.client.common.MetricName;
 import moldau.client.common.metrics.Sensor;
 import moldau.client.common.metrics.Sensor.RecordingLevel;
 
-/// The numbers of an instance, to which processors and stores may add their own.
+/// The metrics of an instance. Processors and stores can add their own.
 public interface StreamsMetrics {
-    /// All of them, by name.
+    /// Returns all metrics by name.
     Map<MetricName, ? extends Metric> metrics();
 
-    /// As [#addRateTotalSensor], and with `OPERATION-latency-avg` and `OPERATION-latency-max` of the recorded values.
+    /// Adds a sensor as [#addRateTotalSensor] does, which also reports its recorded values as `OPERATION-latency-avg`
+    /// and `OPERATION-latency-max`.
     default Sensor addLatencyRateTotalSensor(
             String scopeName, String entityName, String operationName, RecordingLevel recordingLevel, String... tags) {
         throw withoutSensors();
     }
 
-    /// A sensor that counts its calls in `OPERATION-rate` and `OPERATION-total` of the group `stream-SCOPE-metrics`.
-    /// They have the tags `thread-id` and `SCOPE-id`, which is the entity.
+    /// Adds a sensor that counts its calls as `OPERATION-rate` and `OPERATION-total` in the group
+    /// `stream-SCOPE-metrics`. The metrics have the tags `thread-id` and `SCOPE-id`, whose value is the entity.
     ///
-    /// @param tags more names and values, in turns
+    /// @param tags further tags, as alternating names and values
     default Sensor addRateTotalSensor(
             String scopeName, String entityName, String operationName, RecordingLevel recordingLevel, String... tags) {
         throw withoutSensors();
     }
 
-    /// The sensor of this name, made without any metrics if there is none.
+    /// Returns the sensor with this name. If there is none, it creates one without metrics.
     default Sensor addSensor(String name, RecordingLevel recordingLevel) {
         return addSensor(name, recordingLevel, new Sensor[0]);
     }
 
-    /// @param parents record all that it records
+    /// Returns or creates a sensor with parents.
+    ///
+    /// @param parents sensors that also record every value of this one
     default Sensor addSensor(String name, RecordingLevel recordingLevel, Sensor... parents) {
         throw withoutSensors();
     }

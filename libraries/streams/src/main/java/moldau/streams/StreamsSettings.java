@@ -167,7 +167,7 @@ public final class StreamsSettings {
     public static final Setting<Long> METRICS_SAMPLE_WINDOW_MS =
             TABLE.add(ofLong(StreamsConfig.METRICS_SAMPLE_WINDOW_MS_CONFIG, 30_000).atLeast(0).low()
                     .note("How much time a sample of a metric covers."));
-    /// Ours: Kafka gives each store memory of its own.
+    /// Exists only in Moldau. Kafka Streams gives each store its own memory.
     public static final Setting<Long> MOLDAU_STATE_MEMORY_MAX_BYTES =
             TABLE.add(ofLong("moldau.state.memory.max.bytes", -1).atLeast(-1)
                     .note("Memory for RocksDB, caches and buffers of the whole process; with -1 there is no limit, "

@@ -6,18 +6,18 @@ import java.util.Set;
 import moldau.client.TopicPartition;
 import moldau.streams.processor.TaskId;
 
-/// A task of this instance, and how far it is.
+/// A task of this instance, with its progress.
 public interface TaskMetadata {
     TaskId taskId();
 
     Set<TopicPartition> topicPartitions();
 
-    /// The next offsets to be processed, as committed last; -1 for partitions without a commit.
+    /// Returns the committed offset of each input partition, or -1 if it has none.
     Map<TopicPartition, Long> committedOffsets();
 
-    /// The offset of the last record that came of each partition; -1 if none has.
+    /// Returns the offset of the last record that was received from each partition, or -1 if none was.
     Map<TopicPartition, Long> endOffsets();
 
-    /// Since when, in milliseconds since 1970, it has been waiting for records of some partition.
+    /// Returns since when the task has been waiting for records of one of its partitions, in epoch milliseconds.
     Optional<Long> timeCurrentIdlingStarted();
 }

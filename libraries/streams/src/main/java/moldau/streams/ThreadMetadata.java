@@ -2,7 +2,7 @@ package moldau.streams;
 
 import java.util.Set;
 
-/// A thread of this instance and what it works on.
+/// A thread of this instance, with its tasks.
 public interface ThreadMetadata {
     String threadState();
 

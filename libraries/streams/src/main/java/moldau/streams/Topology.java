@@ -16,8 +16,8 @@ import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.state.StoreBuilder;
 import moldau.streams.topology.Blueprint;
 
-/// A graph of sources, processors and sinks, put together by hand. The DSL
-/// (`StreamsBuilder`) makes one, too.
+/// A graph of sources, processors and sinks. You can assemble it node by node, or let `StreamsBuilder` build it from
+/// the DSL.
 ///
 /// ```java
 /// Topology topology = new Topology()
@@ -26,13 +26,13 @@ import moldau.streams.topology.Blueprint;
 ///         .addSink("totals", "totals", "total");
 /// ```
 public class Topology {
-    /// The older and smaller form of [moldau.streams.AutoOffsetReset].
+    /// The older form of [moldau.streams.AutoOffsetReset], which has fewer strategies.
     @Deprecated
     public enum AutoOffsetReset {
         EARLIEST,
         LATEST;
 
-        /// The same in the newer form; null stays null.
+        /// Converts a strategy to the newer form. Null stays null.
         public static moldau.streams.AutoOffsetReset newer(AutoOffsetReset older) {
             if (older == null) return null;
             return older == EARLIEST ? moldau.streams.AutoOffsetReset.earliest()
@@ -46,7 +46,9 @@ public class Topology {
         this(new Blueprint(BuildSettings.none()));
     }
 
-    /// @param topologyConfigs settings that matter while the topology is built
+    /// Creates an empty topology.
+    ///
+    /// @param topologyConfigs the settings that apply while the topology is built
     public Topology(TopologyConfig topologyConfigs) {
         this(new Blueprint(BuildSettings.of(Objects.requireNonNull(topologyConfigs,
                 "topologyConfigs is null"))));
@@ -56,12 +58,12 @@ public class Topology {
         this.blueprint = blueprint;
     }
 
-    /// What the library works with.
+    /// Returns the internal form of the topology, which the library runs.
     public Blueprint blueprint() {
         return blueprint;
     }
 
-    /// Adds a node that reads topics with the application's serdes.
+    /// Adds a source that reads topics with the application's default serdes.
     public Topology addSource(String name, String... topics) {
         return source(name, TopologyNode.Reading.DEFAULT, topics);
     }
@@ -198,7 +200,7 @@ public class Topology {
         return this;
     }
 
-    /// Adds a node that writes what these parents give on, with the application's serdes.
+    /// Adds a sink that writes its parents' records with the application's default serdes.
     public Topology addSink(String name, String topic, String... parentNames) {
         return sink(name, fixed(topic), TopologyNode.Writing.DEFAULT, parentNames);
     }
@@ -258,7 +260,7 @@ public class Topology {
         return this;
     }
 
-    /// Adds a node that processes what these parents give on. The supplier's stores come with it.
+    /// Adds a processor for its parents' records, together with the stores that its supplier declares.
     public <KIn, VIn, KOut, VOut> Topology addProcessor(String name,
             ProcessorSupplier<KIn, VIn, KOut, VOut> processorSupplier, String... parentNames) {
         Objects.requireNonNull(processorSupplier, "processor supplier is null");
@@ -275,15 +277,15 @@ public class Topology {
         }
     }
 
-    /// Adds a store and lets processors use it.
+    /// Adds a store, and connects it to these processors.
     public <S extends StateStore> Topology addStateStore(
             StoreBuilder<S> storeBuilder, String... processorNames) {
         blueprint.addStateStore(storeBuilder, processorNames);
         return this;
     }
 
-    /// Adds a store that only `processorSupplier` writes to, from a topic which is its changelog,
-    /// too. One store for each partition of the topic.
+    /// Adds a store that is filled from a topic, which also serves as its changelog. Only the given processor writes to
+    /// it. The store has one partition for each partition of the topic.
     public <K, V, S extends StateStore> Topology addReadOnlyStateStore(
             StoreBuilder<S> storeBuilder, String sourceName, Deserializer<K> keyDeserializer,
             Deserializer<V> valueDeserializer, String topic, String processorName,
@@ -306,7 +308,7 @@ public class Topology {
         return this;
     }
 
-    /// Adds a store that every instance fills for itself, from all partitions of a topic.
+    /// Adds a store that every instance fills from all partitions of a topic.
     public <K, V, S extends StateStore> Topology addGlobalStore(
             StoreBuilder<S> storeBuilder, String sourceName, Deserializer<K> keyDeserializer,
             Deserializer<V> valueDeserializer, String topic, String processorName,
@@ -328,14 +330,14 @@ public class Topology {
         return this;
     }
 
-    /// Lets a processor use stores that were added before.
+    /// Connects a processor to stores that were added earlier.
     public Topology connectProcessorAndStateStores(
             String processorName, String... stateStoreNames) {
         blueprint.connect(processorName, stateStoreNames);
         return this;
     }
 
-    /// What the topology looks like. Its text can be given to visualizers of Kafka Streams.
+    /// Describes the topology. Visualizers for Kafka Streams can read the description's text.
     public TopologyDescription describe() {
         return blueprint.describe();
     }

@@ -15,7 +15,7 @@ import moldau.streams.kstream.Materialized;
 import moldau.streams.processor.TimestampExtractor;
 import moldau.streams.state.DslStoreSuppliers;
 
-/// Settings that a topology needs while it is built, and some that it may have of its own if it has a name.
+/// The settings that apply while a topology is built, and those that a named topology can override.
 public final class TopologyConfig extends AbstractConfig {
     /// Those that a topology may have of its own.
     private static final Set<String> OWN = Set.of(StreamsConfig.PROCESSOR_WRAPPER_CLASS_CONFIG,
@@ -30,7 +30,7 @@ public final class TopologyConfig extends AbstractConfig {
     private static final ConfigDef DEFINITION =
             TableDefinitions.add(new ConfigDef(), StreamsSettings.TABLE, OWN::contains);
 
-    /// Null if the topology has no name.
+    /// The topology's name, or null if it has none.
     public final String topologyName;
     public final StreamsConfig applicationConfigs;
     public final Properties topologyOverrides;
@@ -48,9 +48,9 @@ public final class TopologyConfig extends AbstractConfig {
     public final boolean ensureExplicitInternalResourceNaming;
     public final boolean transactionalStateStoresEnabled;
 
-    /// Settings for tests and frameworks, which applications leave alone.
+    /// Settings for tests and frameworks. Applications should not use them.
     public static class InternalConfig {
-        /// Lets optimizations reckon that `process` changes keys and `processValues` values.
+        /// Lets optimizations assume that `process` changes keys, and that `processValues` changes values.
         public static final String ENABLE_PROCESS_PROCESSVALUE_FIX = "__enable.process.processValue.fix__";
 
         public static boolean getBoolean(Map<String, Object> configs, String key, boolean defaultValue) {
@@ -58,7 +58,7 @@ public final class TopologyConfig extends AbstractConfig {
         }
     }
 
-    /// What the settings say to a task, with objects of its own.
+    /// The settings of one task, with its own instances of the configured classes.
     public static final class TaskConfig {
         public final long maxTaskIdleMs;
         public final long taskTimeoutMs;
@@ -85,7 +85,9 @@ public final class TopologyConfig extends AbstractConfig {
         this(null, configs, new Properties());
     }
 
-    /// @param topologyOverrides settings that stand above the application's, for this topology
+    /// Creates the settings of a named topology.
+    ///
+    /// @param topologyOverrides settings that override the application's for this topology
     public TopologyConfig(String topologyName, StreamsConfig configs, Properties topologyOverrides) {
         super(DEFINITION, merged(configs, topologyOverrides), false);
         this.topologyName = topologyName;
@@ -114,7 +116,7 @@ public final class TopologyConfig extends AbstractConfig {
         return all;
     }
 
-    /// The application's settings with the topology's own above them.
+    /// Returns the application's settings, with the topology's overrides applied.
     @Override
     public Map<String, Object> originals() {
         return super.originals();
@@ -130,7 +132,7 @@ public final class TopologyConfig extends AbstractConfig {
                 : Materialized.StoreType.ROCKS_DB;
     }
 
-    /// Who makes the stores of the DSL; empty if no setting says it.
+    /// Returns the suppliers of the DSL's stores, if a setting names them.
     public Optional<DslStoreSuppliers> resolveDslStoreSuppliers() {
         if (originals().containsKey(StreamsConfig.DSL_STORE_SUPPLIERS_CLASS_CONFIG)) {
             return Optional.of(

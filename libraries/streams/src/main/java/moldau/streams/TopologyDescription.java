@@ -4,20 +4,20 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import moldau.streams.processor.TopicNameExtractor;
 
-/// What a topology looks like. Its text is the one that people and their tools read.
+/// The structure of a topology. `toString` returns the text that people and tools read.
 public interface TopologyDescription {
     Set<Subtopology> subtopologies();
 
     Set<GlobalStore> globalStores();
 
-    /// Nodes that work together, in tasks.
+    /// A group of connected nodes, which runs as one task for each partition.
     interface Subtopology {
         int id();
 
         Set<Node> nodes();
     }
 
-    /// A store that every instance has in full, and what fills it.
+    /// A store that every instance holds completely, with its source and processor.
     interface GlobalStore {
         Source source();
 
@@ -29,31 +29,31 @@ public interface TopologyDescription {
     interface Node {
         String name();
 
-        /// @return never null
+        /// Returns the neighboring nodes. The result is never null.
         Set<Node> predecessors();
 
-        /// @return never null
+        /// Returns the neighboring nodes. The result is never null.
         Set<Node> successors();
     }
 
     interface Source extends Node {
-        /// Null if topics are given by a pattern.
+        /// Returns the topics, or null if the source has a pattern.
         Set<String> topicSet();
 
-        /// Null if topics are named.
+        /// Returns the pattern, or null if the source names its topics.
         Pattern topicPattern();
     }
 
     interface Processor extends Node {
-        /// Names of the stores it uses.
+        /// Returns the names of the processor's stores.
         Set<String> stores();
     }
 
     interface Sink extends Node {
-        /// Null if the topic is chosen for each record.
+        /// Returns the topic, or null if it is chosen for each record.
         String topic();
 
-        /// Null if the topic is fixed.
+        /// Returns the extractor, or null if the topic is fixed.
         TopicNameExtractor<?, ?> topicNameExtractor();
     }
 }

@@ -1,3 +1,3 @@
-/// Programs that transform streams as they flow, in the words of Kafka Streams. Read
-/// `StreamsBuilder` first, then `KafkaStreams`.
+/// The API of Kafka Streams, for applications that transform topics continuously. Start with `StreamsBuilder`, and then
+/// read `KafkaStreams`.
 package moldau.streams;

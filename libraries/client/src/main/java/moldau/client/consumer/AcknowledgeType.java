@@ -2,18 +2,18 @@ package moldau.client.consumer;
 
 import java.util.Locale;
 
-/// What a share consumer says of a record.
+/// How a share consumer acknowledges a record.
 public enum AcknowledgeType {
-    /// It is done.
+    /// The record is processed.
     ACCEPT(1),
-    /// It is to be delivered again, to this member or another, until the group's delivery limit.
+    /// The record is delivered again, to any member, up to the group's delivery limit.
     RELEASE(2),
-    /// It cannot be done, and is not to be delivered again.
+    /// The record cannot be processed, and is not delivered again.
     REJECT(3),
-    /// It is still being worked on: its lock begins anew, and a later poll returns it again.
+    /// The record is still being processed. Its lock is extended, and a later poll returns it again.
     RENEW(4);
 
-    /// Its code in the protocol.
+    /// The code of this type in the protocol.
     public final byte id;
 
     AcknowledgeType(int id) {

@@ -4,11 +4,12 @@ import java.util.Map;
 import java.util.Set;
 import moldau.client.common.TopicIdPartition;
 
-/// Hears what came of a share consumer's acknowledgements, on its thread and from within its calls. It may not use
-/// the consumer, but for [ShareConsumer#wakeup].
+/// Receives the results of a share consumer's acknowledgements. It runs on the consumer's thread, inside one of its
+/// calls, and may call no method of the consumer except [ShareConsumer#wakeup].
 @FunctionalInterface
 public interface AcknowledgementCommitCallback {
-    /// @param offsets of one partition
-    /// @param exception null if they count; else the records may be delivered again
+    /// Is called with the result for one partition.
+    ///
+    /// @param exception null on success; otherwise, the records may be delivered again
     void onComplete(Map<TopicIdPartition, Set<Long>> offsets, Exception exception);
 }

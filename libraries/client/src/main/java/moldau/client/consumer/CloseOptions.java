@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 
-/// How a consumer is closed.
+/// Options for closing a consumer.
 public class CloseOptions {
-    /// What the group is told.
+    /// Whether the consumer leaves its group.
     public enum GroupMembershipOperation {
-        /// That the member is gone, so that others take over at once.
+        /// The consumer leaves, so that other members take over at once.
         LEAVE_GROUP,
-        /// Nothing: the member keeps its partitions until its session ends.
+        /// The consumer keeps its partitions until its session expires.
         REMAIN_IN_GROUP,
-        /// Nothing by a static member, which will be back; else that it is gone.
+        /// A static member remains, because it is expected back. Any other member leaves.
         DEFAULT
     }
 

@@ -2,7 +2,7 @@ package moldau.client.consumer;
 
 import moldau.client.common.KafkaException;
 
-/// The group has given the partitions to somebody else, so their offsets cannot be committed.
+/// Offsets could not be committed, because the group has given their partitions to another member.
 public class CommitFailedException extends KafkaException {
     private static final long serialVersionUID = 1L;
 

@@ -15,7 +15,7 @@ import moldau.client.common.PartitionInfo;
 import moldau.client.common.Uuid;
 import moldau.client.common.metrics.KafkaMetric;
 
-/// Reads records whose keys and values are objects. See [KafkaConsumer].
+/// The interface of a consumer. [KafkaConsumer] implements and documents it, and [MockConsumer] is for tests.
 public interface Consumer<K, V> extends Closeable {
     Set<TopicPartition> assignment();
 
@@ -71,7 +71,7 @@ public interface Consumer<K, V> extends Closeable {
 
     Uuid clientInstanceId(Duration timeout);
 
-    /// Offers a metric of the program to brokers that collect telemetry, if the consumer sends any.
+    /// Offers one of the program's metrics to brokers that collect telemetry, if this consumer pushes metrics.
     default void registerMetricForSubscription(KafkaMetric metric) {}
 
     default void unregisterMetricFromSubscription(KafkaMetric metric) {}

@@ -22,7 +22,7 @@ import moldau.client.config.ClientKeys;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
 
-/// The settings of a consumer: their names, and values that have been checked against each other.
+/// The names of the consumer's settings, and a validated set of values.
 public final class ConsumerConfig extends AbstractConfig {
     public static final String GROUP_ID_CONFIG = ClientKeys.GROUP_ID;
     public static final String GROUP_INSTANCE_ID_CONFIG = ClientKeys.GROUP_INSTANCE_ID;
@@ -96,7 +96,7 @@ public final class ConsumerConfig extends AbstractConfig {
     public static final String ISOLATION_LEVEL_DOC = ConsumerSettings.ISOLATION_LEVEL.note();
 
     public static final String DEFAULT_GROUP_REMOTE_ASSIGNOR = null;
-    /// The assignors that give out nothing but what was subscribed to.
+    /// The assignors that assign only partitions of subscribed topics.
     public static final List<String> ASSIGN_FROM_SUBSCRIBED_ASSIGNORS =
             List.of("range", "roundrobin", "sticky", "cooperative-sticky");
 
@@ -121,7 +121,7 @@ public final class ConsumerConfig extends AbstractConfig {
         super(DEFINITION, props, doLog);
     }
 
-    /// The settings with the classes of the deserializers that a program gives as objects.
+    /// Returns the settings, with the classes of the deserializers that were passed as objects.
     public static Map<String, Object> appendDeserializerToConfig(
             Map<String, Object> configs, Deserializer<?> keyDeserializer, Deserializer<?> valueDeserializer) {
         var all = new HashMap<>(configs);
@@ -152,7 +152,7 @@ public final class ConsumerConfig extends AbstractConfig {
         return changes;
     }
 
-    /// Refuses the settings that mean nothing in the group's protocol.
+    /// Rejects settings that the chosen group protocol does not support.
     protected void checkUnsupportedConfigsPostProcess() {
         String protocol = getString(GROUP_PROTOCOL_CONFIG);
         Map<String, Object> given = originals();
@@ -163,7 +163,7 @@ public final class ConsumerConfig extends AbstractConfig {
                 + "=" + protocol + " does not use it.");
     }
 
-    /// All names that the client knows.
+    /// Returns the names of all consumer settings.
     public static Set<String> configNames() {
         return new TreeSet<>(DEFINITION.names());
     }

@@ -3,7 +3,7 @@ package moldau.client.consumer;
 import java.util.Objects;
 import java.util.Optional;
 
-/// Who commits in a transaction: a member of a group, in one of its generations.
+/// The identity of a group member, with which a transaction commits that member's offsets.
 public class ConsumerGroupMetadata {
     private final String groupId;
     private final int generationId;
@@ -18,9 +18,10 @@ public class ConsumerGroupMetadata {
         this.groupInstanceId = Objects.requireNonNull(groupInstanceId);
     }
 
-    /// Of no member, so that the group cannot refuse a transaction of one that it has expelled.
+    /// Creates metadata without a member, so the group cannot reject offsets from a consumer that has lost its
+    /// partitions.
     ///
-    /// @deprecated [Consumer#groupMetadata] tells who the consumer is.
+    /// @deprecated Use [Consumer#groupMetadata].
     @Deprecated
     public ConsumerGroupMetadata(String groupId) {
         this(groupId, -1, "", Optional.empty());

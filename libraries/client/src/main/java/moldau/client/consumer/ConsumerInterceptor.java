@@ -4,10 +4,10 @@ import java.util.Map;
 import moldau.client.TopicPartition;
 import moldau.client.common.Configurable;
 
-/// Sees, and may change, records before a poll returns them, and hears of commits. Set as
-/// `interceptor.classes`. What it throws is logged and goes no further.
+/// Can inspect and change records before a poll returns them, and is notified of commits. Name it in
+/// `interceptor.classes`. Its exceptions are logged and ignored.
 public interface ConsumerInterceptor<K, V> extends Configurable, AutoCloseable {
-    /// @return the records that the program gets
+    /// Is called with the records of each poll, and returns those that the program gets.
     ConsumerRecords<K, V> onConsume(ConsumerRecords<K, V> records);
 
     void onCommit(Map<TopicPartition, OffsetAndMetadata> offsets);

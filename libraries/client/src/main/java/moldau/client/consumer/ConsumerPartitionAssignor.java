@@ -11,17 +11,17 @@ import moldau.client.common.Cluster;
 import moldau.client.common.Configurable;
 import moldau.client.common.config.NamedClass;
 
-/// How the leader of a classic group shares partitions out. Set as `partition.assignment.strategy`.
+/// Assigns partitions to the members of a classic group. Name it in `partition.assignment.strategy`.
 public interface ConsumerPartitionAssignor {
-    /// What this member tells the leader each time it joins; null for nothing.
+    /// Returns the data that this member sends to the group's leader whenever it joins, or null.
     default ByteBuffer subscriptionUserData(Set<String> topics) {
         return null;
     }
 
-    /// As the leader, shares out.
+    /// Computes the assignment of all members. It is called on the group's leader.
     GroupAssignment assign(Cluster metadata, GroupSubscription groupSubscription);
 
-    /// What this member was given.
+    /// Receives this member's assignment.
     default void onAssignment(Assignment assignment, ConsumerGroupMetadata metadata) {
     }
 
@@ -33,12 +33,12 @@ public interface ConsumerPartitionAssignor {
         return 0;
     }
 
-    /// The name in the protocol. Members have to have one in common.
+    /// Returns the assignor's name in the protocol. All members of a group need one assignor in common.
     String name();
 
-    /// New objects of classes that are named, configured.
+    /// Creates and configures an instance of each named class.
     ///
-    /// @throws ConfigException if two have one name
+    /// @throws ConfigException if two assignors have the same name
     static List<ConsumerPartitionAssignor> getAssignorInstances(
             List<String> assignorClasses, Map<String, Object> configs) {
         var all = new ArrayList<ConsumerPartitionAssignor>();
@@ -53,7 +53,7 @@ public interface ConsumerPartitionAssignor {
         return BuiltIn.distinct(all);
     }
 
-    /// Whether members give everything up before the group joins anew, or only what goes to others.
+    /// Whether members release all partitions before a rebalance, or only those that move.
     enum RebalanceProtocol {
         EAGER(0),
         COOPERATIVE(1);
@@ -74,7 +74,7 @@ public interface ConsumerPartitionAssignor {
         }
     }
 
-    /// What a member wants and has.
+    /// The topics that a member subscribes to, and the partitions that it holds.
     final class Subscription {
         private final List<String> topics;
         private final ByteBuffer userData;
@@ -108,7 +108,7 @@ public interface ConsumerPartitionAssignor {
             return topics;
         }
 
-        /// Null for none.
+        /// Returns the member's data for the assignor, or null.
         public ByteBuffer userData() {
             return userData;
         }
@@ -140,7 +140,7 @@ public interface ConsumerPartitionAssignor {
         }
     }
 
-    /// What a member gets.
+    /// The partitions that are assigned to one member.
     final class Assignment {
         private final List<TopicPartition> partitions;
         private final ByteBuffer userData;
@@ -158,7 +158,7 @@ public interface ConsumerPartitionAssignor {
             return partitions;
         }
 
-        /// What else the leader tells it; null for nothing.
+        /// Returns the assignor's data for the member, or null.
         public ByteBuffer userData() {
             return userData;
         }
@@ -169,7 +169,7 @@ public interface ConsumerPartitionAssignor {
         }
     }
 
-    /// What all members want, by their ids.
+    /// The subscriptions of all members, by member id.
     final class GroupSubscription {
         private final Map<String, Subscription> subscriptions;
 
@@ -187,7 +187,7 @@ public interface ConsumerPartitionAssignor {
         }
     }
 
-    /// What all members get, by their ids.
+    /// The assignments of all members, by member id.
     final class GroupAssignment {
         private final Map<String, Assignment> assignments;
 

@@ -3,15 +3,16 @@ package moldau.client.consumer;
 import java.util.Collection;
 import moldau.client.TopicPartition;
 
-/// Hears, on the thread that polls, which partitions a member of a group is given and loses.
+/// Is notified when a group member gains or loses partitions. It is called on the thread that polls.
 public interface ConsumerRebalanceListener {
-    /// About to be given up: the last chance to commit.
+    /// Is called before partitions are released. This is the last chance to commit their offsets.
     void onPartitionsRevoked(Collection<TopicPartition> partitions);
 
-    /// These are read from now on, beside those that were before.
+    /// Is called with the partitions that were added to the member's assignment.
     void onPartitionsAssigned(Collection<TopicPartition> partitions);
 
-    /// Gone without having been given up: others may read them already.
+    /// Is called when partitions were taken away without a revocation. Other members may already be reading them, so do
+    /// not commit their offsets.
     default void onPartitionsLost(Collection<TopicPartition> partitions) {
         onPartitionsRevoked(partitions);
     }

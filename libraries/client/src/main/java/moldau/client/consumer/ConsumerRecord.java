@@ -5,10 +5,10 @@ import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.common.record.TimestampType;
 
-/// A record that was read, and where it lay.
+/// A record that was read, with its topic, partition and offset.
 public class ConsumerRecord<K, V> {
     public static final long NO_TIMESTAMP = -1;
-    /// Size of a key or value that is null.
+    /// The size that is reported for a null key or value.
     public static final int NULL_SIZE = -1;
 
     private final String topic;
@@ -24,7 +24,7 @@ public class ConsumerRecord<K, V> {
     private final Optional<Integer> leaderEpoch;
     private final Optional<Short> deliveryCount;
 
-    /// A record without a time and headers, as tests want it.
+    /// Creates a record without a timestamp or headers, for tests.
     public ConsumerRecord(String topic, int partition, long offset, K key, V value) {
         this(topic, partition, offset, NO_TIMESTAMP, TimestampType.NO_TIMESTAMP_TYPE, NULL_SIZE,
                 NULL_SIZE, key, value, new RecordHeaders(), Optional.empty());
@@ -72,12 +72,12 @@ public class ConsumerRecord<K, V> {
         return headers;
     }
 
-    /// The key, or null for none.
+    /// Returns the key, which may be null.
     public K key() {
         return key;
     }
 
-    /// The value; null says that the key is deleted.
+    /// Returns the value, which is null for a tombstone.
     public V value() {
         return value;
     }
@@ -86,7 +86,7 @@ public class ConsumerRecord<K, V> {
         return offset;
     }
 
-    /// Milliseconds since 1970, of the clock that [#timestampType] says.
+    /// Returns the timestamp in epoch milliseconds. [#timestampType] says whether the producer or the broker set it.
     public long timestamp() {
         return timestamp;
     }
@@ -107,7 +107,7 @@ public class ConsumerRecord<K, V> {
         return leaderEpoch;
     }
 
-    /// How often a share group has given this record out, if it came from one.
+    /// Returns how often a share group has delivered this record. It is empty for other consumers.
     public Optional<Short> deliveryCount() {
         return deliveryCount;
     }

@@ -8,14 +8,16 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 import moldau.client.TopicPartition;
 
-/// What one poll brought, by partition.
+/// The records of one poll, by partition.
 public class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V>> {
     public static final ConsumerRecords<Object, Object> EMPTY = new ConsumerRecords<>(Map.of(), Map.of());
 
     private final Map<TopicPartition, List<ConsumerRecord<K, V>>> records;
     private final Map<TopicPartition, OffsetAndMetadata> nextOffsets;
 
-    /// @param nextOffsets where each partition is read on, which may lie past its last record
+    /// Creates the result of a poll.
+    ///
+    /// @param nextOffsets the next offset to read in each partition, which can lie beyond a gap after its last record
     public ConsumerRecords(
             Map<TopicPartition, List<ConsumerRecord<K, V>>> records,
             Map<TopicPartition, OffsetAndMetadata> nextOffsets) {
@@ -23,9 +25,9 @@ public class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V>> {
         this.nextOffsets = nextOffsets;
     }
 
-    /// Records whose [#nextOffsets] is empty.
+    /// Creates a result whose [#nextOffsets] is empty.
     ///
-    /// @deprecated A program that commits those would commit nothing: give them.
+    /// @deprecated A program that commits the next offsets would commit nothing. Pass them to the constructor.
     @Deprecated
     public ConsumerRecords(Map<TopicPartition, List<ConsumerRecord<K, V>>> records) {
         this(records, Map.of());
@@ -36,7 +38,8 @@ public class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V>> {
         return (ConsumerRecords<K, V>) EMPTY;
     }
 
-    /// The result is a view and not a copy, because interceptors may supply lists whose iterators trace each record.
+    /// Returns the records of one partition. The list is a view, because an interceptor may supply a list whose
+    /// iterator traces each record.
     public List<ConsumerRecord<K, V>> records(TopicPartition partition) {
         return Collections.unmodifiableList(records.getOrDefault(partition, List.of()));
     }
@@ -47,7 +50,7 @@ public class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V>> {
                 .filter(each -> each.getKey().topic().equals(topic)).map(Map.Entry::getValue).iterator());
     }
 
-    /// What to commit once all of these are done.
+    /// Returns the offsets to commit after all these records are processed.
     public Map<TopicPartition, OffsetAndMetadata> nextOffsets() {
         return nextOffsets;
     }

@@ -2,7 +2,7 @@ package moldau.client.consumer;
 
 import moldau.client.Assignor;
 
-/// As [StickyAssignor], and members go on reading while the group joins anew.
+/// Assigns as [StickyAssignor] does, and lets members keep reading during a rebalance.
 public class CooperativeStickyAssignor extends BuiltIn {
     public static final String COOPERATIVE_STICKY_ASSIGNOR_NAME = "cooperative-sticky";
 

@@ -2,7 +2,7 @@ package moldau.client.consumer;
 
 import java.util.Locale;
 
-/// How members of a group share partitions out: among themselves, or as the broker says.
+/// The values of `group.protocol`. Members compute the assignment with `classic`, and the broker does with `consumer`.
 public enum GroupProtocol {
     CLASSIC("CLASSIC"),
     CONSUMER("CONSUMER");
@@ -13,7 +13,7 @@ public enum GroupProtocol {
         this.name = name;
     }
 
-    /// By its name in the setting `group.protocol`, in any case.
+    /// Returns the protocol with this name, ignoring case.
     public static GroupProtocol of(String name) {
         if (name == null) {
             throw new IllegalArgumentException("The group protocol must be classic or consumer, not null");

@@ -4,7 +4,7 @@ import java.util.Set;
 import moldau.client.TopicPartition;
 import moldau.client.common.KafkaException;
 
-/// There is no offset to read on at, and `auto.offset.reset` names none.
+/// The consumer has no valid position in a partition, and `auto.offset.reset` is `none`.
 public abstract class InvalidOffsetException extends KafkaException {
     private static final long serialVersionUID = 1L;
 

@@ -26,8 +26,8 @@ import moldau.client.engine.share.ShareWorker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A worker of a queue: a member of a share group, whose members take the records of the same partitions side by
-/// side and acknowledge each. For one thread, except for [#wakeup].
+/// A worker of a queue. The members of its share group take records from the same partitions, and acknowledge each
+/// record. Only one thread may use a share consumer, but any thread may call [#wakeup].
 ///
 /// ```java
 /// try (var worker = new KafkaShareConsumer<String, String>(settings)) { // share.acknowledgement.mode=explicit
@@ -65,8 +65,10 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         this(new Given(properties), keyDeserializer, valueDeserializer);
     }
 
-    /// @param keyDeserializer null for that of `key.deserializer`
-    /// @param valueDeserializer null for that of `value.deserializer`
+    /// Creates a share consumer.
+    ///
+    /// @param keyDeserializer null to use `key.deserializer`
+    /// @param valueDeserializer null to use `value.deserializer`
     public KafkaShareConsumer(
             Map<String, Object> configs, Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
         this(new Given(configs), keyDeserializer, valueDeserializer);
@@ -222,7 +224,7 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         }
     }
 
-    /// @throws IllegalStateException always: this client sends no telemetry
+    /// Always throws `IllegalStateException`, because this client pushes no metrics to brokers.
     @Override
     public Uuid clientInstanceId(Duration timeout) {
         Patience.limited(timeout);
@@ -234,17 +236,17 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
         return use(() -> engine.lockMs().stream().boxed().findFirst());
     }
 
-    /// A live view, which any thread may read.
+    /// Returns a live view of the metrics, which any thread may read.
     @Override
     public Map<MetricName, ? extends Metric> metrics() {
         return plugins.registry.view();
     }
 
-    /// Does nothing, as Kafka's consumer without `enable.metrics.push`: this client sends no telemetry.
+    /// Does nothing, because this client pushes no metrics to brokers.
     @Override
     public void registerMetricForSubscription(KafkaMetric metric) {}
 
-    /// As above.
+    /// Does nothing, because this client pushes no metrics to brokers.
     @Override
     public void unregisterMetricFromSubscription(KafkaMetric metric) {}
 

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import moldau.client.TopicPartition;
 
-/// Records that were read are not in the log any more, for a replica that lacked them became its leader.
+/// The log was truncated before the consumer's position, because a replica that lacked records became its leader.
 public class LogTruncationException extends OffsetOutOfRangeException {
     private static final long serialVersionUID = 1L;
 
@@ -24,7 +24,7 @@ public class LogTruncationException extends OffsetOutOfRangeException {
         this.divergentOffsets = new HashMap<>(divergentOffsets);
     }
 
-    /// The first offsets at which the log differs from what was read, where that is known.
+    /// Returns the first offset at which each log differs from what was read, where that is known.
     public Map<TopicPartition, OffsetAndMetadata> divergentOffsets() {
         return Collections.unmodifiableMap(divergentOffsets);
     }

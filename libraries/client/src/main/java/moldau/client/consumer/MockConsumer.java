@@ -23,8 +23,8 @@ import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.errors.WakeupException;
 import moldau.client.common.metrics.KafkaMetric;
 
-/// A consumer for tests, which reads what the test gives it, on the partitions that the test assigns. Not for many
-/// threads, except for [#wakeup].
+/// A consumer for tests, without a cluster. The test assigns its partitions and adds its records. Only one thread may
+/// use it, but any thread may call [#wakeup].
 public class MockConsumer<K, V> implements Consumer<K, V> {
     private final String offsetReset;
     private final Map<String, List<PartitionInfo>> partitions = new HashMap<>();
@@ -53,12 +53,14 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
     private boolean closed;
     private volatile boolean woken;
 
-    /// @param offsetResetStrategy `earliest`, `latest`, `none` or `by_duration:PT1H`
+    /// Creates a consumer without partitions.
+    ///
+    /// @param offsetResetStrategy `earliest`, `latest`, `none`, or a duration such as `by_duration:PT1H`
     public MockConsumer(String offsetResetStrategy) {
         this.offsetReset = offsetResetStrategy;
     }
 
-    /// @deprecated Say it as `auto.offset.reset` does.
+    /// @deprecated Pass a value of `auto.offset.reset` as a string.
     @Deprecated
     public MockConsumer(OffsetResetStrategy offsetResetStrategy) {
         this(offsetResetStrategy.toString());
@@ -73,7 +75,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         return Set.copyOf(assigned);
     }
 
-    /// Has the group assign these.
+    /// Simulates a rebalance that assigns these partitions.
     public synchronized void rebalance(Collection<TopicPartition> newAssignment) {
         var added = new ArrayList<>(newAssignment);
         added.removeAll(assigned);
@@ -85,7 +87,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         if (listener != null) listener.onPartitionsAssigned(added);
     }
 
-    /// Has the group give these to others without asking.
+    /// Simulates the loss of these partitions, without a revocation.
     public synchronized void losePartitions(Collection<TopicPartition> lost) {
         var left = new ArrayList<>(assigned);
         left.removeAll(lost);
@@ -126,7 +128,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         listener = callback;
     }
 
-    /// Assigns all partitions of the topics that match.
+    /// Subscribes to the topics that match, and assigns all their partitions.
     @Override
     public synchronized void subscribe(Pattern pattern) {
         become(Selection.By.PATTERN, null);
@@ -245,7 +247,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         return offset;
     }
 
-    /// Gives a record to be read.
+    /// Adds a record for a later poll.
     ///
     /// @throws IllegalStateException if its partition is not assigned
     public synchronized void addRecord(ConsumerRecord<K, V> record) {
@@ -261,12 +263,12 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         this.maxPollRecords = maxPollRecords;
     }
 
-    /// What the next poll throws.
+    /// Sets the exception that the next poll throws.
     public synchronized void setPollException(KafkaException exception) {
         pollException = exception;
     }
 
-    /// What is thrown by all who ask for offsets.
+    /// Sets the exception that offset lookups throw.
     public synchronized void setOffsetsException(KafkaException exception) {
         offsetsException = exception;
     }
@@ -394,7 +396,9 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         clientInstanceId = null;
     }
 
-    /// @param injectTimeoutExceptionCounter how often [#clientInstanceId] is to fail first; -1 for ever
+    /// Makes [#clientInstanceId] time out.
+    ///
+    /// @param injectTimeoutExceptionCounter the number of calls that fail, or -1 for all
     public void injectTimeoutException(int injectTimeoutExceptionCounter) {
         timeouts = injectTimeoutExceptionCounter;
     }
@@ -460,7 +464,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         paused.removeAll(partitions);
     }
 
-    /// @throws UnsupportedOperationException always: records here are not looked up by time
+    /// Always throws `UnsupportedOperationException`, because this mock does not search by time.
     @Override
     public synchronized Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(
             Map<TopicPartition, Long> timestampsToSearch) {
@@ -513,7 +517,7 @@ public class MockConsumer<K, V> implements Consumer<K, V> {
         woken = true;
     }
 
-    /// Runs with the next poll that no other task runs with.
+    /// Adds a task to a queue, from which each poll runs one.
     public synchronized void schedulePollTask(Runnable task) {
         tasks.add(task);
     }

@@ -18,17 +18,17 @@ import moldau.client.common.TopicIdPartition;
 import moldau.client.common.Uuid;
 import moldau.client.common.metrics.KafkaMetric;
 
-/// A share consumer without a cluster, for tests of programs: a poll returns what was added since the one before.
-/// Acknowledgements are taken and have no effect.
+/// A share consumer for tests, without a cluster. Each poll returns the records that were added since the previous one.
+/// Acknowledgements have no effect.
 public class MockShareConsumer<K, V> implements ShareConsumer<K, V> {
     private final Set<String> topics = new TreeSet<>();
     private Map<TopicPartition, List<ConsumerRecord<K, V>>> added = new LinkedHashMap<>();
     private Uuid clientInstanceId;
     private boolean isClosed;
 
-    /// Has the next poll return `record`.
+    /// Adds a record for the next poll.
     ///
-    /// @throws IllegalStateException if its topic is not subscribed to
+    /// @throws IllegalStateException if the consumer has not subscribed to its topic
     public synchronized void addRecord(ConsumerRecord<K, V> record) {
         checkOpen();
         if (!topics.contains(record.topic())) {
@@ -93,7 +93,9 @@ public class MockShareConsumer<K, V> implements ShareConsumer<K, V> {
     @Override
     public void setAcknowledgementCommitCallback(AcknowledgementCommitCallback callback) {}
 
-    /// @throws UnsupportedOperationException unless one was set
+    /// Returns the id that the test has set.
+    ///
+    /// @throws UnsupportedOperationException if none is set
     @Override
     public synchronized Uuid clientInstanceId(Duration timeout) {
         if (clientInstanceId == null) throw new UnsupportedOperationException("Call setClientInstanceId first.");
@@ -127,7 +129,7 @@ public class MockShareConsumer<K, V> implements ShareConsumer<K, V> {
         close();
     }
 
-    /// Does nothing, for no poll waits.
+    /// Does nothing, because no poll waits.
     @Override
     public void wakeup() {}
 

@@ -4,7 +4,7 @@ import java.io.Serializable;
 import java.util.Objects;
 import java.util.Optional;
 
-/// An offset that a group commits, with a text of its own choice.
+/// An offset to commit, with optional metadata and a leader epoch. The offset is that of the next record to read.
 public class OffsetAndMetadata implements Serializable {
     /// Under Apache's package name it reads what Apache's class has written, and under ours what ours has.
     @SuppressWarnings("serial")

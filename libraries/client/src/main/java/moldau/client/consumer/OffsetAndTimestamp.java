@@ -3,7 +3,7 @@ package moldau.client.consumer;
 import java.util.Objects;
 import java.util.Optional;
 
-/// The first record at or after a time, and its own time.
+/// The offset and timestamp of the first record at or after a given time.
 public final class OffsetAndTimestamp {
     private final long offset;
     private final long timestamp;

@@ -3,8 +3,10 @@ package moldau.client.consumer;
 import java.util.Map;
 import moldau.client.TopicPartition;
 
-/// Hears what became of a commit that nobody waited for, on the thread that polls.
+/// Receives the result of an asynchronous commit, on the thread that polls.
 public interface OffsetCommitCallback {
-    /// @param exception why nothing was committed, or null
+    /// Is called when the commit has ended.
+    ///
+    /// @param exception null on success
     void onComplete(Map<TopicPartition, OffsetAndMetadata> offsets, Exception exception);
 }

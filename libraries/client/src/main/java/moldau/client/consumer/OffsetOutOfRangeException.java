@@ -6,8 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import moldau.client.TopicPartition;
 
-/// The offsets to read on at are not in the log any more, or not yet, and `auto.offset.reset` is
-/// `none`.
+/// The consumer's position is before the start or beyond the end of a log, and `auto.offset.reset` is `none`.
 public class OffsetOutOfRangeException extends InvalidOffsetException {
     private static final long serialVersionUID = 1L;
 

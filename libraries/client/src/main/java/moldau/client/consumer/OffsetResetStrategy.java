@@ -2,16 +2,16 @@ package moldau.client.consumer;
 
 import java.util.Locale;
 
-/// Where to begin without a committed offset.
+/// Where a consumer starts if it has no committed offset.
 ///
-/// @deprecated The values of `auto.offset.reset` say the same, and more.
+/// @deprecated Use the values of `auto.offset.reset`, which include `by_duration`.
 @Deprecated
 public enum OffsetResetStrategy {
     LATEST,
     EARLIEST,
     NONE;
 
-    /// As in `auto.offset.reset`.
+    /// Returns the value for `auto.offset.reset`.
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT);

@@ -2,7 +2,7 @@ package moldau.client.consumer;
 
 import moldau.client.common.errors.RetriableException;
 
-/// A commit that nobody waited for did not get through; the next one may.
+/// An asynchronous commit failed for a temporary reason. A later commit may succeed.
 public class RetriableCommitFailedException extends RetriableException {
     private static final long serialVersionUID = 1L;
 

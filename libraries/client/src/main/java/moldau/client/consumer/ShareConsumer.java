@@ -13,54 +13,55 @@ import moldau.client.common.TopicIdPartition;
 import moldau.client.common.Uuid;
 import moldau.client.common.metrics.KafkaMetric;
 
-/// A worker of a queue. [KafkaShareConsumer] is the real one; [MockShareConsumer] is for tests.
+/// The interface of a queue's worker. [KafkaShareConsumer] implements it, and [MockShareConsumer] is for tests.
 public interface ShareConsumer<K, V> extends Closeable {
     Set<String> subscription();
 
-    /// Works on these topics from the next poll on, in place of those before.
+    /// Replaces the subscription, from the next poll on.
     ///
-    /// @param topics none is [#unsubscribe]
+    /// @param topics an empty collection has the effect of [#unsubscribe]
     void subscribe(Collection<String> topics);
 
-    /// Leaves the group. Records of which nothing was said go to other members.
+    /// Leaves the group. Unacknowledged records go to other members.
     void unsubscribe();
 
-    /// The next records, which are locked for this member; waits for the first for as long as `timeout`. What was
-    /// said of those before is sent. With implicit acknowledgement they are all accepted.
+    /// Sends the acknowledgements of the previous poll, and returns the next records, which are locked for this member.
+    /// It waits up to `timeout` for the first record. In implicit mode, it accepts all records of the previous poll.
     ///
-    /// @throws IllegalStateException with explicit acknowledgement, if nothing was said of one of them
-    /// @throws moldau.client.common.errors.RecordDeserializationException if the next record cannot be read; it is
-    ///     released, unless [#acknowledge(String, int, long, AcknowledgeType)] says otherwise
+    /// @throws IllegalStateException in explicit mode, if a record of the previous poll is not acknowledged
+    /// @throws moldau.client.common.errors.RecordDeserializationException if the next record cannot be deserialized.
+    ///     That record is released, unless you call [#acknowledge(String, int, long, AcknowledgeType)].
     ConsumerRecords<K, V> poll(Duration timeout);
 
     /// Accepts a record of the last poll.
     void acknowledge(ConsumerRecord<K, V> record);
 
-    /// Says what became of a record of the last poll; the next poll or commit sends it.
+    /// Acknowledges a record of the last poll. The next poll or commit sends the acknowledgement.
     ///
-    /// @throws IllegalStateException with implicit acknowledgement, or if it is too late
+    /// @throws IllegalStateException in implicit mode, or if the record can no longer be acknowledged
     void acknowledge(ConsumerRecord<K, V> record, AcknowledgeType type);
 
-    /// As above, only for the record because of which the last poll threw.
+    /// Acknowledges the record that the last poll could not deserialize.
     void acknowledge(String topic, int partition, long offset, AcknowledgeType type);
 
-    /// As below, within `default.api.timeout.ms`.
+    /// Sends the acknowledgements, and waits up to `default.api.timeout.ms` for their results.
     Map<TopicIdPartition, Optional<KafkaException>> commitSync();
 
-    /// Sends what was said so far, and waits.
+    /// Sends the acknowledgements, and waits for their results.
     ///
-    /// @return for each partition concerned nothing, or why its acknowledgements may not count
+    /// @return the failure of each partition concerned, which is empty on success
     Map<TopicIdPartition, Optional<KafkaException>> commitSync(Duration timeout);
 
-    /// Sends what was said so far; the callback hears what came of it.
+    /// Sends the acknowledgements without waiting. The callback receives their results.
     void commitAsync();
 
-    /// @param callback null for none
+    /// Sets the callback for the results of acknowledgements. Null removes it.
     void setAcknowledgementCommitCallback(AcknowledgementCommitCallback callback);
 
     Uuid clientInstanceId(Duration timeout);
 
-    /// How long the records of the last poll stay locked, from when they were fetched; empty before the first.
+    /// Returns how long the records of the last poll stay locked, counted from their fetch. It is empty before the
+    /// first records have arrived.
     Optional<Integer> acquisitionLockTimeoutMs();
 
     Map<MetricName, ? extends Metric> metrics();
@@ -69,14 +70,15 @@ public interface ShareConsumer<K, V> extends Closeable {
 
     void unregisterMetricFromSubscription(KafkaMetric metric);
 
-    /// As below, within 30 seconds.
+    /// Closes the consumer, and waits at most 30 seconds.
     @Override
     void close();
 
-    /// Sends what was said so far and leaves the group. It accepts nothing by itself: the rest goes to other members.
+    /// Sends the pending acknowledgements, and leaves the group. It accepts no record implicitly, so unacknowledged
+    /// records go to other members.
     void close(Duration timeout);
 
-    /// Makes the call that waits on the consumer's thread, or the next one that would, throw a
-    /// [moldau.client.common.errors.WakeupException]. Callable from any thread.
+    /// Makes a waiting call, or else the next call that would wait, throw a
+    /// [moldau.client.common.errors.WakeupException]. Any thread may call this.
     void wakeup();
 }

@@ -6,7 +6,7 @@ import java.util.Properties;
 import moldau.client.common.config.AbstractConfig;
 import moldau.client.common.config.ConfigException;
 
-/// The settings of a [KafkaShareConsumer]: those of a consumer, but for what its group decides.
+/// The settings of a [KafkaShareConsumer]. They are a consumer's settings, without those that the share group decides.
 public class ShareConsumerConfig extends AbstractConfig {
     private static final List<String> OF_THE_GROUP = List.of(
             ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG,

@@ -2,7 +2,7 @@ package moldau.client.consumer;
 
 import moldau.client.Assignor;
 
-/// Shares out evenly and leaves as much as possible where it is.
+/// Balances the members, and moves as few partitions as possible.
 public class StickyAssignor extends BuiltIn {
     public static final String STICKY_ASSIGNOR_NAME = "sticky";
 

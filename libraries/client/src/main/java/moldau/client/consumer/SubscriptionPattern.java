@@ -2,7 +2,7 @@ package moldau.client.consumer;
 
 import java.util.Objects;
 
-/// A regular expression of RE2 that brokers match against the names of topics.
+/// A regular expression in RE2 syntax, which brokers match against topic names.
 public class SubscriptionPattern {
     private final String pattern;
 

@@ -1,2 +1,3 @@
-/// Records and offsets as programs that read them know them.
+/// Kafka's consumer API. Start with [moldau.client.consumer.KafkaConsumer], or with
+/// [moldau.client.consumer.KafkaShareConsumer] for queues.
 package moldau.client.consumer;

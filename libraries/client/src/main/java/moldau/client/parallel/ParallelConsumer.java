@@ -17,8 +17,9 @@ import moldau.client.consumer.ConsumerConfig;
 import moldau.client.consumer.KafkaConsumer;
 import moldau.client.producer.Producer;
 
-/// A member of a group that works on many records at once, in order for each key. Each record is handled at least
-/// once. Commits say exactly which are done, so those are not handled again after a restart or a rebalance.
+/// A group member that processes many records at once, and keeps the records of each key in order. Each record is
+/// processed at least once. Commits record exactly which records are finished, so those are not processed again after a
+/// restart or a rebalance.
 ///
 /// ```java
 /// try (var consumer = ParallelConsumer.builder(settings, new StringDeserializer(), new StringDeserializer())
@@ -28,7 +29,7 @@ import moldau.client.producer.Producer;
 /// }
 /// ```
 ///
-/// Any thread may call its methods.
+/// All methods are thread-safe.
 public final class ParallelConsumer implements AutoCloseable {
     private final HandlerThreads handlers;
     private final Thread poller;
@@ -38,14 +39,16 @@ public final class ParallelConsumer implements AutoCloseable {
         this.poller = poller;
     }
 
-    /// The deserializers are called by one thread at a time, and are neither configured nor closed.
+    /// Starts building a consumer. The deserializers are called by one thread at a time, and are neither configured nor
+    /// closed.
     ///
-    /// @param settings those of a [KafkaConsumer], with a `group.id`; `enable.auto.commit` must not be on
+    /// @param settings the settings of a [KafkaConsumer]. `group.id` is required, and `enable.auto.commit` must not be
+    ///     true.
     public static <K, V> Builder<K, V> builder(Map<String, ?> settings, Deserializer<K> keys, Deserializer<V> values) {
         return new Builder<>(new HashMap<>(settings), keys, values);
     }
 
-    /// As above.
+    /// Starts building a consumer from properties. See [#builder(Map, Deserializer, Deserializer)].
     public static <K, V> Builder<K, V> builder(Properties settings, Deserializer<K> keys, Deserializer<V> values) {
         var all = new HashMap<String, Object>();
         for (String name : settings.stringPropertyNames()) all.put(name, settings.getProperty(name));
@@ -53,18 +56,18 @@ public final class ParallelConsumer implements AutoCloseable {
         return new Builder<>(all, keys, values);
     }
 
-    /// Waits until the consumer has ended: by [#close], or by itself.
+    /// Waits until the consumer has been closed or has failed.
     ///
-    /// @throws KafkaException if it has failed, with the reason as its cause: the cluster refuses something for good,
-    ///     a dead letter included, or a handler has thrown an `Error`
+    /// @throws KafkaException if it has failed, with the reason as its cause. That is a permanent error of the cluster,
+    ///     a dead letter that cannot be written, or an `Error` from a handler.
     public void await() throws InterruptedException {
         poller.join();
         Throwable failure = handlers.failure();
         if (failure != null) throw new KafkaException("The parallel consumer has stopped: " + failure, failure);
     }
 
-    /// Starts no more records, waits for those that are running ([Builder#drainTimeout]), commits, and leaves the
-    /// group. On a handler's own thread it does not wait for that.
+    /// Starts no more records, waits for running handlers ([Builder#drainTimeout]), commits, and leaves the group. If a
+    /// handler calls it, it returns without waiting.
     @Override
     public void close() {
         handlers.stop();
@@ -76,7 +79,7 @@ public final class ParallelConsumer implements AutoCloseable {
         }
     }
 
-    /// Says how a [ParallelConsumer] works. Only [#topics] has no default.
+    /// The options of a [ParallelConsumer]. Only [#topics] is required.
     public static final class Builder<K, V> {
         /// Longer than any process lives, and short enough to be added to a time.
         private static final Duration FOR_EVER = Duration.ofDays(365_000);
@@ -101,27 +104,27 @@ public final class ParallelConsumer implements AutoCloseable {
             this.values = requireNonNull(values, "Give a deserializer for values.");
         }
 
-        /// What is read.
+        /// Sets the topics to read.
         public Builder<K, V> topics(String... names) {
             topics = List.of(names);
             return this;
         }
 
-        /// [ProcessingOrder#KEY] by default.
+        /// Sets which records are processed in order. The default is [ProcessingOrder#KEY].
         public Builder<K, V> order(ProcessingOrder order) {
             this.order = requireNonNull(order, "Give an order: KEY, PARTITION or UNORDERED.");
             return this;
         }
 
-        /// How many records are handled at once at most; 1,000 by default.
+        /// Sets how many handlers may run at once. The default is 1,000.
         public Builder<K, V> concurrency(int records) {
             need(records > 0, "The concurrency is at least 1, not " + records + ".");
             concurrency = records;
             return this;
         }
 
-        /// How much may be polled and not done, running records included, before partitions are paused; 20,000 records
-        /// and 64 MiB by default. One poll may come on top.
+        /// Limits the records that are polled but not finished. At the limit, partitions are paused, and one poll can
+        /// exceed it. The default is 20,000 records and 64 MiB.
         public Builder<K, V> buffer(int records, long bytes) {
             need(records > 0 && bytes > 0, "The buffer has room for at least 1 record and 1 byte, not for " + records
                     + " and " + bytes + ".");
@@ -130,8 +133,8 @@ public final class ParallelConsumer implements AutoCloseable {
             return this;
         }
 
-        /// How long a record waits after its first failure, and, doubling each time, at most; 100 ms and 30 s by
-        /// default.
+        /// Sets the wait after a record's first failure, which doubles with each further failure up to `longest`. The
+        /// defaults are 100 ms and 30 seconds.
         public Builder<K, V> retryDelay(Duration first, Duration longest) {
             need(first.compareTo(Duration.ofMillis(1)) >= 0 && first.compareTo(longest) <= 0,
                     "The first delay is at least 1 ms and at most the longest, not " + first + " of " + longest + ".");
@@ -140,10 +143,10 @@ public final class ParallelConsumer implements AutoCloseable {
             return this;
         }
 
-        /// Has a record that failed so many times written to a topic, after which it is done. By default it is tried
-        /// for ever.
+        /// Writes a record to a dead-letter topic after this many failed attempts, which finishes it. By default, a
+        /// record is retried forever.
         ///
-        /// @param producer without transactions; to be closed by the caller, after the consumer
+        /// @param producer must not be transactional. Close it yourself, after the consumer.
         public Builder<K, V> deadLetters(Producer<byte[], byte[]> producer, String topic, int attempts) {
             requireNonNull(producer, "Give a producer for dead letters.");
             need(topic != null && !topic.isBlank(), "Name the topic for dead letters.");
@@ -152,24 +155,24 @@ public final class ParallelConsumer implements AutoCloseable {
             return this;
         }
 
-        /// How often what is done is committed, and so how much a crash has done again; 1 s by default.
+        /// Sets how often progress is committed, and so how much work a crash can repeat. The default is one second.
         public Builder<K, V> commitInterval(Duration interval) {
             need(!interval.isNegative(), "The commit interval is 0 or more, not " + interval + ".");
             commitInterval = bounded(interval);
             return this;
         }
 
-        /// How long running records are waited for when their partition is revoked or the consumer closed, before they
-        /// are interrupted; 10 s by default. It should be well below `max.poll.interval.ms`.
+        /// Sets how long a rebalance or `close` waits for running handlers before it interrupts them. The default is 10
+        /// seconds. Keep it well below `max.poll.interval.ms`.
         public Builder<K, V> drainTimeout(Duration timeout) {
             need(!timeout.isNegative(), "The drain timeout is 0 or more, not " + timeout + ".");
             drainTimeout = bounded(timeout);
             return this;
         }
 
-        /// Joins the group and begins. The consumer's thread keeps the process alive until it has ended.
+        /// Joins the group and starts processing. The consumer's thread keeps the JVM alive until the consumer stops.
         ///
-        /// @throws ConfigException if the settings are wrong
+        /// @throws ConfigException if the settings are invalid
         public ParallelConsumer start(RecordHandler<K, V> handler) {
             requireNonNull(handler, "Give a handler.");
             need(!topics.isEmpty(), "There is nothing to read: call topics(...) first.");

@@ -1,11 +1,11 @@
 package moldau.client.parallel;
 
-/// Which earlier records have to be done before a [ParallelConsumer] begins with a record.
+/// Which earlier records must be finished before a [ParallelConsumer] starts a record.
 public enum ProcessingOrder {
-    /// Those of its partition whose key has the same bytes. A record without a key waits for none.
+    /// A record waits for those of its partition whose key has the same bytes. A record without a key does not wait.
     KEY,
-    /// All of its partition.
+    /// A record waits for all earlier records of its partition.
     PARTITION,
-    /// None.
+    /// No record waits.
     UNORDERED
 }

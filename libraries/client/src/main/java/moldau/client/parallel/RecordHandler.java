@@ -2,13 +2,13 @@ package moldau.client.parallel;
 
 import moldau.client.consumer.ConsumerRecord;
 
-/// What a [ParallelConsumer] does with each record. It is called on many virtual threads at once, and may block.
+/// Processes the records of a [ParallelConsumer]. It is called on many virtual threads at once, and may block.
 @FunctionalInterface
 public interface RecordHandler<K, V> {
-    /// The record is done when this returns. An interrupt says that its partition is gone: the call counts for
-    /// nothing any more and should end.
+    /// Processes one record, which is finished when this method returns. An interrupt means that the consumer no longer
+    /// has the partition. The result is then ignored, and the method should return.
     ///
-    /// @param record its `deliveryCount()` is the number of this attempt, from 1
-    /// @throws Exception to have the record tried again later; an `Error` stops the consumer
+    /// @param record its `deliveryCount()` is the number of this attempt, starting at 1
+    /// @throws Exception to retry the record later; an `Error` stops the consumer
     void handle(ConsumerRecord<K, V> record) throws Exception;
 }

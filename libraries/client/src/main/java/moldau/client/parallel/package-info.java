@@ -1,5 +1,5 @@
-/// One consumer that works on many records at once, in order for each key: [ParallelConsumer].
+/// [ParallelConsumer] processes many records at once, and keeps the records of each key in order.
 ///
-/// It stands on top of the client and uses only what has Kafka's names. `WorkSchedule` decides, without I/O, what may
-/// start and what may be committed; `HandlerThreads` runs what may start; `GroupPoller` speaks to the consumer.
+/// It uses only Kafka's client API. `WorkSchedule` decides, without I/O, which records may start and which offsets may
+/// be committed. `HandlerThreads` runs the handlers, and `GroupPoller` calls the consumer.
 package moldau.client.parallel;

@@ -1,8 +1,10 @@
 package moldau.client.producer;
 
-/// Hears what became of a record, on the producer's own thread, where it must not block.
+/// Receives the result of a send. It runs on the producer's own thread, so it must not block.
 public interface Callback {
-    /// @param metadata where the record went; its offset is -1 if it was not written
-    /// @param exception why it was not written, or null
+    /// Is called when the record has been written or has failed.
+    ///
+    /// @param metadata the record's position; its offset is -1 after a failure
+    /// @param exception null on success
     void onCompletion(RecordMetadata metadata, Exception exception);
 }

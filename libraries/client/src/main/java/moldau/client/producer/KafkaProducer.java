@@ -50,8 +50,8 @@ import moldau.client.engine.producer.TransactionFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends records whose keys and values are objects. Callable from any thread; one for the whole process is
-/// best. [moldau.client.Producer] is the same engine for bytes.
+/// Serializes and sends records. A producer is thread-safe, and it is best to share one in the whole process.
+/// [moldau.client.Producer] is the same engine for raw bytes.
 ///
 /// ```java
 /// try (var producer = new KafkaProducer<String, String>(settings)) {
@@ -99,8 +99,10 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         this(new Given(properties), keySerializer, valueSerializer);
     }
 
-    /// @param keySerializer null for that of `key.serializer`
-    /// @param valueSerializer null for that of `value.serializer`
+    /// Creates a producer.
+    ///
+    /// @param keySerializer null to use `key.serializer`
+    /// @param valueSerializer null to use `value.serializer`
     public KafkaProducer(
             Map<String, Object> configs, Serializer<K> keySerializer, Serializer<V> valueSerializer) {
         this(new Given(configs), keySerializer, valueSerializer);
@@ -197,13 +199,14 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         return send(record, null);
     }
 
-    /// Sends a record without waiting until it is written, except while `buffer.memory` is full or nothing
-    /// is known of the topic.
+    /// Queues a record, and returns before it is written. It blocks only while `buffer.memory` is full or the topic's
+    /// metadata is missing.
     ///
-    /// A failure is told in one of two ways. An [ApiException] goes to the future and the callback, and the transaction
-    /// cannot be committed after it. Anything else is thrown, and leaves the transaction as it was, without the record.
+    /// A failure is reported in one of two ways. An [ApiException] goes to the future and the callback, and the
+    /// transaction can then not be committed. Any other exception is thrown, and the transaction continues without the
+    /// record.
     ///
-    /// @throws SerializationException if key or value are not what their serializer takes
+    /// @throws SerializationException if a serializer rejects the key or the value
     /// @throws IllegalStateException if the producer is closed, or has a `transactional.id` and no open transaction
     @Override
     public Future<RecordMetadata> send(ProducerRecord<K, V> record, Callback callback) {
@@ -288,9 +291,9 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         return wire;
     }
 
-    /// Waits until everything that was sent is written or has failed, and its callbacks have run.
+    /// Waits until every queued record is written or has failed, and its callback has run.
     ///
-    /// @throws KafkaException in a callback, where it would wait for itself, or if the producer has failed
+    /// @throws KafkaException if the producer has failed, or in a callback, where it would wait for itself
     @Override
     public void flush() {
         if (engine.isInCallback()) {
@@ -324,7 +327,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         return registry.view();
     }
 
-    /// Offers a metric of the program's to brokers that ask for it (KIP-714).
+    /// Offers one of the program's metrics to brokers that collect telemetry (KIP-714).
     @Override
     public void registerMetricForSubscription(KafkaMetric metric) {
         telemetry.add(metric);
@@ -335,18 +338,19 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         telemetry.remove(metric);
     }
 
-    /// The id under which brokers know this producer's metrics.
+    /// Returns the id under which brokers collect this producer's metrics.
     ///
-    /// @return null if the brokers take no metrics, or none has answered in time
+    /// @return null if the brokers collect no metrics, or none has responded in time
     /// @throws IllegalStateException if `enable.metrics.push` is false
     @Override
     public Uuid clientInstanceId(Duration timeout) {
         return telemetry.instanceId(timeout);
     }
 
-    /// Takes over from earlier producers of the same `transactional.id`. Comes first.
+    /// Fences earlier producers with the same `transactional.id`. Call it once, before the first transaction.
     ///
-    /// This call, a commit and an abort go on when they have thrown a time-out: only the same call may follow.
+    /// If this method, a commit or an abort times out, the operation keeps running. You may then only call the same
+    /// method again.
     @Override
     public void initTransactions() {
         transact(Timed.INIT, engine.transactions()::init);
@@ -357,7 +361,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         transact(Timed.BEGIN, engine.transactions()::begin);
     }
 
-    /// Has the group's offsets committed with the transaction, and only then.
+    /// Adds a group's offsets to the transaction. They are committed only if the transaction is.
     @Override
     public void sendOffsetsToTransaction(
             Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata) {
@@ -369,15 +373,15 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         if (!offsets.isEmpty()) transact(Timed.OFFSETS, () -> transactions.sendOffsets(offsets, groupMetadata));
     }
 
-    /// Waits until everything is written, and lets it be read.
+    /// Waits until all records are written, and commits the transaction.
     ///
-    /// @throws KafkaException if a record of the transaction has failed, whether or not somebody looked at its future
+    /// @throws KafkaException if a record of the transaction has failed, even if you ignored its future
     @Override
     public void commitTransaction() {
         transact(Timed.COMMIT, engine.transactions()::commit);
     }
 
-    /// Makes sure that nobody who reads committed records ever sees this transaction's.
+    /// Aborts the transaction, so that `read_committed` consumers never see its records.
     @Override
     public void abortTransaction() {
         transact(Timed.ABORT, engine.transactions()::abort);
@@ -401,8 +405,8 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         close(Duration.ofMillis(Long.MAX_VALUE));
     }
 
-    /// Waits for so long until everything is written, and a transaction that is open is aborted; what is not then has
-    /// failed. In a callback, which must not block, it does not wait.
+    /// Closes the producer. It waits up to `timeout` for queued records and for the abort of an open transaction, and
+    /// then fails the remaining records. In a callback, it does not wait.
     @Override
     public void close(Duration timeout) {
         if (timeout.isNegative()) {

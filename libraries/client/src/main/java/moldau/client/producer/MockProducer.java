@@ -22,8 +22,8 @@ import moldau.client.common.serialization.Serializer;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
 
-/// A producer for tests, which sends nothing and remembers what it was given. It completes records at once, or one by
-/// one as the test says.
+/// A producer for tests, which stores records instead of sending them. It completes each send at once, or when the test
+/// says so.
 public class MockProducer<K, V> implements Producer<K, V> {
     private static final String FENCED = "The test has fenced this mock";
 
@@ -69,9 +69,11 @@ public class MockProducer<K, V> implements Producer<K, V> {
         }
     }
 
-    /// @param partitioner null for the first partition
-    /// @param keySerializer null not to try whether keys can be written
-    /// @param valueSerializer null not to try whether values can be written
+    /// Creates a producer for the partitions of `cluster`.
+    ///
+    /// @param partitioner null to use the first partition
+    /// @param keySerializer null to skip the serialization of keys
+    /// @param valueSerializer null to skip the serialization of values
     public MockProducer(Cluster cluster, boolean autoComplete, Partitioner partitioner, Serializer<K> keySerializer,
             Serializer<V> valueSerializer) {
         this.cluster = cluster;
@@ -206,7 +208,7 @@ public class MockProducer<K, V> implements Producer<K, V> {
         return record.partition();
     }
 
-    /// Completes all records, also when it is fenced.
+    /// Completes all sends, even if the producer is fenced.
     @Override
     public synchronized void flush() {
         checkNotClosed();
@@ -224,7 +226,9 @@ public class MockProducer<K, V> implements Producer<K, V> {
         isTelemetryOff = true;
     }
 
-    /// @param injectTimeoutExceptionCounter how often [#clientInstanceId] is to fail first; -1 for ever
+    /// Makes [#clientInstanceId] time out.
+    ///
+    /// @param injectTimeoutExceptionCounter the number of calls that fail, or -1 for all
     public void injectTimeoutException(int injectTimeoutExceptionCounter) {
         timeouts = injectTimeoutExceptionCounter;
     }
@@ -261,7 +265,7 @@ public class MockProducer<K, V> implements Producer<K, V> {
         addedMetrics.remove(metric);
     }
 
-    /// What is registered for subscription.
+    /// Returns the metrics that are registered for subscription.
     public synchronized List<KafkaMetric> addedMetrics() {
         return List.copyOf(addedMetrics);
     }
@@ -281,7 +285,7 @@ public class MockProducer<K, V> implements Producer<K, V> {
         return closed;
     }
 
-    /// As if another producer had taken over.
+    /// Fences this producer, as if another producer had taken over its transactional id.
     public synchronized void fenceProducer() {
         check(null);
         checkInitialized();
@@ -316,7 +320,7 @@ public class MockProducer<K, V> implements Producer<K, V> {
         return commits;
     }
 
-    /// What was sent outside of transactions or was committed.
+    /// Returns the records that were sent outside transactions or in committed ones.
     public synchronized List<ProducerRecord<K, V>> history() {
         return new ArrayList<>(sent);
     }
@@ -325,7 +329,7 @@ public class MockProducer<K, V> implements Producer<K, V> {
         return new ArrayList<>(uncommitted);
     }
 
-    /// By transaction and group.
+    /// Returns the committed offsets of each transaction, by group.
     public synchronized List<Map<String, Map<TopicPartition, OffsetAndMetadata>>> consumerGroupOffsetsHistory() {
         return new ArrayList<>(groupOffsets);
     }
@@ -334,7 +338,7 @@ public class MockProducer<K, V> implements Producer<K, V> {
         return new HashMap<>(uncommittedOffsets);
     }
 
-    /// Forgets everything.
+    /// Discards the recorded sends and offsets.
     public synchronized void clear() {
         sent.clear();
         uncommitted.clear();
@@ -344,14 +348,14 @@ public class MockProducer<K, V> implements Producer<K, V> {
         uncommittedOffsets.clear();
     }
 
-    /// @return whether there was a record to complete
+    /// Completes the oldest pending send, and returns false if there is none.
     public synchronized boolean completeNext() {
         Open next = open.poll();
         if (next != null) next.complete();
         return next != null;
     }
 
-    /// @return whether there was a record to fail
+    /// Fails the oldest pending send, and returns false if there is none.
     public synchronized boolean errorNext(RuntimeException e) {
         Open next = open.poll();
         if (next != null) next.pending().failed(e);

@@ -3,18 +3,20 @@ package moldau.client.producer;
 import java.util.Objects;
 import moldau.wire.batch.Batch;
 
-/// Names a transaction that is prepared and decided elsewhere (KIP-939), in a text that can be stored: `id:epoch`.
-/// As in Kafka 4.4, no producer gives one out yet.
+/// Identifies a prepared transaction of a two-phase commit (KIP-939), as the text `id:epoch`. As in Kafka 4.4, no
+/// producer returns one yet.
 public class PreparedTxnState {
     private final long producerId;
     private final short epoch;
 
-    /// Names no transaction.
+    /// Creates a state without a transaction.
     public PreparedTxnState() {
         this(Batch.NO_PRODUCER_ID, Batch.NO_PRODUCER_EPOCH);
     }
 
-    /// @param serializedState what [#toString] gave; null or empty for no transaction
+    /// Restores a stored state.
+    ///
+    /// @param serializedState the result of [#toString]; null or empty for no transaction
     public PreparedTxnState(String serializedState) {
         this(part(serializedState, 0, Long.MAX_VALUE), (short) part(serializedState, 1, Short.MAX_VALUE));
     }

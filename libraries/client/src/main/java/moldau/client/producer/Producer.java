@@ -15,7 +15,7 @@ import moldau.client.common.metrics.KafkaMetric;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
 
-/// Sends records whose keys and values are objects. See [KafkaProducer].
+/// The interface of a producer. [KafkaProducer] implements and documents it, and [MockProducer] is for tests.
 public interface Producer<K, V> extends Closeable {
     void initTransactions();
 
@@ -39,7 +39,7 @@ public interface Producer<K, V> extends Closeable {
 
     Map<MetricName, ? extends Metric> metrics();
 
-    /// Offers a metric of the program's to brokers that ask for it. A producer that pushes no metrics does nothing.
+    /// Offers one of the program's metrics to brokers that collect telemetry, if this producer pushes metrics.
     default void registerMetricForSubscription(KafkaMetric metric) {
     }
 

@@ -18,7 +18,7 @@ import moldau.client.config.ClientKeys;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ProducerSettings;
 
-/// The settings of a producer: their names, and values that have been checked against each other.
+/// The names of the producer's settings, and a validated set of values.
 public final class ProducerConfig extends AbstractConfig {
     public static final String BOOTSTRAP_SERVERS_CONFIG = ClientKeys.BOOTSTRAP_SERVERS;
     public static final String CLIENT_DNS_LOOKUP_CONFIG = ClientKeys.CLIENT_DNS_LOOKUP;
@@ -86,7 +86,7 @@ public final class ProducerConfig extends AbstractConfig {
     public static final String TRANSACTION_TIMEOUT_DOC = ProducerSettings.TRANSACTION_TIMEOUT_MS.note();
     public static final String TRANSACTIONAL_ID_DOC = ProducerSettings.TRANSACTIONAL_ID.note();
 
-    /// @deprecated misspelt
+    /// @deprecated The name is misspelled.
     @Deprecated
     public static final String PARTITIONER_ADPATIVE_PARTITIONING_ENABLE_CONFIG =
             PARTITIONER_ADAPTIVE_PARTITIONING_ENABLE_CONFIG;
@@ -157,7 +157,7 @@ public final class ProducerConfig extends AbstractConfig {
         return originals().containsKey(name);
     }
 
-    /// All names that the client knows.
+    /// Returns the names of all producer settings.
     public static Set<String> configNames() {
         return new TreeSet<>(DEFINITION.names());
     }

@@ -3,13 +3,13 @@ package moldau.client.producer;
 import moldau.client.common.Configurable;
 import moldau.client.common.header.Headers;
 
-/// Sees, and may change, each record before it is sent, and hears what became of it. Set as
-/// `interceptor.classes`. What it throws is logged and goes no further.
+/// Can inspect and change each record before it is sent, and is notified of its result. Name it in
+/// `interceptor.classes`. Its exceptions are logged and ignored.
 public interface ProducerInterceptor<K, V> extends Configurable, AutoCloseable {
-    /// @return the record to send
+    /// Is called for each send, and returns the record to send.
     ProducerRecord<K, V> onSend(ProducerRecord<K, V> record);
 
-    /// On the producer's own thread, before the record's callback.
+    /// Is called on the producer's own thread, before the record's callback.
     default void onAcknowledgement(RecordMetadata metadata, Exception exception) {
     }
 

@@ -5,7 +5,8 @@ import moldau.client.common.header.Header;
 import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
 
-/// A record to be sent. Without a partition its key decides, without a time the clock.
+/// A record to send. Without a partition, the key decides where it goes. Without a timestamp, it gets the time of
+/// sending.
 public class ProducerRecord<K, V> {
     private final String topic;
     private final Integer partition;
@@ -69,12 +70,12 @@ public class ProducerRecord<K, V> {
         return value;
     }
 
-    /// Milliseconds since 1970, or null for the time of sending.
+    /// Returns the timestamp in epoch milliseconds, or null for the time of sending.
     public Long timestamp() {
         return timestamp;
     }
 
-    /// The partition, or null to let the key decide.
+    /// Returns the partition, or null if the key decides.
     public Integer partition() {
         return partition;
     }

@@ -2,7 +2,7 @@ package moldau.client.producer;
 
 import moldau.client.TopicPartition;
 
-/// Where a record went.
+/// The topic, partition, offset and timestamp of a record that was written.
 public final class RecordMetadata {
     public static final int UNKNOWN_PARTITION = -1;
     private static final long NONE = -1;
@@ -13,8 +13,10 @@ public final class RecordMetadata {
     private final int serializedKeySize;
     private final int serializedValueSize;
 
-    /// @param baseOffset of the batch that it went with; -1 if the broker did not tell
-    /// @param batchIndex of the record in it
+    /// Creates the metadata of one record in a batch.
+    ///
+    /// @param baseOffset the batch's first offset, or -1 if the broker did not report it
+    /// @param batchIndex the record's index in the batch
     public RecordMetadata(
             TopicPartition topicPartition, long baseOffset, int batchIndex, long timestamp,
             int serializedKeySize, int serializedValueSize) {

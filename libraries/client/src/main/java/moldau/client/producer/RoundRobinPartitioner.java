@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import moldau.client.common.Cluster;
 import moldau.client.common.PartitionInfo;
 
-/// Deals records out to the partitions in turn, whatever their keys are.
+/// Sends records to the partitions in turn, whatever their keys are.
 public class RoundRobinPartitioner implements Partitioner {
     private final Map<String, AtomicInteger> turns = new ConcurrentHashMap<>();
 

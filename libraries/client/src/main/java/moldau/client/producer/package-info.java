@@ -1,2 +1,2 @@
-/// Records and what becomes of them as programs that send them know them.
+/// Kafka's producer API. Start with [moldau.client.producer.KafkaProducer].
 package moldau.client.producer;

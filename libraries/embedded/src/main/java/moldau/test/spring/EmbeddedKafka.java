@@ -10,9 +10,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.core.annotation.AliasFor;
 import org.springframework.test.context.aot.DisabledInAotMode;
 
-/// In the place of Spring's annotation of this name, with the same attributes: the test gets an
-/// [EmbeddedMoldauBroker]. With a Spring context that is the bean `embeddedKafka`, and placeholders in topics and
-/// settings are resolved; without one it is a parameter of the test's methods.
+/// Replaces Spring's annotation of the same name, and has the same attributes. The test gets an [EmbeddedMoldauBroker].
+/// With a Spring context, it is the bean `embeddedKafka`, and placeholders in topics and settings are resolved. Without
+/// a context, it is a parameter of the test methods.
 @ExtendWith(EmbeddedBrokerExtension.class)
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -24,31 +24,31 @@ public @interface EmbeddedKafka {
     @AliasFor("count")
     int value() default 1;
 
-    /// How many nodes.
+    /// The number of nodes.
     @AliasFor("value")
     int count() default 1;
 
-    /// Has no effect: the nodes end together, with their data.
+    /// Has no effect, because the nodes stop together and their data is discarded.
     boolean controlledShutdown() default false;
 
-    /// One for each node; 0 is a free one.
+    /// The port of each node. 0 takes a free port.
     int[] ports() default {0};
 
-    /// Of each of [#topics], and of those that are made by their first use.
+    /// The number of partitions of [#topics], and of topics that are created automatically.
     int partitions() default 2;
 
-    /// Those that are there from the start.
+    /// The topics that are created at startup.
     String[] topics() default {};
 
     /// Settings of the nodes, each as `key=value`.
     String[] brokerProperties() default {};
 
-    /// A resource with more settings, such as `classpath:broker.properties`; [#brokerProperties] beat them.
+    /// A resource with further settings, such as `classpath:broker.properties`. [#brokerProperties] override them.
     String brokerPropertiesLocation() default "";
 
-    /// The system property that is given the nodes' addresses, beside `spring.embedded.kafka.brokers`.
+    /// The system property that receives the nodes' addresses, in addition to `spring.embedded.kafka.brokers`.
     String bootstrapServersProperty() default EmbeddedMoldauBroker.BOOTSTRAP_SERVERS;
 
-    /// Seconds that the making of topics may take.
+    /// The timeout for creating topics, in seconds.
     int adminTimeout() default 10;
 }

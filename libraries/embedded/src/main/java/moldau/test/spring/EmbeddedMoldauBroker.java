@@ -26,8 +26,8 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
 
-/// In the place of Spring's `EmbeddedKafkaKraftBroker`. As there, the nodes' ids begin at 0, and each of its topics has
-/// a replica on every node.
+/// Replaces Spring's `EmbeddedKafkaKraftBroker`. As in that class, node ids start at 0, and the given topics have a
+/// replica on every node.
 public final class EmbeddedMoldauBroker implements EmbeddedKafkaBroker {
     static final String BOOTSTRAP_SERVERS = "spring.kafka.bootstrap-servers";
 
@@ -43,8 +43,10 @@ public final class EmbeddedMoldauBroker implements EmbeddedKafkaBroker {
     /// Null while it is not started.
     private volatile MoldauCluster cluster;
 
-    /// @param count of nodes
-    /// @param partitions of each of `topics`, and of those that are made by their first use
+    /// Creates a broker that is not started yet.
+    ///
+    /// @param count the number of nodes
+    /// @param partitions the number of partitions of `topics`, and of topics that are created automatically
     public EmbeddedMoldauBroker(int count, int partitions, String... topics) {
         this.count = count;
         this.partitions = partitions;
@@ -82,7 +84,7 @@ public final class EmbeddedMoldauBroker implements EmbeddedKafkaBroker {
         return this;
     }
 
-    /// Starts the nodes, unless they run, and sets the system properties with their addresses.
+    /// Starts the nodes if they are not running, and sets the system properties with their addresses.
     @Override
     public synchronized void afterPropertiesSet() {
         if (cluster != null) return;
@@ -99,7 +101,7 @@ public final class EmbeddedMoldauBroker implements EmbeddedKafkaBroker {
         if (ending != null) ending.close();
     }
 
-    /// The nodes, for their clock and for faults.
+    /// Returns the cluster, which gives access to the clock and to faults.
     public MoldauCluster cluster() {
         MoldauCluster running = cluster;
         if (running == null) {
@@ -142,7 +144,7 @@ public final class EmbeddedMoldauBroker implements EmbeddedKafkaBroker {
         return addTopicsWithResults(named(names));
     }
 
-    /// By the program's own client, so that failures are the exceptions that tests expect.
+    /// Creates topics with the program's own client, so that failures have the exception classes that tests expect.
     @Override
     public Map<String, Exception> addTopicsWithResults(NewTopic... wanted) {
         Map<String, Object> settings = Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, getBrokersAsString());
@@ -206,7 +208,7 @@ public final class EmbeddedMoldauBroker implements EmbeddedKafkaBroker {
         consumeFromEmbeddedTopics(consumer, false, names);
     }
 
-    /// Subscribes, waits for partitions, and puts the consumer at their beginning or end.
+    /// Subscribes the consumer, waits for its partitions, and seeks to their beginning or end.
     @Override
     public void consumeFromEmbeddedTopics(Consumer<?, ?> consumer, boolean seekToEnd, String... names) {
         List<String> unknown = Arrays.stream(names).filter(each -> !topics.contains(each)).toList();

@@ -1,3 +1,3 @@
-/// Spring's `EmbeddedKafkaBroker`, with nodes of Moldau behind it. A test imports [EmbeddedKafka] from here, and stays
-/// as it is. It needs `spring-kafka-test`, which is not brought along.
+/// Spring's `EmbeddedKafkaBroker`, implemented with Moldau nodes. A test only has to import [EmbeddedKafka] from this
+/// package. It also needs its own dependency on `spring-kafka-test`.
 package moldau.test.spring;

@@ -13,7 +13,7 @@ import moldau.streams.KeyValue;
 import moldau.streams.StreamsMetrics;
 import moldau.streams.engine.task.MockTask;
 
-/// As [moldau.streams.processor.api.MockProcessorContext], for transformers, which know the older context.
+/// A mock like [moldau.streams.processor.api.MockProcessorContext], for transformers, which use the older context.
 @Deprecated
 public class MockProcessorContext implements ProcessorContext {
     private final MockTask task;
@@ -28,12 +28,12 @@ public class MockProcessorContext implements ProcessorContext {
 
     /// A record that was forwarded.
     ///
-    /// @param childName null if it was for all children
-    /// @param timestamp -1 if nobody has said one
+    /// @param childName null if it was forwarded to all children
+    /// @param timestamp -1 if none was set
     @SuppressWarnings("rawtypes")
     public record CapturedForward(String childName, long timestamp, KeyValue keyValue, Headers headers) {}
 
-    /// A call that the processor asked for. Nobody makes it but the test.
+    /// A punctuator that was scheduled. It runs only when the test calls it.
     public static final class CapturedPunctuator {
         private final Instant startTime;
         private final Duration interval;
@@ -48,7 +48,7 @@ public class MockProcessorContext implements ProcessorContext {
             this.punctuator = punctuator;
         }
 
-        /// Null if none was asked for.
+        /// Returns the start time, or null if none was given.
         public Instant getStartTime() {
             return startTime;
         }
@@ -78,12 +78,16 @@ public class MockProcessorContext implements ProcessorContext {
         this(new Properties());
     }
 
-    /// @param config `application.id` and `bootstrap.servers` may be left out
+    /// Creates a context.
+    ///
+    /// @param config needs no `application.id` or `bootstrap.servers`
     public MockProcessorContext(Properties config) {
         this(config, new TaskId(0, 0), null);
     }
 
-    /// @param stateDir for stores on disk; null if there are none
+    /// Creates a context for one task.
+    ///
+    /// @param stateDir the directory of persistent stores, or null if there are none
     public MockProcessorContext(Properties config, TaskId taskId, File stateDir) {
         task = new MockTask(config, taskId, stateDir);
     }
@@ -96,7 +100,7 @@ public class MockProcessorContext implements ProcessorContext {
         task.streamTimeMs(currentStreamTimeMs);
     }
 
-    /// All that were scheduled, cancelled ones too.
+    /// Returns all punctuators that were scheduled, including cancelled ones.
     public List<CapturedPunctuator> scheduledPunctuators() {
         return new ArrayList<>(punctuators);
     }
@@ -105,7 +109,7 @@ public class MockProcessorContext implements ProcessorContext {
         forwards.clear();
     }
 
-    /// Whether a commit was asked for since [#resetCommit].
+    /// Returns whether a commit was requested since the last [#resetCommit].
     public boolean committed() {
         return committed;
     }
@@ -114,7 +118,7 @@ public class MockProcessorContext implements ProcessorContext {
         committed = false;
     }
 
-    /// Says all about the record at work.
+    /// Sets the metadata of the current record.
     public void setRecordMetadata(String topic, int partition, long offset, Headers headers, long timestamp) {
         this.topic = topic;
         this.partition = partition;
@@ -143,12 +147,12 @@ public class MockProcessorContext implements ProcessorContext {
         this.timestamp = timestamp;
     }
 
-    /// All that was forwarded since [#resetForwards], in order.
+    /// Returns the records that were forwarded since the last [#resetForwards], in order.
     public List<CapturedForward> forwarded() {
         return new ArrayList<>(forwards);
     }
 
-    /// Of that, what this child would have got.
+    /// Returns the forwarded records that this child would have received.
     public List<CapturedForward> forwarded(String childName) {
         List<CapturedForward> its = forwarded();
         its.removeIf(each -> each.childName() != null && !each.childName().equals(childName));

@@ -7,15 +7,16 @@ import moldau.client.common.header.internals.RecordHeaders;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.client.producer.ProducerRecord;
 
-/// A record to pipe into a topology, or one that came out. Equal if key, value, headers and time
-/// are.
+/// An input or output record of a topology test. Records are equal if their keys, values, headers and timestamps are.
 public class TestRecord<K, V> {
     private final Headers headers;
     private final K key;
     private final V value;
     private final Instant recordTime;
 
-    /// @param recordTime null: the input topic's next time
+    /// Creates a record.
+    ///
+    /// @param recordTime null for the input topic's next timestamp
     public TestRecord(K key, V value, Headers headers, Instant recordTime) {
         this.key = key;
         this.value = value;
@@ -72,7 +73,7 @@ public class TestRecord<K, V> {
         return value;
     }
 
-    /// Null if the record has no time of its own.
+    /// Returns the timestamp, or null if the record has none.
     public Long timestamp() {
         return recordTime == null ? null : recordTime.toEpochMilli();
     }
@@ -111,7 +112,7 @@ public class TestRecord<K, V> {
         return Objects.hash(headers, key, value, recordTime);
     }
 
-    /// Whether key, value, headers and time are equal; a record of a test has no partition.
+    /// Returns whether the keys, values, headers and timestamps are equal. A test record has no partition.
     public boolean equalsIgnorePartition(TestRecord<? extends K, ? super V> other) {
         return equals(other);
     }

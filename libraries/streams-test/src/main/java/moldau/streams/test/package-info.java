@@ -1,2 +1,2 @@
-/// Records as tests write and compare them.
+/// The records that topology tests write and compare.
 package moldau.streams.test;

@@ -1,6 +1,6 @@
 package moldau.streams.errors;
 
-/// No broker could be found or asked.
+/// No broker could be reached.
 public class BrokerNotFoundException extends StreamsException {
     private static final long serialVersionUID = 1;
 

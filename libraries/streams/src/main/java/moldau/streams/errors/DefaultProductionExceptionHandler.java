@@ -5,7 +5,7 @@ import moldau.client.common.errors.RetriableException;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.errors.ProductionExceptionHandler.SerializationExceptionOrigin;
 
-/// Retries what may pass, and fails otherwise.
+/// Retries after a retriable error, and fails after any other.
 @SuppressWarnings("rawtypes")
 public class DefaultProductionExceptionHandler implements ProductionExceptionHandler {
     private final DeadLetters deadLetters = new DeadLetters();

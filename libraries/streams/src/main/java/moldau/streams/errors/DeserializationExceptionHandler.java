@@ -6,9 +6,11 @@ import moldau.client.consumer.ConsumerRecord;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.errors.internals.WithProcessorContext;
 
-/// Asked when bytes cannot be made a key or a value.
+/// Decides what happens when a key or a value cannot be deserialized.
 public interface DeserializationExceptionHandler extends Configurable {
-    /// @param record as it was read
+    /// Handles a record that cannot be deserialized.
+    ///
+    /// @param record the record's raw bytes
     /// @param exception what the deserializer threw
     default Response handleError(ErrorHandlerContext context,
             ConsumerRecord<byte[], byte[]> record, Exception exception) {
@@ -53,9 +55,9 @@ public interface DeserializationExceptionHandler extends Configurable {
     }
 
     enum Result {
-        /// Drop the record and go on.
+        /// Drops the record and continues.
         RESUME(0, "RESUME"),
-        /// Stop.
+        /// Stops the stream thread.
         FAIL(1, "FAIL");
 
         public final String name;
@@ -67,7 +69,7 @@ public interface DeserializationExceptionHandler extends Configurable {
         }
     }
 
-    /// What to do, and records to write to a dead-letter topic.
+    /// The handler's decision, with any records for a dead-letter topic.
     class Response {
         private final Result result;
         private final List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords;

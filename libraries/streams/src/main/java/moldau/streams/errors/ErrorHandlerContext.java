@@ -3,29 +3,29 @@ package moldau.streams.errors;
 import moldau.client.common.header.Headers;
 import moldau.streams.processor.TaskId;
 
-/// Where something went wrong, for handlers.
+/// Tells an exception handler where the error occurred.
 public interface ErrorHandlerContext {
-    /// The input topic; null if a punctuator was at work.
+    /// Returns the input topic, or null if the error came from a punctuator.
     String topic();
 
-    /// The input partition; -1 if a punctuator was at work.
+    /// Returns the input partition, or -1 if the error came from a punctuator.
     int partition();
 
-    /// The input offset; -1 if a punctuator was at work.
+    /// Returns the input offset, or -1 if the error came from a punctuator.
     long offset();
 
     Headers headers();
 
-    /// The node at work.
+    /// Returns the name of the node in which the error occurred.
     String processorNodeId();
 
     TaskId taskId();
 
     long timestamp();
 
-    /// The input key's bytes; null if they are gone.
+    /// Returns the bytes of the input record's key, or null if they are no longer available.
     byte[] sourceRawKey();
 
-    /// The input value's bytes; null if they are gone.
+    /// Returns the bytes of the input record's value, or null if they are no longer available.
     byte[] sourceRawValue();
 }

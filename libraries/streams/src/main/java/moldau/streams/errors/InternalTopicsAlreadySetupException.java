@@ -1,6 +1,6 @@
 package moldau.streams.errors;
 
-/// Internal topics that were to be made exist already.
+/// The internal topics that were to be created already exist.
 public class InternalTopicsAlreadySetupException extends StreamsException {
     private static final long serialVersionUID = 1;
 

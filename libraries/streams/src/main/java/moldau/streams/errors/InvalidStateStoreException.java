@@ -1,6 +1,6 @@
 package moldau.streams.errors;
 
-/// The store asked for cannot answer now. Its subclasses say whether asking again helps.
+/// A store cannot be queried now. The subclass says whether a retry can help.
 public class InvalidStateStoreException extends StreamsException {
     private static final long serialVersionUID = 1;
 

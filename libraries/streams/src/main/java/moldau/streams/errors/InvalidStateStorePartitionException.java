@@ -1,6 +1,6 @@
 package moldau.streams.errors;
 
-/// The partition asked for does not exist.
+/// The requested partition of the store does not exist.
 public class InvalidStateStorePartitionException extends InvalidStateStoreException {
     private static final long serialVersionUID = 1;
 

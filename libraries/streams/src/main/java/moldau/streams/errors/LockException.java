@@ -1,6 +1,6 @@
 package moldau.streams.errors;
 
-/// The state directory belongs to another instance or task.
+/// Another instance or task has locked the state directory.
 public class LockException extends StreamsException {
     private static final long serialVersionUID = 1;
 

@@ -5,9 +5,11 @@ import moldau.client.common.Configurable;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.processor.api.Record;
 
-/// Asked when a processor or a punctuator throws.
+/// Decides what happens when a processor or a punctuator throws.
 public interface ProcessingExceptionHandler extends Configurable {
-    /// @param record what the processor was given; null if a punctuator threw
+    /// Handles an exception.
+    ///
+    /// @param record the processor's input, or null if a punctuator threw
     default Response handleError(
             ErrorHandlerContext context, Record<?, ?> record, Exception exception) {
         return handle(context, record, exception).newer();
@@ -43,9 +45,9 @@ public interface ProcessingExceptionHandler extends Configurable {
     }
 
     enum Result {
-        /// Drop the record and go on. What it did before the error stays done.
+        /// Drops the record and continues. Its effects before the error remain.
         RESUME(1, "RESUME"),
-        /// Stop.
+        /// Stops the stream thread.
         FAIL(2, "FAIL");
 
         public final String name;
@@ -57,7 +59,7 @@ public interface ProcessingExceptionHandler extends Configurable {
         }
     }
 
-    /// What to do, and records to write to a dead-letter topic.
+    /// The handler's decision, with any records for a dead-letter topic.
     class Response {
         private final Result result;
         private final List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords;

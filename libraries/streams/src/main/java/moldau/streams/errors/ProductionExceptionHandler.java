@@ -4,9 +4,9 @@ import java.util.List;
 import moldau.client.common.Configurable;
 import moldau.client.producer.ProducerRecord;
 
-/// Asked when a result cannot be serialized or sent.
+/// Decides what happens when a result cannot be serialized or sent.
 public interface ProductionExceptionHandler extends Configurable {
-    /// Sending failed.
+    /// Handles a record that could not be sent.
     default Response handleError(ErrorHandlerContext context,
             ProducerRecord<byte[], byte[]> record, Exception exception) {
         return handle(context, record, exception).newer();
@@ -26,7 +26,7 @@ public interface ProductionExceptionHandler extends Configurable {
                 + " must implement handleError(ErrorHandlerContext, ProducerRecord, Exception).");
     }
 
-    /// A key or a value could not be made bytes.
+    /// Handles a key or value that could not be serialized.
     @SuppressWarnings("rawtypes")
     default Response handleSerializationError(ErrorHandlerContext context, ProducerRecord record,
             Exception exception, SerializationExceptionOrigin origin) {
@@ -78,11 +78,11 @@ public interface ProductionExceptionHandler extends Configurable {
     }
 
     enum Result {
-        /// Drop the record and go on.
+        /// Drops the record and continues.
         RESUME(0, "RESUME"),
-        /// Stop.
+        /// Stops the stream thread.
         FAIL(1, "FAIL"),
-        /// Send it again; for errors that may pass only.
+        /// Sends the record again. This is valid only for retriable errors.
         RETRY(2, "RETRY");
 
         public final String name;
@@ -94,7 +94,7 @@ public interface ProductionExceptionHandler extends Configurable {
         }
     }
 
-    /// What to do, and records to write to a dead-letter topic.
+    /// The handler's decision, with any records for a dead-letter topic.
     class Response {
         private final Result result;
         private final List<ProducerRecord<byte[], byte[]>> deadLetterQueueRecords;

@@ -1,6 +1,6 @@
 package moldau.streams.errors;
 
-/// The store moved to another instance: look up anew who has it.
+/// The store has moved to another instance. Look up its owner again.
 public class StateStoreMigratedException extends InvalidStateStoreException {
     private static final long serialVersionUID = 1;
 

@@ -1,6 +1,6 @@
 package moldau.streams.errors;
 
-/// The store is closed: look up anew who has it.
+/// The store is closed. Look up its owner again.
 public class StateStoreNotAvailableException extends InvalidStateStoreException {
     private static final long serialVersionUID = 1;
 

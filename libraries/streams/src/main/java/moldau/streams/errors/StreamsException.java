@@ -4,7 +4,7 @@ import java.util.Optional;
 import moldau.client.common.KafkaException;
 import moldau.streams.processor.TaskId;
 
-/// The root of what the library throws.
+/// The superclass of the exceptions that Streams throws.
 public class StreamsException extends KafkaException {
     private static final long serialVersionUID = 1;
 
@@ -37,7 +37,7 @@ public class StreamsException extends KafkaException {
         this.taskId = taskId;
     }
 
-    /// The task in which it happened, if it was one.
+    /// Returns the task in which the error occurred, if there is one.
     public Optional<TaskId> taskId() {
         return Optional.ofNullable(taskId);
     }

@@ -1,6 +1,6 @@
 package moldau.streams.errors;
 
-/// The client has not been started: start it, then ask again.
+/// The instance has not been started. Start it, and try again.
 public class StreamsNotStartedException extends InvalidStateStoreException {
     private static final long serialVersionUID = 1;
 

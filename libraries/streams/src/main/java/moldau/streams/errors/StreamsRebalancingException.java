@@ -1,6 +1,6 @@
 package moldau.streams.errors;
 
-/// Tasks are being shared out: ask again in a moment.
+/// A rebalance is in progress. Try again in a moment.
 public class StreamsRebalancingException extends InvalidStateStoreException {
     private static final long serialVersionUID = 1;
 

@@ -1,6 +1,6 @@
 package moldau.streams.errors;
 
-/// The client is stopped: asking again does not help.
+/// The instance has stopped, so a retry does not help.
 public class StreamsStoppedException extends InvalidStateStoreException {
     private static final long serialVersionUID = 1;
 

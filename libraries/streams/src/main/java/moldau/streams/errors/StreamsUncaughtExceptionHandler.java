@@ -1,15 +1,15 @@
 package moldau.streams.errors;
 
-/// Asked when an error ends a thread.
+/// Decides what happens when an error stops a thread.
 public interface StreamsUncaughtExceptionHandler {
     StreamThreadExceptionResponse handle(Throwable exception);
 
     enum StreamThreadExceptionResponse {
-        /// A new thread takes the dead one's place.
+        /// A new thread replaces the failed one.
         REPLACE_THREAD(0, "REPLACE_THREAD"),
-        /// This client stops, in state ERROR.
+        /// This instance shuts down, in the state `ERROR`.
         SHUTDOWN_CLIENT(1, "SHUTDOWN_KAFKA_STREAMS_CLIENT"),
-        /// All clients of the application stop.
+        /// All instances of the application shut down.
         SHUTDOWN_APPLICATION(2, "SHUTDOWN_KAFKA_STREAMS_APPLICATION");
 
         public final String name;

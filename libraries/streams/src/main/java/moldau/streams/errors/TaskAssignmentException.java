@@ -1,6 +1,6 @@
 package moldau.streams.errors;
 
-/// Tasks could not be shared out among the members.
+/// Tasks could not be assigned to the instances.
 public class TaskAssignmentException extends StreamsException {
     private static final long serialVersionUID = 1;
 

@@ -4,8 +4,8 @@ import java.util.Set;
 import moldau.client.consumer.InvalidOffsetException;
 import moldau.streams.processor.TaskId;
 
-/// Tasks whose state is not what their changelogs say. Handled by the library: the state is deleted
-/// and restored.
+/// The state of some tasks disagrees with their changelogs. The library handles this by deleting and restoring the
+/// state.
 public class TaskCorruptedException extends StreamsException {
     private static final long serialVersionUID = 1;
 

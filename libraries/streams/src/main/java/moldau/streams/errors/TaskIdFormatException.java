@@ -1,6 +1,6 @@
 package moldau.streams.errors;
 
-/// A text names no task.
+/// A text is not a valid task id.
 public class TaskIdFormatException extends StreamsException {
     private static final long serialVersionUID = 1;
 

@@ -1,6 +1,6 @@
 package moldau.streams.errors;
 
-/// The task belongs to another member now. Handled by the library: the thread joins again.
+/// The task now belongs to another member. The library handles this by rejoining the group.
 public class TaskMigratedException extends StreamsException {
     private static final long serialVersionUID = 1;
 

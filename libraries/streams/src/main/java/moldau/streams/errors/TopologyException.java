@@ -1,7 +1,7 @@
 package moldau.streams.errors;
 
-/// A topology that makes no sense: names used twice, parents that do not exist, topics whose
-/// partitions do not match.
+/// The topology is invalid, for example because of a duplicate name, a missing parent, or topics whose partition counts
+/// do not match.
 public class TopologyException extends StreamsException {
     private static final long serialVersionUID = 1;
 

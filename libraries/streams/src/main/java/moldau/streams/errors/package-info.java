@@ -1,3 +1,2 @@
-/// What may go wrong, and who is asked what to do about it: handlers for records that cannot be
-/// read, processed or written.
+/// The exceptions of Streams, and the handlers for records that cannot be deserialized, processed or sent.
 package moldau.streams.errors;

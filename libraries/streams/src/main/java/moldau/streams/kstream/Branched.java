@@ -4,11 +4,11 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// What becomes of a branch.
+/// Says what to do with one branch of a split stream.
 ///
-/// @param name is added to the name of the split and finds the branch in its map
-/// @param function makes the stream that stands in the map; null leaves the branch itself there
-/// @param consumer takes the branch, which then is not in the map
+/// @param name is appended to the split's name to form the branch's key in the resulting map
+/// @param function transforms the branch before it goes into the map; may be null
+/// @param consumer receives the branch, which is then left out of the map
 public record Branched<K, V>(
         String name, Function<? super KStream<K, V>, ? extends KStream<K, V>> function,
         Consumer<? super KStream<K, V>> consumer) implements NamedOperation<Branched<K, V>> {

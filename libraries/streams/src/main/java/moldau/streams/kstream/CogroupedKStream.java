@@ -5,11 +5,11 @@ import moldau.streams.state.KeyValueStore;
 
 /// Several grouped streams with equal keys that share one result per key.
 public interface CogroupedKStream<K, VOut> {
-    /// Adds a stream with an aggregator of its own.
+    /// Adds another stream, with its own aggregator.
     <V> CogroupedKStream<K, VOut> cogroup(
             KGroupedStream<K, V> groupedStream, Aggregator<? super K, ? super V, VOut> aggregator);
 
-    /// Folds the values of all streams into one result per key.
+    /// Aggregates the values of all streams into one result per key.
     default KTable<K, VOut> aggregate(Initializer<VOut> initializer) {
         return aggregate(initializer, Named.GENERATED, Materialized.with(null, null));
     }
@@ -28,7 +28,7 @@ public interface CogroupedKStream<K, VOut> {
             Initializer<VOut> initializer, Named named,
             Materialized<K, VOut, KeyValueStore<Bytes, byte[]>> materialized);
 
-    /// Aggregates by key and window of time.
+    /// Aggregates by key and time window.
     <W extends Window> TimeWindowedCogroupedKStream<K, VOut> windowedBy(Windows<W> windows);
     TimeWindowedCogroupedKStream<K, VOut> windowedBy(SlidingWindows windows);
     SessionWindowedCogroupedKStream<K, VOut> windowedBy(SessionWindows windows);

@@ -5,9 +5,9 @@ import moldau.streams.AutoOffsetReset;
 import moldau.streams.Topology;
 import moldau.streams.processor.TimestampExtractor;
 
-/// How a topic is read. What is null comes from the settings of the application.
+/// Options for reading a topic. An option that is null is taken from the application's settings.
 ///
-/// @param resetPolicy where to begin if the group has no offset yet
+/// @param resetPolicy where to start if the group has no committed offset
 public record Consumed<K, V>(
         Serde<K> keySerde, Serde<V> valueSerde, TimestampExtractor timestampExtractor,
         AutoOffsetReset resetPolicy, String name) implements NamedOperation<Consumed<K, V>> {

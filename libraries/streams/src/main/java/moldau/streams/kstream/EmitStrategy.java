@@ -1,11 +1,11 @@
 package moldau.streams.kstream;
 
-/// When windowed aggregates are given on.
+/// When the results of a windowed aggregation are emitted.
 public interface EmitStrategy {
     enum StrategyType {
-        /// With every change.
+        /// A result is emitted at every update.
         ON_WINDOW_UPDATE,
-        /// Once, when no more record can change them.
+        /// A result is emitted once, when its window closes.
         ON_WINDOW_CLOSE;
 
         public static EmitStrategy forType(StrategyType type) {

@@ -1,6 +1,6 @@
 package moldau.streams.kstream;
 
-/// Does something with a record.
+/// An action that is called for each record.
 @FunctionalInterface
 public interface ForeachAction<K, V> {
     void apply(K key, V value);

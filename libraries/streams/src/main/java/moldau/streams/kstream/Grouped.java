@@ -2,7 +2,8 @@ package moldau.streams.kstream;
 
 import moldau.client.common.serialization.Serde;
 
-/// How grouped records travel if they have to be repartitioned; the name becomes part of the topic.
+/// The serdes for records that have to be repartitioned for grouping. The name becomes part of the repartition topic's
+/// name.
 public record Grouped<K, V>(String name, Serde<K> keySerde, Serde<V> valueSerde)
         implements NamedOperation<Grouped<K, V>> {
 

@@ -1,6 +1,6 @@
 package moldau.streams.kstream;
 
-/// Makes the aggregate with which a new key begins.
+/// Creates the initial aggregate of a new key.
 @FunctionalInterface
 public interface Initializer<VAgg> {
     VAgg apply();

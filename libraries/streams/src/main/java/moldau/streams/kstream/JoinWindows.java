@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 
-/// How far apart two records may be to be joined: the other record lies at most `beforeMs` before
-/// and at most `afterMs` after the record of this stream. Either may be negative, not their sum.
+/// How far apart in time two records may be in order to be joined. The other stream's record may be at most `beforeMs`
+/// before and `afterMs` after this stream's. Either value may be negative, but their sum may not.
 public final class JoinWindows extends Windows<Window> {
     private static final long DAY_MS = 86_400_000;
 
@@ -26,15 +26,15 @@ public final class JoinWindows extends Windows<Window> {
         this.waitsForPartners = waitsForPartners;
     }
 
-    /// Records up to this difference before or after, and late ones until the window is a day old. A left or outer
-    /// join gives a record without a partner on at once, even if one comes later.
+    /// Creates windows of this difference in both directions, which accept late records until they are a day old. A
+    /// left or outer join emits an unmatched record at once, even if a match arrives later.
     @Deprecated
     public static JoinWindows of(Duration timeDifference) throws IllegalArgumentException {
         long ms = Millis.of(timeDifference, "timeDifference");
         return new JoinWindows(ms, ms, ms > DAY_MS ? 0 : Math.max(0, DAY_MS - 2 * ms), false);
     }
 
-    /// Windows of [#of] with another time for late records.
+    /// Returns windows like those of [#of], with another grace period.
     @Deprecated
     public JoinWindows grace(Duration afterWindowEnd) throws IllegalArgumentException {
         if (waitsForPartners) {
@@ -44,34 +44,34 @@ public final class JoinWindows extends Windows<Window> {
         return new JoinWindows(beforeMs, afterMs, Millis.grace(afterWindowEnd), false);
     }
 
-    /// Whether a left or outer join gives a record without a partner on only when none can come any more.
+    /// Returns whether a left or outer join holds back an unmatched record until no match can arrive any more.
     public boolean waitsForPartners() {
         return waitsForPartners;
     }
 
-    /// Records up to this difference before or after; late ones are taken for some time.
+    /// Creates windows of this difference in both directions, which accept late records during a grace period.
     public static JoinWindows ofTimeDifferenceAndGrace(
             Duration timeDifference, Duration afterWindowEnd) {
         long ms = Millis.of(timeDifference, "timeDifference");
         return new JoinWindows(ms, ms, Millis.grace(afterWindowEnd), true);
     }
 
-    /// Records up to this difference before or after; late ones are dropped.
+    /// Creates windows of this difference in both directions, which drop late records.
     public static JoinWindows ofTimeDifferenceWithNoGrace(Duration timeDifference) {
         return ofTimeDifferenceAndGrace(timeDifference, Duration.ZERO);
     }
 
-    /// The same with another limit for records that lie before.
+    /// Returns a copy with another limit for earlier records.
     public JoinWindows before(Duration timeDifference) throws IllegalArgumentException {
         return new JoinWindows(Millis.of(timeDifference, "timeDifference"), afterMs, graceMs, waitsForPartners);
     }
 
-    /// The same with another limit for records that lie after.
+    /// Returns a copy with another limit for later records.
     public JoinWindows after(Duration timeDifference) throws IllegalArgumentException {
         return new JoinWindows(beforeMs, Millis.of(timeDifference, "timeDifference"), graceMs, waitsForPartners);
     }
 
-    /// Not defined: windows of joins lie around records.
+    /// Is not supported, because join windows are defined by records and not by fixed times.
     @Override
     public Map<Long, Window> windowsFor(long timestamp) {
         throw new UnsupportedOperationException(

@@ -3,11 +3,10 @@ package moldau.streams.kstream;
 import java.time.Duration;
 import moldau.client.common.serialization.Serde;
 
-/// How a stream is joined with a table.
+/// Options for joining a stream with a table.
 ///
-/// @param name of the repartition topic, if there is one, and of the processor
-/// @param gracePeriod how long records wait for the table to reach their time; null means that they
-///         are joined at once
+/// @param name the name of the processor, and of the repartition topic if there is one
+/// @param gracePeriod how long records wait for the table to reach their timestamp, or null to join them at once
 public record Joined<K, VLeft, VRight>(
         Serde<K> keySerde, Serde<VLeft> valueSerde, Serde<VRight> otherValueSerde, String name,
         Duration gracePeriod) implements NamedOperation<Joined<K, VLeft, VRight>> {

@@ -22,7 +22,7 @@ public interface KGroupedStream<K, V> {
     KTable<K, Long> count(
             Named named, Materialized<K, Long, KeyValueStore<Bytes, byte[]>> materialized);
 
-    /// Combines the values of each key; the first value stands as it is.
+    /// Combines the values of each key. The first value is taken unchanged.
     default KTable<K, V> reduce(Reducer<V> reducer) {
         return reduce(reducer, Named.GENERATED, Materialized.with(null, null));
     }
@@ -36,7 +36,7 @@ public interface KGroupedStream<K, V> {
             Reducer<V> reducer, Named named,
             Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized);
 
-    /// Folds the values of each key into a result of any type; a null result deletes it.
+    /// Aggregates the values of each key into a result of any type. A null result deletes the key.
     default <VOut> KTable<K, VOut> aggregate(
             Initializer<VOut> initializer, Aggregator<? super K, ? super V, VOut> aggregator) {
         return aggregate(initializer, aggregator, Named.GENERATED, Materialized.with(null, null));
@@ -52,7 +52,7 @@ public interface KGroupedStream<K, V> {
             Initializer<VOut> initializer, Aggregator<? super K, ? super V, VOut> aggregator,
             Named named, Materialized<K, VOut, KeyValueStore<Bytes, byte[]>> materialized);
 
-    /// Aggregates by key and window of time.
+    /// Aggregates by key and time window.
     <W extends Window> TimeWindowedKStream<K, V> windowedBy(Windows<W> windows);
     TimeWindowedKStream<K, V> windowedBy(SlidingWindows windows);
     SessionWindowedKStream<K, V> windowedBy(SessionWindows windows);

@@ -23,7 +23,7 @@ public interface KGroupedTable<K, V> {
         return count(named, Materialized.with(null, null));
     }
 
-    /// Combines the values of each group; the first value stands as it is.
+    /// Combines the values of each group. The first value is taken unchanged.
     default KTable<K, V> reduce(
             Reducer<V> adder, Reducer<V> subtractor,
             Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized) {
@@ -38,7 +38,7 @@ public interface KGroupedTable<K, V> {
         return reduce(adder, subtractor, Named.GENERATED, Materialized.with(null, null));
     }
 
-    /// Folds the values of each group into a result of any type.
+    /// Aggregates the values of each group into a result of any type.
     default <VR> KTable<K, VR> aggregate(
             Initializer<VR> initializer, Aggregator<? super K, ? super V, VR> adder,
             Aggregator<? super K, ? super V, VR> subtractor,

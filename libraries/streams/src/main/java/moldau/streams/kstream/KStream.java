@@ -7,20 +7,20 @@ import moldau.streams.processor.api.FixedKeyProcessorSupplier;
 import moldau.streams.processor.api.ProcessorSupplier;
 import moldau.streams.state.KeyValueStore;
 
-/// A stream of records: each one is a fact of its own, and none replaces another.
-/// Calls describe the topology and are made before it runs. An operation that may change keys
-/// (`map`, `flatMap`, `selectKey`, `groupBy`, `process`) marks the stream: the next operation that
-/// needs equal keys in one place sends it through a repartition topic first. Functions see records
-/// one at a time on the thread of their task.
+/// A stream of independent records, of which none replaces another. Its methods define the topology before it runs. The
+/// functions that you pass are called for one record at a time, on the thread of their task.
+///
+/// After an operation that can change keys (`map`, `flatMap`, `selectKey`, `groupBy`, `process`), the next join or
+/// aggregation first sends the stream through a repartition topic.
 public interface KStream<K, V> {
-    /// Keeps the records for which the predicate holds.
+    /// Keeps the records for which the predicate is true.
     default KStream<K, V> filter(Predicate<? super K, ? super V> predicate) {
         return filter(predicate, Named.GENERATED);
     }
 
     KStream<K, V> filter(Predicate<? super K, ? super V> predicate, Named named);
 
-    /// Drops the records for which the predicate holds.
+    /// Drops the records for which the predicate is true.
     default KStream<K, V> filterNot(Predicate<? super K, ? super V> predicate) {
         return filterNot(predicate, Named.GENERATED);
     }
@@ -36,7 +36,7 @@ public interface KStream<K, V> {
     <KOut> KStream<KOut, V> selectKey(
             KeyValueMapper<? super K, ? super V, ? extends KOut> mapper, Named named);
 
-    /// Gives each record a new value; keys stay, so that nothing is repartitioned.
+    /// Gives each record a new value. Keys do not change, so no repartitioning is needed.
     default <VOut> KStream<K, VOut> mapValues(ValueMapper<? super V, ? extends VOut> mapper) {
         return mapValues(Keyless.mapper(mapper), Named.GENERATED);
     }
@@ -54,7 +54,7 @@ public interface KStream<K, V> {
     <VOut> KStream<K, VOut> mapValues(
             ValueMapperWithKey<? super K, ? super V, ? extends VOut> mapper, Named named);
 
-    /// Turns each record into one other, which must not be null.
+    /// Transforms each record into one new record, which must not be null.
     default <KOut, VOut> KStream<KOut, VOut> map(
             KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KOut,
                     ? extends VOut>> mapper) {
@@ -66,7 +66,7 @@ public interface KStream<K, V> {
                     ? extends VOut>> mapper,
             Named named);
 
-    /// Turns each record into any number of others, in the order of the iterable.
+    /// Transforms each record into any number of records, in the order of the iterable.
     default <KOut, VOut> KStream<KOut, VOut> flatMap(
             KeyValueMapper<? super K, ? super V,
                     ? extends Iterable<? extends KeyValue<? extends KOut,
@@ -79,7 +79,7 @@ public interface KStream<K, V> {
                     ? extends Iterable<? extends KeyValue<? extends KR, ? extends VOut>>> mapper,
             Named named);
 
-    /// Turns each record into any number of records with the same key.
+    /// Transforms each record into any number of records with the same key.
     default <VOut> KStream<K, VOut> flatMapValues(
             ValueMapper<? super V, ? extends Iterable<? extends VOut>> mapper) {
         return flatMapValues(Keyless.mapper(mapper), Named.GENERATED);
@@ -99,60 +99,59 @@ public interface KStream<K, V> {
             ValueMapperWithKey<? super K, ? super V, ? extends Iterable<? extends VOut>> mapper,
             Named named);
 
-    /// Prints the records. Ends the stream.
+    /// Prints the records. No further operation can follow.
     void print(Printed<K, V> printed);
 
-    /// Calls an action for each record. Ends the stream.
+    /// Calls an action for each record. No further operation can follow.
     default void foreach(ForeachAction<? super K, ? super V> action) {
         foreach(action, Named.GENERATED);
     }
 
     void foreach(ForeachAction<? super K, ? super V> action, Named named);
 
-    /// Calls an action for each record and passes the record on as it is.
+    /// Calls an action for each record, and forwards the record unchanged.
     default KStream<K, V> peek(ForeachAction<? super K, ? super V> action) {
         return peek(action, Named.GENERATED);
     }
 
     KStream<K, V> peek(ForeachAction<? super K, ? super V> action, Named named);
 
-    /// Begins to divide the stream: each record goes to the first branch whose predicate holds.
+    /// Splits the stream. Each record goes to the first branch whose predicate is true.
     default BranchedKStream<K, V> split() {
         return split(Named.GENERATED);
     }
 
     BranchedKStream<K, V> split(Named named);
 
-    /// The records of both streams, without any order between the two.
+    /// Merges two streams. Records of different streams have no defined order.
     default KStream<K, V> merge(KStream<K, V> otherStream) {
         return merge(otherStream, Named.GENERATED);
     }
 
     KStream<K, V> merge(KStream<K, V> otherStream, Named named);
 
-    /// Sends the stream through a topic that this application makes and cleans, even if keys did
-    /// not change.
+    /// Sends the stream through an internal repartition topic, even if its keys have not changed.
     default KStream<K, V> repartition() {
         return repartition(Repartitioned.with(null, null));
     }
 
     KStream<K, V> repartition(Repartitioned<K, V> repartitioned);
 
-    /// Writes the stream to a topic that exists.
+    /// Writes the stream to a topic, which must exist.
     default void to(String topic) {
         to(topic, Produced.with(null, null));
     }
 
     void to(String topic, Produced<K, V> produced);
 
-    /// Writes each record to the topic that the extractor names; all of them must exist.
+    /// Writes each record to the topic that the extractor names. These topics must exist.
     default void to(TopicNameExtractor<K, V> topicExtractor) {
         to(topicExtractor, Produced.with(null, null));
     }
 
     void to(TopicNameExtractor<K, V> topicExtractor, Produced<K, V> produced);
 
-    /// Reads the stream as changes of a table: the last value of a key counts, null deletes it.
+    /// Converts the stream to a table, which has the latest value of each key. A null value deletes its key.
     default KTable<K, V> toTable() {
         return toTable(Named.GENERATED, Materialized.with(null, null));
     }
@@ -184,7 +183,7 @@ public interface KStream<K, V> {
     <KOut> KGroupedStream<KOut, V> groupBy(
             KeyValueMapper<? super K, ? super V, KOut> mapper, Grouped<KOut, V> grouped);
 
-    /// Joins records of equal keys that lie within the window of each other.
+    /// Joins records of both streams that have the same key, and whose timestamps are within the window.
     default <VRight, VOut> KStream<K, VOut> join(
             KStream<K, VRight> otherStream,
             ValueJoiner<? super V, ? super VRight, ? extends VOut> joiner, JoinWindows windows) {
@@ -210,7 +209,7 @@ public interface KStream<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super VRight, ? extends VOut> joiner,
             JoinWindows windows, StreamJoined<K, V, VRight> streamJoined);
 
-    /// As `join`; a record of this stream that found no partner until its window closed is joined
+    /// Joins two streams as `join` does. A record of this stream that has no match when its window closes is joined
     /// with null.
     default <VRight, VOut> KStream<K, VOut> leftJoin(
             KStream<K, VRight> otherStream,
@@ -237,7 +236,7 @@ public interface KStream<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super VRight, ? extends VOut> joiner,
             JoinWindows windows, StreamJoined<K, V, VRight> streamJoined);
 
-    /// As `join`; a record of either stream that found no partner until its window closed is joined
+    /// Joins two streams as `join` does. A record of either stream that has no match when its window closes is joined
     /// with null.
     default <VRight, VOut> KStream<K, VOut> outerJoin(
             KStream<K, VRight> otherStream,
@@ -264,8 +263,7 @@ public interface KStream<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super VRight, ? extends VOut> joiner,
             JoinWindows windows, StreamJoined<K, V, VRight> streamJoined);
 
-    /// Joins each record with the value that the table has for its key now; without one there is no
-    /// result.
+    /// Joins each record with the table's current value for its key. A record without such a value is dropped.
     default <TableValue, VOut> KStream<K, VOut> join(
             KTable<K, TableValue> table,
             ValueJoiner<? super V, ? super TableValue, ? extends VOut> joiner) {
@@ -290,7 +288,7 @@ public interface KStream<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super TableValue, ? extends VOut> joiner,
             Joined<K, V, TableValue> joined);
 
-    /// Joins each record with the value that the table has for its key now, or with null.
+    /// Joins each record with the table's current value for its key, or with null.
     default <VTable, VOut> KStream<K, VOut> leftJoin(
             KTable<K, VTable> table,
             ValueJoiner<? super V, ? super VTable, ? extends VOut> joiner) {
@@ -314,7 +312,7 @@ public interface KStream<K, V> {
             ValueJoinerWithKey<? super K, ? super V, ? super VTable, ? extends VOut> joiner,
             Joined<K, V, VTable> joined);
 
-    /// Joins each record with the value of the global table under the key that the mapper finds.
+    /// Joins each record with the global table's value for the key that the mapper returns.
     default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> join(
             GlobalKTable<GlobalKey, GlobalValue> globalTable,
             KeyValueMapper<? super K, ? super V, ? extends GlobalKey> mapper,
@@ -344,8 +342,7 @@ public interface KStream<K, V> {
                     ? super GlobalValue, ? extends VOut> joiner,
             Named named);
 
-    /// Joins each record with the value of the global table under the key that the mapper finds, or
-    /// with null.
+    /// Joins each record with the global table's value for the key that the mapper returns, or with null.
     default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> leftJoin(
             GlobalKTable<GlobalKey, GlobalValue> globalTable,
             KeyValueMapper<? super K, ? super V, ? extends GlobalKey> mapper,
@@ -375,7 +372,7 @@ public interface KStream<K, V> {
                     ? super GlobalValue, ? extends VOut> joiner,
             Named named);
 
-    /// The joiner is told the key of the stream's record only.
+    /// Joins with a global table. The joiner receives the key of the stream's record, and not the table's key.
     @Deprecated
     default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> join(
             GlobalKTable<GlobalKey, GlobalValue> globalTable,
@@ -384,7 +381,7 @@ public interface KStream<K, V> {
         return join(globalTable, mapper, Keyless.streamKeyJoiner(joiner), Named.GENERATED);
     }
 
-    /// The joiner is told the key of the stream's record only.
+    /// Joins with a global table. The joiner receives the key of the stream's record, and not the table's key.
     @Deprecated
     default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> join(
             GlobalKTable<GlobalKey, GlobalValue> globalTable,
@@ -393,7 +390,7 @@ public interface KStream<K, V> {
         return join(globalTable, mapper, Keyless.streamKeyJoiner(joiner), named);
     }
 
-    /// The joiner is told the key of the stream's record only.
+    /// Joins with a global table. The joiner receives the key of the stream's record, and not the table's key.
     @Deprecated
     default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> leftJoin(
             GlobalKTable<GlobalKey, GlobalValue> globalTable,
@@ -402,7 +399,7 @@ public interface KStream<K, V> {
         return leftJoin(globalTable, mapper, Keyless.streamKeyJoiner(joiner), Named.GENERATED);
     }
 
-    /// The joiner is told the key of the stream's record only.
+    /// Joins with a global table. The joiner receives the key of the stream's record, and not the table's key.
     @Deprecated
     default <GlobalKey, GlobalValue, VOut> KStream<K, VOut> leftJoin(
             GlobalKTable<GlobalKey, GlobalValue> globalTable,
@@ -411,7 +408,7 @@ public interface KStream<K, V> {
         return leftJoin(globalTable, mapper, Keyless.streamKeyJoiner(joiner), named);
     }
 
-    /// Hands the records to a processor, which may forward any others and use the named stores.
+    /// Passes the records to a processor, which can use the named stores and forward any records.
     default <KOut, VOut> KStream<KOut, VOut> process(
             ProcessorSupplier<? super K, ? super V, ? extends KOut,
                     ? extends VOut> processorSupplier,
@@ -424,7 +421,7 @@ public interface KStream<K, V> {
                     ? extends VOut> processorSupplier,
             Named named, String... stateStoreNames);
 
-    /// Hands the records to a processor that cannot change keys, so that nothing is repartitioned.
+    /// Passes the records to a processor that cannot change keys, so no repartitioning is needed.
     default <VOut> KStream<K, VOut> processValues(
             FixedKeyProcessorSupplier<? super K, ? super V, ? extends VOut> processorSupplier,
             String... stateStoreNames) {

@@ -6,11 +6,11 @@ import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.state.KeyValueStore;
 
-/// A table that changes: for each key the last value counts, and null deletes it.
-/// An update travels with the value it replaces where someone below needs that. A table has a store
-/// of its own if it is given a [Materialized] or if an operation below has to look values up.
+/// A table with the latest value of each key. A null value deletes its key. An update carries the previous value too,
+/// if a downstream operation needs it. A table has its own store if you give it a [Materialized], or if a downstream
+/// operation looks up its values.
 public interface KTable<K, V> {
-    /// Keeps the rows for which the predicate holds; a row that stops to hold is deleted.
+    /// Keeps the rows for which the predicate is true. A row that no longer matches is deleted.
     default KTable<K, V> filter(Predicate<? super K, ? super V> predicate) {
         return filter(predicate, Named.GENERATED);
     }
@@ -27,7 +27,7 @@ public interface KTable<K, V> {
             Predicate<? super K, ? super V> predicate, Named named,
             Materialized<K, V, KeyValueStore<Bytes, byte[]>> materialized);
 
-    /// Drops the rows for which the predicate holds.
+    /// Drops the rows for which the predicate is true.
     default KTable<K, V> filterNot(Predicate<? super K, ? super V> predicate) {
         return filterNot(predicate, Named.GENERATED);
     }
@@ -83,14 +83,14 @@ public interface KTable<K, V> {
             ValueMapperWithKey<? super K, ? super V, ? extends VR> mapper, Named named,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized);
 
-    /// The changes of the table as records of a stream.
+    /// Returns the table's updates as a stream.
     default KStream<K, V> toStream() {
         return toStream(Named.GENERATED);
     }
 
     KStream<K, V> toStream(Named named);
 
-    /// The changes of the table as records of a stream, under new keys.
+    /// Returns the table's updates as a stream with new keys.
     default <KR> KStream<KR, V> toStream(
             KeyValueMapper<? super K, ? super V, ? extends KR> mapper) {
         return toStream(mapper, Named.GENERATED);
@@ -102,7 +102,7 @@ public interface KTable<K, V> {
     /// Holds updates back until a time limit or until their window closes.
     KTable<K, V> suppress(Suppressed<? super K> suppressed);
 
-    /// Gives each row a new value that may depend on stores.
+    /// Gives each row a new value, using a transformer that can access stores.
     default <VR> KTable<K, VR> transformValues(
             ValueTransformerWithKeySupplier<? super K, ? super V, ? extends VR> transformerSupplier,
             String... stateStoreNames) {
@@ -125,8 +125,7 @@ public interface KTable<K, V> {
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized, Named named,
             String... stateStoreNames);
 
-    /// Groups the rows by another key. An update first takes the old row from its group, then adds
-    /// the new one.
+    /// Groups the rows by another key. An update first removes the old row from its group, and then adds the new one.
     default <KR, VR> KGroupedTable<KR, VR> groupBy(
             KeyValueMapper<? super K, ? super V, ? extends KeyValue<? extends KR,
                     ? extends VR>> mapper) {
@@ -138,7 +137,7 @@ public interface KTable<K, V> {
                     ? extends VR>> mapper,
             Grouped<KR, VR> grouped);
 
-    /// Joins rows of equal keys; the result changes when either side does.
+    /// Joins rows with the same key. The result is updated when either table changes.
     default <VO, VR> KTable<K, VR> join(
             KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
         return join(other, joiner, Named.GENERATED);
@@ -158,7 +157,7 @@ public interface KTable<K, V> {
             KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             Named named, Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized);
 
-    /// As `join`; a row of this table without a partner is joined with null.
+    /// Joins two tables as `join` does. A row of this table that has no match is joined with null.
     default <VO, VR> KTable<K, VR> leftJoin(
             KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
         return leftJoin(other, joiner, Named.GENERATED);
@@ -178,7 +177,7 @@ public interface KTable<K, V> {
             KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             Named named, Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized);
 
-    /// As `join`; a row of either table without a partner is joined with null.
+    /// Joins two tables as `join` does. A row of either table that has no match is joined with null.
     default <VO, VR> KTable<K, VR> outerJoin(
             KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
         return outerJoin(other, joiner, Named.GENERATED);
@@ -198,7 +197,7 @@ public interface KTable<K, V> {
             KTable<K, VO> other, ValueJoiner<? super V, ? super VO, ? extends VR> joiner,
             Named named, Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized);
 
-    /// Joins each row with the row of the other table to which it refers.
+    /// Joins each row with the other table's row that its foreign key names.
     default <VR, KO, VO> KTable<K, VR> join(
             KTable<KO, VO> other, Function<? super V, ? extends KO> foreignKeyExtractor,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
@@ -259,7 +258,7 @@ public interface KTable<K, V> {
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner, TableJoined<K, KO> tableJoined,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized);
 
-    /// Joins each row with the row of the other table to which it refers, or with null.
+    /// Joins each row with the other table's row that its foreign key names, or with null.
     default <VR, KO, VO> KTable<K, VR> leftJoin(
             KTable<KO, VO> other, Function<? super V, ? extends KO> foreignKeyExtractor,
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner) {
@@ -321,6 +320,6 @@ public interface KTable<K, V> {
             ValueJoiner<? super V, ? super VO, ? extends VR> joiner, TableJoined<K, KO> tableJoined,
             Materialized<K, VR, KeyValueStore<Bytes, byte[]>> materialized);
 
-    /// Name of the store under which the table can be queried, or null.
+    /// Returns the name of the store under which the table can be queried, or null.
     String queryableStoreName();
 }

@@ -20,10 +20,10 @@ import moldau.streams.state.StoreSupplier;
 import moldau.streams.state.WindowBytesStoreSupplier;
 import moldau.streams.state.WindowStore;
 
-/// How a result is stored. With a name or a supplier the store can be queried. The methods `withX`
+/// Options for the store of a result. The store can be queried if it has a name or a supplier. The `with` methods
 /// change this object and return it.
 public final class Materialized<K, V, S extends StateStore> {
-    /// The stores that come with the library.
+    /// The built-in types of stores.
     public enum StoreType implements DslStoreSuppliers {
         ROCKS_DB(BuiltInDslStoreSuppliers.ROCKS_DB),
         IN_MEMORY(BuiltInDslStoreSuppliers.IN_MEMORY);
@@ -114,14 +114,16 @@ public final class Materialized<K, V, S extends StateStore> {
         return this;
     }
 
-    /// @param config settings of the changelog topic
+    /// Turns the changelog on.
+    ///
+    /// @param config the settings of the changelog topic
     public Materialized<K, V, S> withLoggingEnabled(Map<String, String> config) {
         this.loggingEnabled = true;
         this.topicConfig = config;
         return this;
     }
 
-    /// Without a changelog: the state is gone when its task moves to another instance.
+    /// Turns the changelog off. The state is then lost when its task moves to another instance.
     public Materialized<K, V, S> withLoggingDisabled() {
         this.loggingEnabled = false;
         this.topicConfig = new HashMap<>();
@@ -133,13 +135,13 @@ public final class Materialized<K, V, S extends StateStore> {
         return this;
     }
 
-    /// Every single update is sent on, not only the last one before a commit.
+    /// Turns the cache off, so that every update is forwarded, and not only the last one before a commit.
     public Materialized<K, V, S> withCachingDisabled() {
         this.cachingEnabled = false;
         return this;
     }
 
-    /// How long windows and sessions are kept; at least their size and grace.
+    /// Sets how long windows and sessions are kept. It must be at least their size plus their grace period.
     public Materialized<K, V, S> withRetention(Duration retention)
             throws IllegalArgumentException {
         if (Millis.of(retention, "retention") < 0) {

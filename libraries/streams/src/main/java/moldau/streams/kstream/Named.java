@@ -3,8 +3,8 @@ package moldau.streams.kstream;
 import java.util.Objects;
 import moldau.streams.errors.TopologyException;
 
-/// The name of an operation's processor. Names stay when the topology around them changes;
-/// generated ones count on from the operations before.
+/// The name of an operation's processor. It stays the same when the topology changes, whereas generated names are
+/// numbered by position.
 public final class Named implements NamedOperation<Named> {
     /// Stands for no name given.
     static final Named GENERATED = new Named(null);
@@ -29,7 +29,7 @@ public final class Named implements NamedOperation<Named> {
         return as(name);
     }
 
-    /// The name, or null if one is to be generated.
+    /// Returns the name, or null if one will be generated.
     public String name() {
         return name;
     }

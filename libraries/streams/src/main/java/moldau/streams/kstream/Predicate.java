@@ -1,6 +1,6 @@
 package moldau.streams.kstream;
 
-/// Decides over a record.
+/// A condition on a record's key and value.
 @FunctionalInterface
 public interface Predicate<K, V> {
     boolean test(K key, V value);

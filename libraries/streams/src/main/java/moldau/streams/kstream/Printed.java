@@ -7,8 +7,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import moldau.streams.errors.TopologyException;
 
-/// Where and how records are printed: `[label]: key, value`. The methods `withX` change this object
-/// and return it.
+/// Options for printing records as `[label]: key, value`. The `with` methods change this object and return it.
 public final class Printed<K, V> implements NamedOperation<Printed<K, V>> {
     private final OutputStream output;
     private String label;
@@ -38,13 +37,13 @@ public final class Printed<K, V> implements NamedOperation<Printed<K, V>> {
         return new Printed<>(System.out);
     }
 
-    /// What stands before each record; without it the name of the stream's processor.
+    /// Sets the label before each record. The default is the name of the stream's processor.
     public Printed<K, V> withLabel(String label) {
         this.label = Objects.requireNonNull(label, "label is null");
         return this;
     }
 
-    /// What is printed of each record.
+    /// Sets the function that formats each record.
     public Printed<K, V> withKeyValueMapper(
             KeyValueMapper<? super K, ? super V, String> mapper) {
         this.mapper = Objects.requireNonNull(mapper, "mapper is null");

@@ -4,8 +4,8 @@ import java.util.Objects;
 import moldau.client.common.serialization.Serde;
 import moldau.streams.processor.StreamPartitioner;
 
-/// How a topic is written. What is null comes from the settings of the application. The methods
-/// `withX` change this object and return it.
+/// Options for writing a topic. An option that is null is taken from the application's settings. The `with` methods
+/// change this object and return it.
 public final class Produced<K, V> implements NamedOperation<Produced<K, V>> {
     private Serde<K> keySerde;
     private Serde<V> valueSerde;

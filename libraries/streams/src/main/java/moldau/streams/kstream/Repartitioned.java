@@ -3,10 +3,10 @@ package moldau.streams.kstream;
 import moldau.client.common.serialization.Serde;
 import moldau.streams.processor.StreamPartitioner;
 
-/// How a stream is repartitioned.
+/// Options for repartitioning a stream.
 ///
-/// @param name becomes part of the topic
-/// @param numberOfPartitions of the topic; null means as many as the topics above have
+/// @param name becomes part of the repartition topic's name
+/// @param numberOfPartitions null for as many partitions as the upstream topics have
 public record Repartitioned<K, V>(
         String name, Serde<K> keySerde, Serde<V> valueSerde, Integer numberOfPartitions,
         StreamPartitioner<K, V> streamPartitioner)

@@ -5,8 +5,8 @@ import moldau.streams.state.SessionStore;
 
 /// Several grouped streams that share one result per key and session.
 public interface SessionWindowedCogroupedKStream<K, V> {
-    /// Folds the values of all streams into one result per key and session; the merger combines
-    /// sessions that grow together.
+    /// Aggregates the values of all streams into one result per key and session. The merger combines sessions that are
+    /// merged.
     default KTable<Windowed<K>, V> aggregate(
             Initializer<V> initializer, Merger<? super K, V> sessionMerger) {
         return aggregate(

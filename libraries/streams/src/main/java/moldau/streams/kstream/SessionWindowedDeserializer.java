@@ -10,15 +10,15 @@ import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.streams.kstream.internals.SessionWindow;
 
-/// Reads what [SessionWindowedSerializer] writes.
+/// Deserializes what [SessionWindowedSerializer] writes.
 public final class SessionWindowedDeserializer<T> implements Deserializer<Windowed<T>> {
-    /// Setting that names the serde of the key, for a deserializer made without one.
+    /// The setting that names the key's serde, if the constructor was not given one.
     public static final String WINDOWED_INNER_DESERIALIZER_CLASS =
             "windowed.inner.deserializer.class";
 
     private Deserializer<T> inner;
 
-    /// For those who are configured.
+    /// Creates a deserializer that takes its key's serde from `configure`.
     public SessionWindowedDeserializer() {
     }
 

@@ -40,8 +40,7 @@ public interface SessionWindowedKStream<K, V> {
             Reducer<V> reducer, Named named,
             Materialized<K, V, SessionStore<Bytes, byte[]>> materialized);
 
-    /// Folds the values of each key and session into a result; the merger combines sessions that
-    /// grow together.
+    /// Aggregates the values of each key and session. The merger combines sessions that are merged.
     default <VOut> KTable<Windowed<K>, VOut> aggregate(
             Initializer<VOut> initializer, Aggregator<? super K, ? super V, VOut> aggregator,
             Merger<? super K, VOut> sessionMerger) {
@@ -69,6 +68,6 @@ public interface SessionWindowedKStream<K, V> {
             Merger<? super K, VOut> sessionMerger, Named named,
             Materialized<K, VOut, SessionStore<Bytes, byte[]>> materialized);
 
-    /// Chooses whether each update is sent on, or only the final result of a session.
+    /// Chooses whether to emit every update, or only the final result of a session.
     SessionWindowedKStream<K, V> emitStrategy(EmitStrategy emitStrategy);
 }

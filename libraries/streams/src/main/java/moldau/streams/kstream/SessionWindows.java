@@ -3,7 +3,8 @@ package moldau.streams.kstream;
 import java.time.Duration;
 import java.util.Objects;
 
-/// Windows of activity: records of a key that are no further apart than a gap share a session.
+/// Windows of activity. Records with the same key belong to one session as long as they are no further apart than the
+/// inactivity gap.
 public final class SessionWindows {
     private final long gapMs;
     private final long graceMs;
@@ -13,12 +14,12 @@ public final class SessionWindows {
         this.graceMs = graceMs;
     }
 
-    /// Sessions that drop every record later than their end and the gap.
+    /// Creates sessions that drop records which arrive after their end plus the gap.
     public static SessionWindows ofInactivityGapWithNoGrace(Duration inactivityGap) {
         return ofInactivityGapAndGrace(inactivityGap, Duration.ZERO);
     }
 
-    /// Sessions that take late records for some time after their end and the gap.
+    /// Creates sessions that accept late records for a grace period after their end plus the gap.
     public static SessionWindows ofInactivityGapAndGrace(
             Duration inactivityGap, Duration afterWindowEnd) {
         long gapMs = Millis.of(inactivityGap, "inactivityGap");
@@ -32,7 +33,7 @@ public final class SessionWindows {
         return graceMs;
     }
 
-    /// Milliseconds without records that end a session.
+    /// Returns the milliseconds without records after which a session ends.
     public long inactivityGap() {
         return gapMs;
     }

@@ -3,8 +3,8 @@ package moldau.streams.kstream;
 import java.time.Duration;
 import java.util.Objects;
 
-/// Windows that follow the records: one for each set of records of a key that lie no further apart
-/// than a difference in time. Both ends are included.
+/// Windows of a fixed size that are aligned to the records. There is one window for each distinct set of a key's
+/// records that fits into the time difference. Both ends are inclusive.
 public final class SlidingWindows {
     private final long timeDifferenceMs;
     private final long graceMs;
@@ -14,13 +14,13 @@ public final class SlidingWindows {
         this.graceMs = graceMs;
     }
 
-    /// Windows that drop every record later than their end.
+    /// Creates windows that drop records which arrive after their end.
     public static SlidingWindows ofTimeDifferenceWithNoGrace(Duration timeDifference)
             throws IllegalArgumentException {
         return ofTimeDifferenceAndGrace(timeDifference, Duration.ZERO);
     }
 
-    /// Windows that take late records for some time after their end.
+    /// Creates windows that accept late records for a grace period after their end.
     public static SlidingWindows ofTimeDifferenceAndGrace(Duration timeDifference, Duration grace)
             throws IllegalArgumentException {
         long differenceMs = Millis.of(timeDifference, "timeDifference");

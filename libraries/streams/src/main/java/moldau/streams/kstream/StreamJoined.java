@@ -5,11 +5,11 @@ import moldau.client.common.serialization.Serde;
 import moldau.streams.state.DslStoreSuppliers;
 import moldau.streams.state.WindowBytesStoreSupplier;
 
-/// How two streams are joined.
+/// Options for joining two streams.
 ///
-/// @param name of the processors and of repartition topics
-/// @param storeName of the stores and their changelogs
-/// @param topicConfig settings of the changelogs
+/// @param name the name of the processors and the repartition topics
+/// @param storeName the name of the stores and their changelogs
+/// @param topicConfig the settings of the changelog topics
 public record StreamJoined<K, V1, V2>(
         Serde<K> keySerde, Serde<V1> valueSerde, Serde<V2> otherValueSerde,
         DslStoreSuppliers dslStoreSuppliers, WindowBytesStoreSupplier thisStoreSupplier,

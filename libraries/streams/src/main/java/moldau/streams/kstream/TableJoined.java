@@ -2,11 +2,11 @@ package moldau.streams.kstream;
 
 import moldau.streams.processor.StreamPartitioner;
 
-/// How two tables are joined by a foreign key.
+/// Options for a foreign-key join.
 ///
-/// @param partitioner of this table's topic, if it is not the default one
-/// @param otherPartitioner of the other table's topic, if it is not the default one
-/// @param name of processors, topics and the store of references
+/// @param partitioner the partitioner of this table's topic, or null for the default
+/// @param otherPartitioner the partitioner of the other table's topic, or null for the default
+/// @param name the name of the processors, the internal topics and the subscription store
 public record TableJoined<K, KO>(
         StreamPartitioner<K, Void> partitioner, StreamPartitioner<KO, Void> otherPartitioner,
         String name) implements NamedOperation<TableJoined<K, KO>> {

@@ -5,7 +5,7 @@ import moldau.streams.state.WindowStore;
 
 /// Several grouped streams that share one result per key and window.
 public interface TimeWindowedCogroupedKStream<K, V> {
-    /// Folds the values of all streams into one result per key and window.
+    /// Aggregates the values of all streams into one result per key and window.
     default KTable<Windowed<K>, V> aggregate(Initializer<V> initializer) {
         return aggregate(initializer, Named.GENERATED, Materialized.with(null, null));
     }

@@ -11,12 +11,11 @@ import moldau.client.common.serialization.Serde;
 import moldau.streams.StreamsConfig;
 import moldau.streams.kstream.internals.TimeWindow;
 
-/// Reads what [TimeWindowedSerializer] writes. The end of a window is not stored, so that its size
-/// has to be known.
+/// Deserializes what [TimeWindowedSerializer] writes. It needs the window size, because a window's end is not stored.
 public final class TimeWindowedDeserializer<T> implements Deserializer<Windowed<T>> {
-    /// Setting with the size of the windows, for a deserializer made without it.
+    /// The setting for the window size, if the constructor was not given one.
     public static final String WINDOW_SIZE_MS_CONFIG = StreamsConfig.WINDOW_SIZE_MS_CONFIG;
-    /// Setting that names the serde of the key, for a deserializer made without one.
+    /// The setting that names the key's serde, if the constructor was not given one.
     public static final String WINDOWED_INNER_DESERIALIZER_CLASS =
             "windowed.inner.deserializer.class";
 
@@ -24,7 +23,7 @@ public final class TimeWindowedDeserializer<T> implements Deserializer<Windowed<
     private Long windowSize;
     private boolean isChangelogTopic;
 
-    /// For those who are configured.
+    /// Creates a deserializer that takes its key's serde and the window size from `configure`.
     public TimeWindowedDeserializer() {
     }
 
@@ -76,7 +75,7 @@ public final class TimeWindowedDeserializer<T> implements Deserializer<Windowed<
         return new Windowed<>(key, TimeWindow.ofSize(start, windowSize));
     }
 
-    /// Whether the keys come from the changelog of a window store instead of an output topic.
+    /// Sets whether the keys come from a window store's changelog instead of an output topic.
     public void setIsChangelogTopic(boolean isChangelogTopic) {
         this.isChangelogTopic = isChangelogTopic;
     }

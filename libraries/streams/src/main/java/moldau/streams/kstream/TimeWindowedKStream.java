@@ -3,7 +3,7 @@ package moldau.streams.kstream;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.state.WindowStore;
 
-/// A grouped stream whose records are aggregated by key and window of time.
+/// A grouped stream whose records are aggregated by key and time window.
 public interface TimeWindowedKStream<K, V> {
     /// Counts the records of each key and window.
     default KTable<Windowed<K>, Long> count() {
@@ -40,7 +40,7 @@ public interface TimeWindowedKStream<K, V> {
             Reducer<V> reducer, Named named,
             Materialized<K, V, WindowStore<Bytes, byte[]>> materialized);
 
-    /// Folds the values of each key and window into a result of any type.
+    /// Aggregates the values of each key and window into a result of any type.
     default <VOut> KTable<Windowed<K>, VOut> aggregate(
             Initializer<VOut> initializer, Aggregator<? super K, ? super V, VOut> aggregator) {
         return aggregate(initializer, aggregator, Named.GENERATED, Materialized.with(null, null));
@@ -62,6 +62,6 @@ public interface TimeWindowedKStream<K, V> {
             Initializer<VOut> initializer, Aggregator<? super K, ? super V, VOut> aggregator,
             Named named, Materialized<K, VOut, WindowStore<Bytes, byte[]>> materialized);
 
-    /// Chooses whether each update is sent on, or only the final result of a window.
+    /// Chooses whether to emit every update, or only the final result of a window.
     TimeWindowedKStream<K, V> emitStrategy(EmitStrategy emitStrategy);
 }

@@ -8,15 +8,15 @@ import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
 import moldau.streams.kstream.internals.WindowedSerializer;
 
-/// Writes a key in a window of fixed size: the key's bytes, then `i64` the start of the window.
+/// Serializes a windowed key as the key's bytes, followed by the window's start as a 64-bit number.
 public final class TimeWindowedSerializer<T> implements WindowedSerializer<T> {
-    /// Setting that names the serde of the key, for a serializer made without one.
+    /// The setting that names the key's serde, if the constructor was not given one.
     public static final String WINDOWED_INNER_SERIALIZER_CLASS =
             "windowed.inner.serializer.class";
 
     private Serializer<T> inner;
 
-    /// For those who are configured.
+    /// Creates a serializer that takes its key's serde from `configure`.
     public TimeWindowedSerializer() {
     }
 

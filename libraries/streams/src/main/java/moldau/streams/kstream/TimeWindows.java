@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Objects;
 import moldau.streams.kstream.internals.TimeWindow;
 
-/// Windows of a fixed size, aligned to the epoch: tumbling ones, one after the other, or hopping
-/// ones, which begin at every `advanceBy` and therefore overlap. Starts are included, ends are not.
+/// Windows of a fixed size, aligned to the epoch. Tumbling windows follow one another. Hopping windows start at every
+/// multiple of `advanceBy`, and so overlap. A window includes its start and excludes its end.
 public final class TimeWindows extends Windows<TimeWindow> {
     public final long sizeMs;
     public final long advanceMs;
@@ -19,12 +19,12 @@ public final class TimeWindows extends Windows<TimeWindow> {
         this.graceMs = graceMs;
     }
 
-    /// Tumbling windows that drop every record later than their end.
+    /// Creates tumbling windows that drop records which arrive after their end.
     public static TimeWindows ofSizeWithNoGrace(Duration size) throws IllegalArgumentException {
         return ofSizeAndGrace(size, Duration.ZERO);
     }
 
-    /// Tumbling windows that take late records for some time after their end.
+    /// Creates tumbling windows that accept late records for a grace period after their end.
     public static TimeWindows ofSizeAndGrace(Duration size, Duration afterWindowEnd)
             throws IllegalArgumentException {
         long sizeMs = Millis.of(size, "size");
@@ -34,7 +34,7 @@ public final class TimeWindows extends Windows<TimeWindow> {
         return new TimeWindows(sizeMs, sizeMs, Millis.grace(afterWindowEnd));
     }
 
-    /// The same windows, one at every multiple of `advance`.
+    /// Returns hopping windows of the same size, which start at every multiple of `advance`.
     public TimeWindows advanceBy(Duration advance) {
         long ms = Millis.of(advance, "advance");
         if (ms <= 0 || ms > sizeMs) {
@@ -44,7 +44,7 @@ public final class TimeWindows extends Windows<TimeWindow> {
         return new TimeWindows(sizeMs, ms, graceMs);
     }
 
-    /// Start of the earliest window that holds the moment.
+    /// Returns the start of the earliest window that contains the timestamp.
     public long firstStart(long timestamp) {
         return Math.max(0, timestamp - sizeMs + advanceMs) / advanceMs * advanceMs;
     }

@@ -2,8 +2,8 @@ package moldau.streams.kstream;
 
 import moldau.streams.processor.ProcessorContext;
 
-/// Makes a result of each record, with the help of stores. No operation takes one any more: programs have them
-/// still, inside of processors for [KStream#process].
+/// Transforms each record, with access to stores. No operation accepts it, but programs still use it inside processors
+/// for [KStream#process].
 @Deprecated
 public interface Transformer<K, V, R> {
     void init(ProcessorContext context);

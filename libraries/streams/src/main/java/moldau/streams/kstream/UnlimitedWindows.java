@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import moldau.streams.kstream.internals.UnlimitedWindow;
 
-/// One window that begins at some moment and never ends. What is older belongs to none.
+/// A single window with a start and no end. Earlier records belong to no window.
 public final class UnlimitedWindows extends Windows<UnlimitedWindow> {
     public final long startMs;
 
@@ -13,12 +13,12 @@ public final class UnlimitedWindows extends Windows<UnlimitedWindow> {
         this.startMs = startMs;
     }
 
-    /// The window that begins at the epoch.
+    /// Creates the window that starts at the epoch.
     public static UnlimitedWindows of() {
         return new UnlimitedWindows(0);
     }
 
-    /// The window that begins at this moment.
+    /// Creates the window that starts at this time.
     public UnlimitedWindows startOn(Instant start) throws IllegalArgumentException {
         if (start == null) {
             throw new IllegalArgumentException("start cannot be null.");

@@ -1,6 +1,6 @@
 package moldau.streams.kstream;
 
-/// Makes the result of a join with a global table, knowing the keys of both sides.
+/// Computes the result of a join with a global table from the keys and values of both sides.
 @FunctionalInterface
 public interface ValueJoinerWithStreamAndMappedKey<
         StreamKey, TableKey, StreamValue, TableValue, VOut> {

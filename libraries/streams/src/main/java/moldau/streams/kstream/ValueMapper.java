@@ -1,6 +1,6 @@
 package moldau.streams.kstream;
 
-/// Makes a new value of a value.
+/// Computes a new value from a value.
 @FunctionalInterface
 public interface ValueMapper<V, VR> {
     VR apply(V value);

@@ -1,6 +1,6 @@
 package moldau.streams.kstream;
 
-/// Makes a new value of a value, knowing its key, which must not be changed.
+/// Computes a new value from a key and a value. It must not change the key.
 @FunctionalInterface
 public interface ValueMapperWithKey<K, V, VR> {
     VR apply(K readOnlyKey, V value);

@@ -2,8 +2,8 @@ package moldau.streams.kstream;
 
 import moldau.streams.processor.ProcessorContext;
 
-/// Makes a new value of each value, with the help of stores. No operation takes one any more: programs have them
-/// still, inside of processors for [KStream#processValues].
+/// Transforms each value, with access to stores. No operation accepts it, but programs still use it inside processors
+/// for [KStream#processValues].
 @Deprecated
 public interface ValueTransformer<V, VR> {
     void init(ProcessorContext context);

@@ -2,14 +2,14 @@ package moldau.streams.kstream;
 
 import moldau.streams.processor.ProcessorContext;
 
-/// Makes new values for the rows of a table, with the help of stores. One for each task.
+/// Transforms the values of a table, with access to stores. Each task has its own instance.
 public interface ValueTransformerWithKey<K, V, VR> {
-    /// Called once before the first value.
+    /// Is called once, before the first value.
     void init(ProcessorContext context);
 
-    /// @param readOnlyKey must not be changed
+    /// Returns the new value. Do not change `readOnlyKey`.
     VR transform(K readOnlyKey, V value);
 
-    /// Called once after the last value; stores are closed by their task.
+    /// Is called once, after the last value. Do not close stores here, because their task does that.
     void close();
 }

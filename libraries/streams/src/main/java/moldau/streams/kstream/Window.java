@@ -2,13 +2,15 @@ package moldau.streams.kstream;
 
 import java.time.Instant;
 
-/// A stretch of time that records are gathered in.
+/// A time range by which records are grouped.
 public abstract class Window {
     protected final long startMs;
     protected final long endMs;
 
-    /// @param startMs not negative
-    /// @param endMs not before `startMs`
+    /// Creates a window.
+    ///
+    /// @param startMs must not be negative
+    /// @param endMs must not be before `startMs`
     public Window(long startMs, long endMs) {
         if (startMs < 0) {
             throw new IllegalArgumentException("The window start cannot be negative: " + startMs);
@@ -37,7 +39,7 @@ public abstract class Window {
         return Instant.ofEpochMilli(endMs);
     }
 
-    /// Whether both have a moment in common; only windows of one kind can be compared.
+    /// Returns whether the windows overlap. Both must be of the same type.
     public abstract boolean overlap(Window other);
 
     @Override

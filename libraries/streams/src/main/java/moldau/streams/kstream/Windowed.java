@@ -2,7 +2,7 @@ package moldau.streams.kstream;
 
 import java.util.Objects;
 
-/// A key in a window: what windowed aggregates are kept by.
+/// A key together with its window. It is the key of a windowed aggregate.
 public class Windowed<K> {
     private final K key;
     private final Window window;

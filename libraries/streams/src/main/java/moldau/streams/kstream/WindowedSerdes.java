@@ -3,11 +3,11 @@ package moldau.streams.kstream;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serdes;
 
-/// Serdes of windowed keys as they stand in output topics.
+/// Serdes for windowed keys in output topics.
 public class WindowedSerdes {
-    /// For windows of a fixed size, which is not stored.
+    /// The serde for keys with a time window. The window size is not stored.
     public static class TimeWindowedSerde<T> extends Serdes.WrapperSerde<Windowed<T>> {
-        /// For those who are configured.
+        /// Creates a serde that takes its key's serde from `configure`.
         public TimeWindowedSerde() {
             super(new TimeWindowedSerializer<>(), new TimeWindowedDeserializer<>());
         }
@@ -17,16 +17,16 @@ public class WindowedSerdes {
                     new TimeWindowedDeserializer<>(inner.deserializer(), windowSize));
         }
 
-        /// Whether the keys are read from the changelog of a window store.
+        /// Sets whether the keys come from a window store's changelog.
         public TimeWindowedSerde<T> forChangelog(boolean isChangelogTopic) {
             ((TimeWindowedDeserializer<T>) deserializer()).setIsChangelogTopic(isChangelogTopic);
             return this;
         }
     }
 
-    /// For sessions.
+    /// The serde for keys with a session window.
     public static class SessionWindowedSerde<T> extends Serdes.WrapperSerde<Windowed<T>> {
-        /// For those who are configured.
+        /// Creates a serde that takes its key's serde from `configure`.
         public SessionWindowedSerde() {
             super(new SessionWindowedSerializer<>(), new SessionWindowedDeserializer<>());
         }

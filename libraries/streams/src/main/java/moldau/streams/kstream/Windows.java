@@ -2,17 +2,17 @@ package moldau.streams.kstream;
 
 import java.util.Map;
 
-/// Which windows a moment belongs to, and how long they wait for late records.
+/// Defines the windows that a timestamp belongs to, and how long they accept late records.
 public abstract class Windows<W extends Window> {
     protected Windows() {
     }
 
-    /// All windows that hold a moment, by their start, earliest first.
+    /// Returns all windows that contain the timestamp, by their start, with the earliest first.
     public abstract Map<Long, W> windowsFor(long timestamp);
 
-    /// Milliseconds from the start of a window to its end.
+    /// Returns the length of a window in milliseconds.
     public abstract long size();
 
-    /// Milliseconds after its end in which a window still takes records.
+    /// Returns for how many milliseconds after its end a window accepts late records.
     public abstract long gracePeriodMs();
 }

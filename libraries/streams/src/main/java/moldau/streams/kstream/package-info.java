@@ -1,4 +1,3 @@
-/// Streams and tables as one writes programs with them. Begin with [KStream] and [KTable]; the
-/// classes that describe one operation ([Consumed], [Grouped], [Materialized], ...) only hold what
-/// was asked for. What happens then is in `moldau.streams.engine.dsl`.
+/// The DSL of streams and tables. Start with [KStream] and [KTable]. Classes such as [Consumed], [Grouped] and
+/// [Materialized] only hold the options of an operation. The implementation is in `moldau.streams.engine.dsl`.
 package moldau.streams.kstream;

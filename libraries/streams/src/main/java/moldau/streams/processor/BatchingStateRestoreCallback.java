@@ -3,9 +3,9 @@ package moldau.streams.processor;
 import java.util.Collection;
 import moldau.streams.KeyValue;
 
-/// Puts what a changelog holds back into a store, many records at a time.
+/// Restores a store from its changelog, many records at a time.
 public interface BatchingStateRestoreCallback extends StateRestoreCallback {
-    /// Called with records in the changelog's order; a null value deletes.
+    /// Receives records in the changelog's order. A null value deletes its key.
     void restoreAll(Collection<KeyValue<byte[], byte[]>> records);
 
     @Override

@@ -1,7 +1,7 @@
 package moldau.streams.processor;
 
-/// What was scheduled, to be taken back.
+/// A scheduled punctuation, which can be cancelled.
 public interface Cancellable {
-    /// Nothing is called any more, from now on.
+    /// Stops all further calls of the punctuator.
     void cancel();
 }

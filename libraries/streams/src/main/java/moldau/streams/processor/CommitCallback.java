@@ -2,8 +2,7 @@ package moldau.streams.processor;
 
 import java.io.IOException;
 
-/// Called before a store's offsets are written down, so that a store with files of its own can
-/// bring them up to date.
+/// Is called before a store's offsets are saved, so that a store with its own files can flush them.
 public interface CommitCallback {
     void onCommit() throws IOException;
 }

@@ -3,10 +3,9 @@ package moldau.streams.processor;
 import java.util.Set;
 import moldau.streams.state.StoreBuilder;
 
-/// A supplier of processors that brings the stores they need, so that nobody has to add and
-/// connect them by hand.
+/// Lets a processor supplier declare its stores, which are then added and connected automatically.
 public interface ConnectedStoreProvider {
-    /// @return the stores to add and connect; null for none
+    /// Returns the stores to add and connect, or null if there are none.
     default Set<StoreBuilder<?>> stores() {
         return null;
     }

@@ -3,7 +3,7 @@ package moldau.streams.processor;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.errors.StreamsException;
 
-/// The default: the record's own timestamp, and an error if it is negative.
+/// The default extractor. It takes the record's timestamp, and fails if that is negative.
 public class FailOnInvalidTimestamp extends ExtractRecordMetadataTimestamp {
     @Override
     public long onInvalidTimestamp(

@@ -4,7 +4,7 @@ import moldau.client.consumer.ConsumerRecord;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The record's own timestamp; a record whose timestamp is negative is dropped with a warning.
+/// Takes the record's timestamp. A record with a negative timestamp is dropped with a warning.
 public class LogAndSkipOnInvalidTimestamp extends ExtractRecordMetadataTimestamp {
     private static final Logger LOG = LoggerFactory.getLogger(LogAndSkipOnInvalidTimestamp.class);
 

@@ -8,63 +8,64 @@ import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Serde;
 import moldau.streams.StreamsMetrics;
 
-/// What `ValueTransformerWithKey` and its kind may ask of their surroundings. Processors get
-/// [moldau.streams.processor.api.ProcessorContext], which is typed.
+/// The context of a `ValueTransformerWithKey` and of other transformers. Processors get the typed
+/// [moldau.streams.processor.api.ProcessorContext].
 public interface ProcessorContext {
     String applicationId();
 
     TaskId taskId();
 
-    /// The serde of keys set for the application.
+    /// Returns the application's default serde for keys.
     Serde<?> keySerde();
 
-    /// The serde of values set for the application.
+    /// Returns the application's default serde for values.
     Serde<?> valueSerde();
 
-    /// The task's own directory.
+    /// Returns the task's state directory.
     File stateDir();
 
     StreamsMetrics metrics();
 
-    /// Called by a store when it is opened.
+    /// Registers a store. The store calls this when it is opened.
     void register(StateStore store, StateRestoreCallback stateRestoreCallback);
 
-    /// @return the store of that name, which must be connected to this node; null if there is none
+    /// Returns the store with this name, which must be connected to this node, or null if there is none.
     <S extends StateStore> S getStateStore(String name);
 
-    /// Calls `callback` every `interval`, by the clock that `type` names.
+    /// Calls `callback` at every `interval` of the clock that `type` selects.
     Cancellable schedule(Duration interval, PunctuationType type, Punctuator callback);
 
-    /// As [#schedule(Duration, PunctuationType, Punctuator)], counted from `startTime`.
+    /// Schedules as [#schedule(Duration, PunctuationType, Punctuator)] does, with intervals that count from
+    /// `startTime`.
     Cancellable schedule(
             Instant startTime, Duration interval, PunctuationType type, Punctuator callback);
 
-    /// Gives a record to all children.
+    /// Forwards a record to all children.
     <K, V> void forward(K key, V value);
 
-    /// Gives a record to the children that `to` names, with its timestamp.
+    /// Forwards a record to the children that `to` selects, with the timestamp of `to`.
     <K, V> void forward(K key, V value, To to);
 
-    /// Asks for a commit soon; it does not happen within this call.
+    /// Requests a commit, which happens soon after this call.
     void commit();
 
-    /// The input topic of the current record; null in a punctuator.
+    /// Returns the input topic of the current record, or null in a punctuator.
     String topic();
 
-    /// The input partition of the current record; -1 in a punctuator.
+    /// Returns the input partition of the current record, or -1 in a punctuator.
     int partition();
 
-    /// The offset of the current record; -1 in a punctuator.
+    /// Returns the offset of the current record, or -1 in a punctuator.
     long offset();
 
     Headers headers();
 
     long timestamp();
 
-    /// The application's settings, as they were given.
+    /// Returns the application's settings.
     Map<String, Object> appConfigs();
 
-    /// The settings whose names begin with `prefix`, without it.
+    /// Returns the settings whose names start with `prefix`, with the prefix removed.
     Map<String, Object> appConfigsWithPrefix(String prefix);
 
     long currentSystemTimeMs();

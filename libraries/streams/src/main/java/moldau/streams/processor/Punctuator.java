@@ -1,7 +1,9 @@
 package moldau.streams.processor;
 
-/// Called at intervals, between records.
+/// A callback that runs at intervals, between records.
 public interface Punctuator {
-    /// @param timestamp now, by the clock it was scheduled with
+    /// Is called when an interval has passed.
+    ///
+    /// @param timestamp the current time of the punctuator's clock
     void punctuate(long timestamp);
 }

@@ -2,24 +2,24 @@ package moldau.streams.processor;
 
 import moldau.client.common.header.Headers;
 
-/// Where the record at work came from.
+/// The origin of the record that is being processed.
 public interface RecordContext {
-    /// The input topic; null if the record did not come from one (a punctuator made it).
+    /// Returns the input topic, or null if a punctuator created the record.
     String topic();
 
-    /// The input partition; -1 if there is none.
+    /// Returns the input partition, or -1 if there is none.
     int partition();
 
-    /// The input offset; -1 if there is none.
+    /// Returns the input offset, or -1 if there is none.
     long offset();
 
     long timestamp();
 
     Headers headers();
 
-    /// The key's bytes as they were read; null if they are gone or there were none.
+    /// Returns the bytes of the input record's key, or null if it had none or they are no longer available.
     byte[] sourceRawKey();
 
-    /// The value's bytes as they were read; null if they are gone or there were none.
+    /// Returns the bytes of the input record's value, or null if it had none or they are no longer available.
     byte[] sourceRawValue();
 }

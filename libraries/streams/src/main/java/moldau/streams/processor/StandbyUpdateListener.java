@@ -2,17 +2,19 @@ package moldau.streams.processor;
 
 import moldau.client.TopicPartition;
 
-/// Is told how copies of stores on standby keep up with their changelogs.
+/// Is notified of the progress of standby replicas.
 public interface StandbyUpdateListener {
-    /// Why a copy is not updated any more.
+    /// Why a standby replica is no longer updated.
     enum SuspendReason {
-        /// It went to another instance.
+        /// The task has moved to another instance.
         MIGRATED,
-        /// It became the active one.
+        /// The task has become active.
         PROMOTED
     }
 
-    /// @param startingOffset the first offset to be read
+    /// Is called when a standby replica starts to follow its changelog.
+    ///
+    /// @param startingOffset the first offset to read
     void onUpdateStart(TopicPartition topicPartition, String storeName, long startingOffset);
 
     void onBatchLoaded(TopicPartition topicPartition, String storeName, TaskId taskId,

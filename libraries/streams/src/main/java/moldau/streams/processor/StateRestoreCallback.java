@@ -1,7 +1,7 @@
 package moldau.streams.processor;
 
-/// Puts one record of a changelog back into a store.
+/// Restores a store from its changelog, one record at a time.
 public interface StateRestoreCallback {
-    /// @param value null deletes
+    /// Applies one record. A null value deletes its key.
     void restore(byte[] key, byte[] value);
 }

@@ -2,7 +2,7 @@ package moldau.streams.processor;
 
 import moldau.client.TopicPartition;
 
-/// Is told how stores are filled from their changelogs before work begins.
+/// Is notified while stores are restored from their changelogs, before their tasks start processing.
 public interface StateRestoreListener {
     void onRestoreStart(TopicPartition topicPartition, String storeName, long startingOffset,
             long endingOffset);
@@ -12,7 +12,7 @@ public interface StateRestoreListener {
 
     void onRestoreEnd(TopicPartition topicPartition, String storeName, long totalRestored);
 
-    /// The task left before its store was full.
+    /// Is called if the task moves away before its store is restored.
     default void onRestoreSuspended(
             TopicPartition topicPartition, String storeName, long totalRestored) {}
 }

@@ -8,53 +8,53 @@ import moldau.streams.query.Query;
 import moldau.streams.query.QueryConfig;
 import moldau.streams.query.QueryResult;
 
-/// What a processor remembers. The thread that runs the task owns it.
+/// The state of a processor. It belongs to the thread that runs its task.
 public interface StateStore {
     String name();
 
-    /// Opens the store and registers it ([StateStoreContext#register]).
+    /// Opens the store, and registers it with [StateStoreContext#register].
     ///
     /// @param root the outermost store, if this one is wrapped
     void init(StateStoreContext context, StateStore root);
 
-    /// Writes down what is only in memory.
+    /// Writes the changes that are only in memory.
     default void flush() {}
 
-    /// Writes down what is only in memory, and how far in the changelog that is.
+    /// Writes the changes that are only in memory, together with their changelog offsets.
     default void commit(Map<TopicPartition, Long> changelogOffsets) {
         flush();
     }
 
-    /// The changelog offset written down last; null if the store keeps none.
+    /// Returns the changelog offset of the last commit, or null if the store keeps none.
     default Long committedOffset(TopicPartition partition) {
         return null;
     }
 
-    /// Closing twice does no harm.
+    /// Closes the store. A second call has no effect.
     void close();
 
-    /// Whether the content outlives the process.
+    /// Returns whether the store's contents survive a restart.
     boolean persistent();
 
-    /// Whether the store keeps changelog offsets beside its data, so that both are always level.
+    /// Returns whether the store saves its changelog offsets together with its data, so that the two always agree.
     default boolean managesOffsets() {
         return false;
     }
 
     boolean isOpen();
 
-    /// Answers an interactive query, or says why it cannot.
+    /// Answers an interactive query, or returns the reason why it cannot.
     default <R> QueryResult<R> query(
             Query<R> query, PositionBound positionBound, QueryConfig config) {
         return QueryResult.forUnknownQueryType(query, this);
     }
 
-    /// Bytes that wait for the next commit.
+    /// Returns the approximate size of the uncommitted changes.
     default long approximateNumUncommittedBytes() {
         return 0;
     }
 
-    /// How far in the input topics the content is.
+    /// Returns the offsets of the input topics that the store's contents reflect.
     default Position getPosition() {
         throw new UnsupportedOperationException(
                 getClass().getName() + " does not keep its position.");

@@ -7,35 +7,37 @@ import moldau.client.common.serialization.Serde;
 import moldau.streams.StreamsMetrics;
 import moldau.streams.processor.api.RecordMetadata;
 
-/// What a store may ask of the task it lives in.
+/// Gives a store access to its task.
 public interface StateStoreContext {
     String applicationId();
 
     TaskId taskId();
 
-    /// Where the record at work came from; empty if there is none.
+    /// Returns the origin of the record that is being processed, if there is one.
     Optional<RecordMetadata> recordMetadata();
 
     Serde<?> keySerde();
 
     Serde<?> valueSerde();
 
-    /// The task's own directory.
+    /// Returns the task's state directory.
     File stateDir();
 
     StreamsMetrics metrics();
 
-    /// Makes the store known to the task.
+    /// Registers a store with the task.
     ///
-    /// @param stateRestoreCallback fills the store from its changelog; null if it needs none
+    /// @param stateRestoreCallback restores the store from its changelog; null if that is not needed
     void register(StateStore store, StateRestoreCallback stateRestoreCallback);
 
-    /// @param commitCallback called before offsets are written down
+    /// Registers a store with the task.
+    ///
+    /// @param commitCallback is called before the store's offsets are saved
     void register(StateStore store, StateRestoreCallback stateRestoreCallback,
             CommitCallback commitCallback);
 
     Map<String, Object> appConfigs();
 
-    /// The settings whose names begin with `prefix`, without it.
+    /// Returns the settings whose names start with `prefix`, with the prefix removed.
     Map<String, Object> appConfigsWithPrefix(String prefix);
 }

@@ -3,7 +3,7 @@ package moldau.streams.processor;
 import java.util.Objects;
 import moldau.streams.errors.TaskIdFormatException;
 
-/// Names a task: a sub-topology and the partition it works on, as `<sub-topology>_<partition>`.
+/// Identifies a task by its subtopology and its partition, as in `0_3`.
 public class TaskId implements Comparable<TaskId> {
     public static final String NAMED_TOPOLOGY_DELIMITER = "__";
 
@@ -15,6 +15,8 @@ public class TaskId implements Comparable<TaskId> {
         this(subtopology, partition, null);
     }
 
+    /// Creates the id of a task in a named topology.
+    ///
     /// @param topologyName null or empty if the topology has no name
     public TaskId(int subtopology, int partition, String topologyName) {
         this.subtopology = subtopology;
@@ -30,7 +32,7 @@ public class TaskId implements Comparable<TaskId> {
         return partition;
     }
 
-    /// Null if the topology has no name.
+    /// Returns the topology's name, or null if it has none.
     public String topologyName() {
         return topologyName;
     }
@@ -41,9 +43,9 @@ public class TaskId implements Comparable<TaskId> {
         return topologyName == null ? id : topologyName + NAMED_TOPOLOGY_DELIMITER + id;
     }
 
-    /// Reads what [#toString] writes.
+    /// Parses the result of [#toString].
     ///
-    /// @throws TaskIdFormatException if it is anything else
+    /// @throws TaskIdFormatException if the text has another format
     public static TaskId parse(String taskIdStr) {
         int delimiter = taskIdStr.indexOf(NAMED_TOPOLOGY_DELIMITER);
         String name = delimiter < 0 ? null : taskIdStr.substring(0, delimiter);

@@ -2,10 +2,12 @@ package moldau.streams.processor;
 
 import moldau.client.consumer.ConsumerRecord;
 
-/// Says what time it was when an event happened. Windows, joins and stream time go by its answer.
+/// Determines the event time of a record. Windows, joins and stream time use this time.
 public interface TimestampExtractor {
-    /// @param record with its key and value as objects
+    /// Returns a record's timestamp.
+    ///
+    /// @param record the record, with its key and value deserialized
     /// @param partitionTime the largest timestamp seen in the partition so far, or -1
-    /// @return milliseconds since the epoch; a negative number drops the record
+    /// @return epoch milliseconds; a negative number drops the record
     long extract(ConsumerRecord<Object, Object> record, long partitionTime);
 }

@@ -2,7 +2,7 @@ package moldau.streams.processor;
 
 import java.util.Objects;
 
-/// Which children get a record, and with what timestamp. For [ProcessorContext].
+/// Selects the children and the timestamp of a record that [ProcessorContext] forwards.
 public class To {
     private final String childName;
     private final long timestamp;
@@ -12,7 +12,7 @@ public class To {
         this.timestamp = timestamp;
     }
 
-    /// Only the child named so.
+    /// Selects only the child with this name.
     public static To child(String childName) {
         return new To(childName, -1);
     }
@@ -25,12 +25,12 @@ public class To {
         return new To(childName, timestamp);
     }
 
-    /// Null for all children.
+    /// Returns the child's name, or null for all children.
     public String childName() {
         return childName;
     }
 
-    /// -1 for that of the input record.
+    /// Returns the timestamp, or -1 to keep the input record's.
     public long timestamp() {
         return timestamp;
     }
@@ -41,7 +41,7 @@ public class To {
                 && Objects.equals(childName, that.childName);
     }
 
-    /// Not meant for hashing, as in Kafka.
+    /// Is not supported, as in Kafka Streams, because this object can change.
     @Override
     public int hashCode() {
         throw new UnsupportedOperationException("A To cannot be used as a key of a map or set.");

@@ -3,7 +3,7 @@ package moldau.streams.processor;
 import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.errors.StreamsException;
 
-/// The record's own timestamp; a negative one is replaced by the partition's time.
+/// Takes the record's timestamp, and replaces a negative one with the partition's time.
 public class UsePartitionTimeOnInvalidTimestamp extends ExtractRecordMetadataTimestamp {
     @Override
     public long onInvalidTimestamp(

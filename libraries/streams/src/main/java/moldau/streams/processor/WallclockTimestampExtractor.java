@@ -2,7 +2,7 @@ package moldau.streams.processor;
 
 import moldau.client.consumer.ConsumerRecord;
 
-/// The time at which a record is processed, whatever its own timestamp says.
+/// Takes the time at which a record is processed, and ignores the record's timestamp.
 public class WallclockTimestampExtractor implements TimestampExtractor {
     @Override
     public long extract(ConsumerRecord<Object, Object> record, long partitionTime) {

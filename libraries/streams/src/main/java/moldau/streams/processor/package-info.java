@@ -1,3 +1,2 @@
-/// What a topology is made of: nodes' suppliers, stores, time, partitions, and where records come
-/// from. Read `api.Processor` first.
+/// The parts of a topology: stores, punctuation, timestamps and partitioners. Start with `api.Processor`.
 package moldau.streams.processor;

@@ -2,7 +2,7 @@ package moldau.streams.query;
 
 import java.util.Objects;
 
-/// The value of a key.
+/// A query for the value of a key.
 public final class KeyQuery<K, V> implements Query<V> {
     private final K key;
     private final boolean skipCache;
@@ -16,7 +16,7 @@ public final class KeyQuery<K, V> implements Query<V> {
         return new KeyQuery<>(key, false);
     }
 
-    /// Asks the store below the cache: what was committed at least once.
+    /// Bypasses the cache, and reads only what has been flushed to the store.
     public KeyQuery<K, V> skipCache() {
         return new KeyQuery<>(key, true);
     }

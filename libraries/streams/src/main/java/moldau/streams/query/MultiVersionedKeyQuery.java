@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import moldau.streams.state.VersionedRecordIterator;
 
-/// All versions of a key that were valid at some moment of a stretch of time.
+/// A query for all versions of a key that were valid at some time in a range.
 public final class MultiVersionedKeyQuery<K, V> implements Query<VersionedRecordIterator<V>> {
     private final K key;
     private final Optional<Instant> fromTime;

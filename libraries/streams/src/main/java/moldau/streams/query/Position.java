@@ -5,8 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// How far in the input topics a store is: the offset of the last record it took, by partition.
-/// Safe for several threads.
+/// The offset of the last input record that a store has applied, for each partition. It is thread-safe.
 public class Position {
     private final ConcurrentHashMap<String, ConcurrentHashMap<Integer, Long>> topics;
 
@@ -26,7 +25,7 @@ public class Position {
         return position;
     }
 
-    /// Changes this position and returns it. A lower offset than the known one changes nothing.
+    /// Adds an offset to this position, and returns this position. An offset below the known one is ignored.
     public Position withComponent(String topic, int partition, long offset) {
         ConcurrentHashMap<Integer, Long> offsets = topics.get(topic);
         if (offsets == null) {
@@ -40,7 +39,7 @@ public class Position {
         return fromMap(topics);
     }
 
-    /// Takes the larger offset of both, for each partition. Changes this position and returns it.
+    /// Merges another position into this one, taking the larger offset of each partition, and returns this position.
     public Position merge(Position other) {
         if (other == null) return this;
         other.topics.forEach((topic, offsets) -> offsets.forEach(
@@ -52,7 +51,7 @@ public class Position {
         return Collections.unmodifiableSet(topics.keySet());
     }
 
-    /// Offsets by partition; empty if nothing of the topic was read.
+    /// Returns the offsets by partition. The result is empty if nothing was read from the topic.
     public Map<Integer, Long> getPartitionPositions(String topic) {
         Map<Integer, Long> offsets = topics.get(topic);
         return offsets == null ? Map.of() : Collections.unmodifiableMap(offsets);
@@ -72,7 +71,7 @@ public class Position {
         return other instanceof Position that && topics.equals(that.topics);
     }
 
-    /// Positions change, so they are not for hashing.
+    /// Is not supported, because a position can change.
     @Override
     public int hashCode() {
         throw new UnsupportedOperationException(

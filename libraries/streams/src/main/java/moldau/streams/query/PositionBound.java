@@ -1,6 +1,6 @@
 package moldau.streams.query;
 
-/// How fresh an answer must be.
+/// The position that a store must have reached in order to answer a query.
 public class PositionBound {
     private final Position position;
 
@@ -8,12 +8,12 @@ public class PositionBound {
         this.position = position;
     }
 
-    /// Whatever the store has.
+    /// Accepts any position.
     public static PositionBound unbounded() {
         return new PositionBound(Position.emptyPosition());
     }
 
-    /// The store must have read at least as far.
+    /// Requires at least this position.
     public static PositionBound at(Position position) {
         return new PositionBound(position.copy());
     }

@@ -1,4 +1,4 @@
 package moldau.streams.query;
 
-/// A question to a store; `R` is the answer. Stores answer the kinds they know.
+/// A query of a store, with a result of type `R`. Each store supports certain types of queries.
 public interface Query<R> {}

@@ -2,7 +2,7 @@ package moldau.streams.query;
 
 import moldau.client.common.IsolationLevel;
 
-/// How a query is run.
+/// Options for running a query.
 public class QueryConfig {
     private final boolean collectExecutionInfo;
     private final IsolationLevel isolationLevel;

@@ -3,7 +3,7 @@ package moldau.streams.query;
 import java.util.List;
 import moldau.streams.processor.StateStore;
 
-/// One partition's answer: a result or a reason why there is none.
+/// The result of a query in one partition, or the reason why it failed.
 public interface QueryResult<R> {
     static <R> QueryResult<R> forResult(R result) {
         return new Answer<>(result, null, null);
@@ -18,7 +18,9 @@ public interface QueryResult<R> {
                 + query.getClass().getName() + ". Use a query that fits this type of store.");
     }
 
-    /// @param partition null if the store has none
+    /// Creates the failure of a store that has not reached the position bound.
+    ///
+    /// @param partition null if the store has no partition
     static <R> QueryResult<R> notUpToBound(
             Position currentPosition, PositionBound positionBound, Integer partition) {
         String where = partition == null ? "The store" : "For store partition " + partition + ",";
@@ -34,18 +36,24 @@ public interface QueryResult<R> {
 
     boolean isFailure();
 
-    /// What was done to find the answer, if the query asked for that.
+    /// Returns the steps that the query took, if the request asked for them.
     List<String> getExecutionInfo();
 
-    /// How far the store was when it answered.
+    /// Returns the store's position at the time of the query.
     Position getPosition();
 
-    /// @throws IllegalArgumentException if there is a result
+    /// Says why the query failed.
+    ///
+    /// @throws IllegalArgumentException if it succeeded
     FailureReason getFailureReason();
 
-    /// @throws IllegalArgumentException if there is a result
+    /// Says why the query failed.
+    ///
+    /// @throws IllegalArgumentException if it succeeded
     String getFailureMessage();
 
-    /// @throws IllegalArgumentException if there is none
+    /// Returns the result.
+    ///
+    /// @throws IllegalArgumentException if the query failed
     R getResult();
 }

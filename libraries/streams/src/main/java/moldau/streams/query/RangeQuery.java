@@ -3,7 +3,7 @@ package moldau.streams.query;
 import java.util.Optional;
 import moldau.streams.state.KeyValueIterator;
 
-/// The entries between two keys, both included, in the order of their bytes.
+/// A query for the entries in an inclusive range of keys, in the order of the keys' bytes.
 public final class RangeQuery<K, V>
         implements Query<KeyValueIterator<K, V>> {
     private final Optional<K> lower;
@@ -21,8 +21,10 @@ public final class RangeQuery<K, V>
                 Optional.ofNullable(lower), Optional.ofNullable(upper), ResultOrder.ANY);
     }
 
-    /// @param lower null for the first key
-    /// @param upper null for the last key
+    /// Creates a query for an inclusive range.
+    ///
+    /// @param lower null to start at the first key
+    /// @param upper null to end at the last key
     public static <K, V> RangeQuery<K, V> withRange(K lower, K upper) {
         return of(lower, upper);
     }

@@ -1,6 +1,6 @@
 package moldau.streams.query;
 
-/// In which order a range is answered.
+/// The order of a query's results.
 public enum ResultOrder {
     ANY,
     ASCENDING,

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import moldau.client.common.IsolationLevel;
 
-/// A query with everything around it: which store, which partitions, how fresh.
+/// A query, together with its store, its partitions and its position bound.
 public class StateQueryRequest<R> {
     private final String storeName;
     private final Query<R> query;
@@ -32,7 +32,7 @@ public class StateQueryRequest<R> {
         return new StateQueryRequest<>(storeName, query, positionBound, partitions, flags);
     }
 
-    /// Asks all partitions that are here; the default.
+    /// Queries all partitions on this instance. This is the default.
     public StateQueryRequest<R> withAllPartitions() {
         return new StateQueryRequest<>(storeName, query, positionBound, null, flags);
     }
@@ -46,7 +46,7 @@ public class StateQueryRequest<R> {
         return with(new Flags(true, flags.active, flags.isolation));
     }
 
-    /// Refuses answers of standby copies.
+    /// Accepts no results from standby replicas.
     public StateQueryRequest<R> requireActive() {
         return with(new Flags(flags.executionInfo, true, flags.isolation));
     }
@@ -75,7 +75,9 @@ public class StateQueryRequest<R> {
         return partitions == null;
     }
 
-    /// @throws IllegalStateException if all partitions are asked
+    /// Returns the selected partitions.
+    ///
+    /// @throws IllegalStateException if all partitions are queried
     public Set<Integer> getPartitions() {
         if (partitions == null) {
             throw new IllegalStateException(
@@ -96,7 +98,7 @@ public class StateQueryRequest<R> {
         return Optional.ofNullable(flags.isolation);
     }
 
-    /// The store's name, waiting for a query.
+    /// A request that names its store, and still needs a query.
     public static class InStore {
         private final String name;
 

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The answers of all partitions that were asked.
+/// The results of a query, by partition.
 public class StateQueryResult<R> {
     private final Map<Integer, QueryResult<R>> partitionResults = new HashMap<>();
     private QueryResult<R> globalResult;
@@ -21,9 +21,9 @@ public class StateQueryResult<R> {
         return partitionResults;
     }
 
-    /// The one answer, for queries that only one partition can answer; null if none did.
+    /// Returns the result of a query that only one partition can answer, or null if none did.
     ///
-    /// @throws IllegalArgumentException if there are several
+    /// @throws IllegalArgumentException if several partitions have a result
     public QueryResult<R> getOnlyPartitionResult() {
         List<QueryResult<R>> nonempty = partitionResults.values().stream()
                 .filter(result -> result.isFailure() || result.getResult() != null)
@@ -35,12 +35,12 @@ public class StateQueryResult<R> {
         return nonempty.isEmpty() ? null : nonempty.getFirst();
     }
 
-    /// The answer of a global store; null for other stores.
+    /// Returns the result of a global store, or null for other stores.
     public QueryResult<R> getGlobalResult() {
         return globalResult;
     }
 
-    /// How far all partitions were, together.
+    /// Returns the merged position of all partitions.
     public Position getPosition() {
         if (globalResult != null) return globalResult.getPosition();
         Position position = Position.emptyPosition();

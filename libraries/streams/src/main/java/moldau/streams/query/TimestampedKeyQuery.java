@@ -3,7 +3,7 @@ package moldau.streams.query;
 import java.util.Objects;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// The value of a key with its timestamp.
+/// A query for the value of a key, with its timestamp.
 public final class TimestampedKeyQuery<K, V> implements Query<ValueAndTimestamp<V>> {
     private final K key;
     private final boolean skipCache;
@@ -17,7 +17,7 @@ public final class TimestampedKeyQuery<K, V> implements Query<ValueAndTimestamp<
         return new TimestampedKeyQuery<>(key, false);
     }
 
-    /// Asks the store below the cache: what was committed at least once.
+    /// Bypasses the cache, and reads only what has been flushed to the store.
     public TimestampedKeyQuery<K, V> skipCache() {
         return new TimestampedKeyQuery<>(key, true);
     }

@@ -3,7 +3,7 @@ package moldau.streams.query;
 import java.util.Objects;
 import moldau.streams.processor.api.ReadOnlyRecord;
 
-/// The value of a key with its timestamp and headers.
+/// A query for the value of a key, with its timestamp and headers.
 public final class TimestampedKeyWithHeadersQuery<K, V> implements Query<ReadOnlyRecord<K, V>> {
     private final K key;
     private final boolean skipCache;
@@ -17,7 +17,7 @@ public final class TimestampedKeyWithHeadersQuery<K, V> implements Query<ReadOnl
         return new TimestampedKeyWithHeadersQuery<>(key, false);
     }
 
-    /// Asks the store below the cache: what was committed at least once.
+    /// Bypasses the cache, and reads only what has been flushed to the store.
     public TimestampedKeyWithHeadersQuery<K, V> skipCache() {
         return new TimestampedKeyWithHeadersQuery<>(key, true);
     }

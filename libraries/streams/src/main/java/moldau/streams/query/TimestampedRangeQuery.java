@@ -4,7 +4,7 @@ import java.util.Optional;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.ValueAndTimestamp;
 
-/// The entries between two keys, both included, with their timestamps.
+/// A query for the entries in an inclusive range of keys, with their timestamps.
 public final class TimestampedRangeQuery<K, V>
         implements Query<KeyValueIterator<K, ValueAndTimestamp<V>>> {
     private final Optional<K> lower;
@@ -22,8 +22,10 @@ public final class TimestampedRangeQuery<K, V>
                 Optional.ofNullable(lower), Optional.ofNullable(upper), ResultOrder.ANY);
     }
 
-    /// @param lower null for the first key
-    /// @param upper null for the last key
+    /// Creates a query for an inclusive range.
+    ///
+    /// @param lower null to start at the first key
+    /// @param upper null to end at the last key
     public static <K, V> TimestampedRangeQuery<K, V> withRange(K lower, K upper) {
         return of(lower, upper);
     }

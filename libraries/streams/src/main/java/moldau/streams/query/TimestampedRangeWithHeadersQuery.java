@@ -3,7 +3,7 @@ package moldau.streams.query;
 import java.util.Optional;
 import moldau.streams.state.ReadOnlyRecordIterator;
 
-/// The entries between two keys, both included, with their timestamps and headers.
+/// A query for the entries in an inclusive range of keys, with their timestamps and headers.
 public final class TimestampedRangeWithHeadersQuery<K, V>
         implements Query<ReadOnlyRecordIterator<K, V>> {
     private final Optional<K> lower;
@@ -22,8 +22,10 @@ public final class TimestampedRangeWithHeadersQuery<K, V>
                 Optional.ofNullable(lower), Optional.ofNullable(upper), ResultOrder.ANY);
     }
 
-    /// @param lower null for the first key
-    /// @param upper null for the last key
+    /// Creates a query for an inclusive range.
+    ///
+    /// @param lower null to start at the first key
+    /// @param upper null to end at the last key
     public static <K, V> TimestampedRangeWithHeadersQuery<K, V> withRange(K lower, K upper) {
         return of(lower, upper);
     }

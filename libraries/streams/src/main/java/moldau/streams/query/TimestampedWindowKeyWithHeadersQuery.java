@@ -5,7 +5,7 @@ import java.util.Optional;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.state.ReadOnlyRecordIterator;
 
-/// The windows of one key that begin in a stretch of time, with timestamps and headers.
+/// A query for the windows of one key that start in a time range, with their timestamps and headers.
 public final class TimestampedWindowKeyWithHeadersQuery<K, V>
         implements Query<ReadOnlyRecordIterator<Windowed<K>, V>> {
     private final K key;

@@ -5,7 +5,7 @@ import java.util.Optional;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.state.ReadOnlyRecordIterator;
 
-/// As [WindowRangeQuery], with timestamps and headers.
+/// A query like [WindowRangeQuery], whose results have timestamps and headers.
 public final class TimestampedWindowRangeWithHeadersQuery<K, V>
         implements Query<ReadOnlyRecordIterator<Windowed<K>, V>> {
     private final Optional<K> key;

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import moldau.streams.state.VersionedRecord;
 
-/// The version of a key that is valid now, or was at some time.
+/// A query for the version of a key that is valid now, or was valid at a given time.
 public final class VersionedKeyQuery<K, V> implements Query<VersionedRecord<V>> {
     private final K key;
     private final Optional<Instant> asOf;

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import moldau.streams.state.WindowStoreIterator;
 
-/// The windows of one key that begin in a stretch of time.
+/// A query for the windows of one key that start in a time range.
 public class WindowKeyQuery<K, V> implements Query<WindowStoreIterator<V>> {
     private final K key;
     private final Instant timeFrom;

@@ -5,7 +5,7 @@ import java.util.Optional;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.state.KeyValueIterator;
 
-/// All windows of one key, or all keys in the windows that begin in a stretch of time.
+/// A query for all windows of one key, or for all keys in the windows that start in a time range.
 public class WindowRangeQuery<K, V>
         implements Query<KeyValueIterator<Windowed<K>, V>> {
     private final Optional<K> key;

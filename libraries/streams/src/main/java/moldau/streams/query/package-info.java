@@ -1,3 +1,2 @@
-/// Questions to stores from outside (KIP-796): what is asked, how fresh the answer must be, and the
-/// answer.
+/// Interactive queries (KIP-796): the types of queries, their position bounds and their results.
 package moldau.streams.query;

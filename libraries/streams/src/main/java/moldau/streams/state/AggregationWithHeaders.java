@@ -3,7 +3,7 @@ package moldau.streams.state;
 import java.util.Objects;
 import moldau.client.common.header.Headers;
 
-/// A session's aggregate and the headers it came with.
+/// A session's aggregate, with its headers.
 public final class AggregationWithHeaders<AGG> {
     private final AGG aggregation;
     private final Headers headers;

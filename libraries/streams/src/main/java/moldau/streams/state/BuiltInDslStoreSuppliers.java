@@ -7,13 +7,13 @@ import moldau.streams.engine.store.Supplied.Place;
 import moldau.streams.engine.store.ValueLayout;
 import moldau.streams.kstream.EmitStrategy;
 
-/// The two places where the DSL may keep its stores.
+/// The two built-in suppliers of the DSL's stores.
 public class BuiltInDslStoreSuppliers {
-    /// On disk; the default.
+    /// Keeps stores on disk. This is the default if RocksDB is on the class path.
     public static final DslStoreSuppliers ROCKS_DB = new RocksDBDslStoreSuppliers();
     public static final DslStoreSuppliers IN_MEMORY = new InMemoryDslStoreSuppliers();
 
-    /// On disk.
+    /// Supplies RocksDB stores.
     public static class RocksDBDslStoreSuppliers implements DslStoreSuppliers {
         @Override
         public KeyValueBytesStoreSupplier keyValueStore(DslKeyValueParams params) {
@@ -32,7 +32,7 @@ public class BuiltInDslStoreSuppliers {
         }
     }
 
-    /// In memory.
+    /// Supplies in-memory stores.
     public static class InMemoryDslStoreSuppliers implements DslStoreSuppliers {
         @Override
         public KeyValueBytesStoreSupplier keyValueStore(DslKeyValueParams params) {

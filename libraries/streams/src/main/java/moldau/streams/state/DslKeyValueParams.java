@@ -3,7 +3,7 @@ package moldau.streams.state;
 import java.util.Objects;
 import moldau.streams.DslStoreFormat;
 
-/// What an operator wants of its key-value store.
+/// The options with which a DSL operation requests a key-value store.
 public class DslKeyValueParams {
     private final String name;
     private final DslStoreFormat format;

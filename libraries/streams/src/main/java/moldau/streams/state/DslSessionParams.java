@@ -5,7 +5,7 @@ import java.util.Objects;
 import moldau.streams.DslStoreFormat;
 import moldau.streams.kstream.EmitStrategy;
 
-/// What an operator wants of its session store.
+/// The options with which a DSL operation requests a session store.
 public class DslSessionParams {
     private final String name;
     private final Duration retentionPeriod;

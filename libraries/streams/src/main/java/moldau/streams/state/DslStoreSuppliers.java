@@ -3,7 +3,7 @@ package moldau.streams.state;
 import java.util.Map;
 import moldau.client.common.Configurable;
 
-/// Makes the stores of operators that were given none: `dsl.store.suppliers.class`.
+/// Supplies the stores of DSL operations that were not given one. Name it in `dsl.store.suppliers.class`.
 public interface DslStoreSuppliers extends Configurable {
     @Override
     default void configure(Map<String, ?> configs) {}

@@ -5,7 +5,7 @@ import java.util.Objects;
 import moldau.streams.DslStoreFormat;
 import moldau.streams.kstream.EmitStrategy;
 
-/// What an operator wants of its window store.
+/// The options with which a DSL operation requests a window store.
 public class DslWindowParams {
     private final String name;
     private final Duration retentionPeriod;

@@ -1,13 +1,13 @@
 package moldau.streams.state;
 
-/// Marks stores whose values are `varint size of headers, headers, i64 timestamp, value`.
+/// Marks stores whose values consist of the headers' size as a varint, the headers, a 64-bit timestamp and the value.
 public interface HeadersBytesStore {
-    /// Puts the empty headers before a value that has only a timestamp.
+    /// Adds empty headers to a value that has only a timestamp.
     static byte[] convertToHeaderFormat(byte[] valueAndTimestamp) {
         return before(valueAndTimestamp, 1);
     }
 
-    /// Puts empty headers and an unknown timestamp (-1) before a plain value.
+    /// Adds empty headers and the unknown timestamp -1 to a plain value.
     static byte[] convertFromPlainToHeaderFormat(byte[] value) {
         return convertToHeaderFormat(TimestampedBytesStore.convertToTimestampedFormat(value));
     }

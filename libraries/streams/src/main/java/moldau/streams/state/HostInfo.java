@@ -3,7 +3,7 @@ package moldau.streams.state;
 import java.util.Objects;
 import moldau.client.common.config.ConfigException;
 
-/// Where an instance of the application answers queries (`application.server`).
+/// The address at which an instance answers queries, from `application.server`.
 public class HostInfo {
     private static final HostInfo UNAVAILABLE = new HostInfo("unavailable", -1);
 
@@ -15,7 +15,9 @@ public class HostInfo {
         this.port = port;
     }
 
-    /// @param endPoint `host:port`; an IPv6 address in brackets
+    /// Parses an address.
+    ///
+    /// @param endPoint `host:port`, with an IPv6 address in brackets
     /// @return null if the text is null or blank
     public static HostInfo buildFromEndpoint(String endPoint) {
         if (endPoint == null || endPoint.isBlank()) return null;
@@ -32,7 +34,7 @@ public class HostInfo {
         }
     }
 
-    /// Stands for an instance that cannot be named now.
+    /// Returns the placeholder for an instance that is not known at the moment.
     public static HostInfo unavailable() {
         return UNAVAILABLE;
     }

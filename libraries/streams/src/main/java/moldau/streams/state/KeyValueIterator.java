@@ -4,12 +4,12 @@ import java.io.Closeable;
 import java.util.Iterator;
 import moldau.streams.KeyValue;
 
-/// Entries of a store, one after the other. Must be closed.
+/// An iterator over the entries of a store. You must close it.
 public interface KeyValueIterator<K, V> extends Iterator<KeyValue<K, V>>, Closeable {
     @Override
     void close();
 
-    /// The key that [#next] will return.
+    /// Returns the key of the entry that [#next] will return.
     ///
     /// @throws java.util.NoSuchElementException if there is none
     K peekNextKey();

@@ -4,16 +4,16 @@ import java.util.List;
 import moldau.streams.KeyValue;
 import moldau.streams.processor.StateStore;
 
-/// A map that remembers.
+/// A state store that maps keys to values.
 public interface KeyValueStore<K, V> extends StateStore, ReadOnlyKeyValueStore<K, V> {
-    /// @param value null deletes
+    /// Stores a value. A null value deletes the key.
     void put(K key, V value);
 
-    /// @return the value that was there before, or null
+    /// Stores a value unless the key has one. It returns the existing value, or null.
     V putIfAbsent(K key, V value);
 
     void putAll(List<KeyValue<K, V>> entries);
 
-    /// @return the value that was there, or null
+    /// Deletes a key, and returns its previous value, or null.
     V delete(K key);
 }

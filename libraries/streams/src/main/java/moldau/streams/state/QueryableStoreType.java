@@ -3,10 +3,10 @@ package moldau.streams.state;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.internals.StateStoreProvider;
 
-/// A kind of store that can be read from outside.
+/// A type of store that interactive queries can read.
 public interface QueryableStoreType<T> {
     boolean accepts(StateStore stateStore);
 
-    /// One view of all partitions of the store that are here.
+    /// Creates one view of all the store's partitions on this instance.
     T create(StateStoreProvider storeProvider, String storeName);
 }

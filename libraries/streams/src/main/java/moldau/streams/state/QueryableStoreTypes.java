@@ -8,7 +8,7 @@ import moldau.streams.engine.store.WindowsView;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.internals.StateStoreProvider;
 
-/// The kinds of stores that can be read from outside.
+/// The built-in types of stores for interactive queries.
 public final class QueryableStoreTypes {
     public QueryableStoreTypes() {}
 
@@ -78,7 +78,7 @@ public final class QueryableStoreTypes {
         }
     }
 
-    /// Values of key-value stores, also of those that keep timestamps and headers.
+    /// Reads the values of key-value stores, including stores with timestamps and headers.
     public static <K, V> QueryableStoreType<ReadOnlyKeyValueStore<K, V>> keyValueStore() {
         return new KeyValueStoreType<>();
     }
@@ -93,7 +93,7 @@ public final class QueryableStoreTypes {
         return new Kind<>(TimestampedKeyValueStoreWithHeaders.class::isInstance, KeyValuesView::new, Elements.WHOLE);
     }
 
-    /// Values of window stores, also of those that keep timestamps and headers.
+    /// Reads the values of window stores, including stores with timestamps and headers.
     public static <K, V> QueryableStoreType<ReadOnlyWindowStore<K, V>> windowStore() {
         return new WindowStoreType<>();
     }
@@ -108,7 +108,7 @@ public final class QueryableStoreTypes {
         return new Kind<>(TimestampedWindowStoreWithHeaders.class::isInstance, WindowsView::new, Elements.WHOLE);
     }
 
-    /// Aggregates of session stores, also of those that keep headers.
+    /// Reads the aggregates of session stores, including stores with headers.
     public static <K, V> QueryableStoreType<ReadOnlySessionStore<K, V>> sessionStore() {
         return new SessionStoreType<>();
     }

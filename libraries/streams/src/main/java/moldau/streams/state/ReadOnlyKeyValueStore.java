@@ -3,39 +3,39 @@ package moldau.streams.state;
 import moldau.client.common.IsolationLevel;
 import moldau.client.common.serialization.Serializer;
 
-/// A key-value store to read. Ranges are in the order of the keys' bytes.
+/// A read-only key-value store. Ranges are in the order of the keys' bytes.
 public interface ReadOnlyKeyValueStore<K, V> {
-    /// @return null if the key has no value
+    /// Returns the key's value, or null if it has none.
     V get(K key);
 
-    /// Entries between both keys, both included.
+    /// Returns the entries in an inclusive range of keys.
     ///
-    /// @param from null for the first key
-    /// @param to null for the last key
+    /// @param from null to start at the first key
+    /// @param to null to end at the last key
     KeyValueIterator<K, V> range(K from, K to);
 
-    /// As [#range], backwards.
+    /// Returns the entries of [#range] in reverse order.
     default KeyValueIterator<K, V> reverseRange(K from, K to) {
         throw new UnsupportedOperationException();
     }
 
     KeyValueIterator<K, V> all();
 
-    /// As [#all], backwards.
+    /// Returns the entries of [#all] in reverse order.
     default KeyValueIterator<K, V> reverseAll() {
         throw new UnsupportedOperationException();
     }
 
-    /// Entries whose key's bytes begin with those of `prefix`.
+    /// Returns the entries whose serialized key starts with the serialized `prefix`.
     default <PS extends Serializer<P>, P> KeyValueIterator<K, V> prefixScan(
             P prefix, PS prefixKeySerializer) {
         throw new UnsupportedOperationException();
     }
 
-    /// How many entries there are, roughly.
+    /// Returns the approximate number of entries.
     long approximateNumEntries();
 
-    /// A view that shows what is committed, or all.
+    /// Returns a view with this isolation level. `READ_COMMITTED` hides uncommitted changes.
     default ReadOnlyKeyValueStore<K, V> readOnly(IsolationLevel isolationLevel) {
         return this;
     }

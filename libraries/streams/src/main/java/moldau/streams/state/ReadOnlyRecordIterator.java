@@ -4,7 +4,7 @@ import java.io.Closeable;
 import java.util.Iterator;
 import moldau.streams.processor.api.ReadOnlyRecord;
 
-/// Entries of a store as records. Must be closed.
+/// An iterator over the entries of a store, as records. You must close it.
 public interface ReadOnlyRecordIterator<K, V> extends Iterator<ReadOnlyRecord<K, V>>, Closeable {
     @Override
     void close();

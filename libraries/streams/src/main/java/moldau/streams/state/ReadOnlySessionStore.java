@@ -4,8 +4,8 @@ import java.time.Instant;
 import moldau.client.common.IsolationLevel;
 import moldau.streams.kstream.Windowed;
 
-/// A session store to read. A session is found if it ends at or after `earliestSessionEndTime` and
-/// starts at or before `latestSessionStartTime`.
+/// A read-only session store. A search finds the sessions that end at or after `earliestSessionEndTime`, and start at
+/// or before `latestSessionStartTime`.
 public interface ReadOnlySessionStore<K, AGG> {
     default KeyValueIterator<Windowed<K>, AGG> findSessions(
             K key, long earliestSessionEndTime, long latestSessionStartTime) {
@@ -47,7 +47,7 @@ public interface ReadOnlySessionStore<K, AGG> {
         throw new UnsupportedOperationException();
     }
 
-    /// The aggregate of exactly this session, or null.
+    /// Returns the aggregate of exactly this session, or null.
     default AGG fetchSession(K key, long sessionStartTime, long sessionEndTime) {
         throw new UnsupportedOperationException();
     }
@@ -56,21 +56,21 @@ public interface ReadOnlySessionStore<K, AGG> {
         throw new UnsupportedOperationException();
     }
 
-    /// All sessions of a key, oldest first.
+    /// Returns all sessions of a key, with the oldest first.
     KeyValueIterator<Windowed<K>, AGG> fetch(K key);
 
     default KeyValueIterator<Windowed<K>, AGG> backwardFetch(K key) {
         throw new UnsupportedOperationException();
     }
 
-    /// All sessions of the keys between both, both included; null is no bound.
+    /// Returns all sessions in an inclusive range of keys. A null bound leaves that end open.
     KeyValueIterator<Windowed<K>, AGG> fetch(K keyFrom, K keyTo);
 
     default KeyValueIterator<Windowed<K>, AGG> backwardFetch(K keyFrom, K keyTo) {
         throw new UnsupportedOperationException();
     }
 
-    /// A view that shows what is committed, or all.
+    /// Returns a view with this isolation level. `READ_COMMITTED` hides uncommitted changes.
     default ReadOnlySessionStore<K, AGG> readOnly(IsolationLevel isolationLevel) {
         return this;
     }

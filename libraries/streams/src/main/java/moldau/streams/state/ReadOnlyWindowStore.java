@@ -4,13 +4,14 @@ import java.time.Instant;
 import moldau.client.common.IsolationLevel;
 import moldau.streams.kstream.Windowed;
 
-/// A window store to read: values by key and the time their windows begin.
+/// A read-only window store. It has a value for each key and window start.
 public interface ReadOnlyWindowStore<K, V> {
-    /// @param time when the window begins
-    /// @return null if there is no such window
+    /// Returns the value of one window, or null if it has none.
+    ///
+    /// @param time the window's start
     V fetch(K key, long time);
 
-    /// The windows of a key that begin between both times, both included, oldest first.
+    /// Returns a key's windows that start in an inclusive time range, with the oldest first.
     WindowStoreIterator<V> fetch(K key, Instant timeFrom, Instant timeTo)
             throws IllegalArgumentException;
 
@@ -19,7 +20,7 @@ public interface ReadOnlyWindowStore<K, V> {
         throw new UnsupportedOperationException();
     }
 
-    /// The windows of the keys between `keyFrom` and `keyTo`, both included; null is no bound.
+    /// Returns the windows in an inclusive range of keys. A null bound leaves that end open.
     KeyValueIterator<Windowed<K>, V> fetch(
             K keyFrom, K keyTo, Instant timeFrom, Instant timeTo) throws IllegalArgumentException;
 
@@ -34,7 +35,7 @@ public interface ReadOnlyWindowStore<K, V> {
         throw new UnsupportedOperationException();
     }
 
-    /// All windows that begin between both times, both included.
+    /// Returns all windows that start in an inclusive time range.
     KeyValueIterator<Windowed<K>, V> fetchAll(Instant timeFrom, Instant timeTo)
             throws IllegalArgumentException;
 
@@ -43,7 +44,7 @@ public interface ReadOnlyWindowStore<K, V> {
         throw new UnsupportedOperationException();
     }
 
-    /// A view that shows what is committed, or all.
+    /// Returns a view with this isolation level. `READ_COMMITTED` hides uncommitted changes.
     default ReadOnlyWindowStore<K, V> readOnly(IsolationLevel isolationLevel) {
         return this;
     }

@@ -2,9 +2,9 @@ package moldau.streams.state;
 
 import moldau.client.common.utils.Bytes;
 
-/// Makes session stores of bytes.
+/// Creates session stores of bytes.
 public interface SessionBytesStoreSupplier extends StoreSupplier<SessionStore<Bytes, byte[]>> {
-    /// Entries are kept and dropped in lots of this much time.
+    /// Returns the time span of a segment. Expired entries are deleted a segment at a time.
     long segmentIntervalMs();
 
     long retentionPeriod();

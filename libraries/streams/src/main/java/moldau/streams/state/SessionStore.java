@@ -4,9 +4,9 @@ import java.time.Instant;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.processor.StateStore;
 
-/// Aggregates by key and session. Old sessions leave by themselves.
+/// A state store with an aggregate for each key and session. Sessions expire after the retention time.
 public interface SessionStore<K, AGG> extends StateStore, ReadOnlySessionStore<K, AGG> {
-    /// The sessions of all keys that end between both times, both included.
+    /// Returns the sessions of all keys that end in an inclusive time range.
     default KeyValueIterator<Windowed<K>, AGG> findSessions(
             long earliestSessionEndTime, long latestSessionEndTime) {
         throw new UnsupportedOperationException(
@@ -52,6 +52,6 @@ public interface SessionStore<K, AGG> extends StateStore, ReadOnlySessionStore<K
 
     void remove(Windowed<K> sessionKey);
 
-    /// @param aggregate null deletes
+    /// Stores a session's aggregate. A null aggregate deletes the session.
     void put(Windowed<K> sessionKey, AGG aggregate);
 }

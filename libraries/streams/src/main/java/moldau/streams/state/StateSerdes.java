@@ -9,7 +9,7 @@ import moldau.client.common.serialization.Serdes;
 import moldau.client.common.serialization.Serializer;
 import moldau.streams.errors.StreamsException;
 
-/// The serdes of a store, with the topic they are told.
+/// The serdes of a store, with the topic name that is passed to them.
 public final class StateSerdes<K, V> {
     public static final int TIMESTAMP_SIZE = 8;
     public static final int BOOLEAN_SIZE = 1;
@@ -24,7 +24,7 @@ public final class StateSerdes<K, V> {
         this.valueSerde = Objects.requireNonNull(valueSerde, "value serde is null");
     }
 
-    /// For types that have a serde of their own in [Serdes].
+    /// Creates the serdes for types that have one in [Serdes].
     public static <K, V> StateSerdes<K, V> withBuiltinTypes(
             String topic, Class<K> keyClass, Class<V> valueClass) {
         Objects.requireNonNull(keyClass, "keyClass is null");

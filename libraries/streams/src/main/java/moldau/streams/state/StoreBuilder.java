@@ -3,24 +3,24 @@ package moldau.streams.state;
 import java.util.Map;
 import moldau.streams.processor.StateStore;
 
-/// How a store is to be built: one for each task.
+/// Builds one instance of a store for each task.
 public interface StoreBuilder<T extends StateStore> {
-    /// Keeps changes in memory until the next commit; only the last one of a key goes on.
+    /// Caches changes until the next commit, so that only the last change of each key is passed on.
     StoreBuilder<T> withCachingEnabled();
 
     StoreBuilder<T> withCachingDisabled();
 
-    /// Writes changes to a changelog topic, from which the store is restored; the default.
+    /// Writes changes to a changelog topic, from which the store can be restored. This is the default.
     ///
-    /// @param config settings for that topic
+    /// @param config the settings of that topic
     StoreBuilder<T> withLoggingEnabled(Map<String, String> config);
 
-    /// Without a changelog, what a store knows is lost with its instance.
+    /// Turns the changelog off. The store's contents are then lost with its instance.
     StoreBuilder<T> withLoggingDisabled();
 
     T build();
 
-    /// The settings for the changelog topic.
+    /// Returns the settings of the changelog topic.
     Map<String, String> logConfig();
 
     boolean loggingEnabled();

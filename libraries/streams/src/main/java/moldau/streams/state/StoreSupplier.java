@@ -2,12 +2,12 @@ package moldau.streams.state;
 
 import moldau.streams.processor.StateStore;
 
-/// Makes the innermost store: a new one at each call.
+/// Creates the innermost store. Each call must return a new one.
 public interface StoreSupplier<T extends StateStore> {
     String name();
 
     T get();
 
-    /// The word that stands for this kind of store in names of metrics.
+    /// Returns the word for this type of store in the names of metrics.
     String metricsScope();
 }

@@ -9,7 +9,7 @@ import moldau.streams.engine.store.Supplied.Order;
 import moldau.streams.engine.store.Supplied.Place;
 import moldau.streams.engine.store.ValueLayout;
 
-/// Makes stores: first the place where the bytes are, a supplier, then the types, a builder.
+/// Creates stores in two steps. A supplier decides where the bytes are kept, and a builder adds the types.
 ///
 /// ```java
 /// StoreBuilder<KeyValueStore<String, Long>> counts = Stores.keyValueStoreBuilder(
@@ -18,23 +18,23 @@ import moldau.streams.engine.store.ValueLayout;
 public final class Stores {
     public Stores() {}
 
-    /// On disk.
+    /// Returns a supplier of stores on disk.
     public static KeyValueBytesStoreSupplier persistentKeyValueStore(String name) {
         return new Supplied.KeyValues(checked(name), Place.DISK, ValueLayout.PLAIN).marked();
     }
 
-    /// On disk, for builders of timestamped stores.
+    /// Returns a supplier of stores on disk, for the builders of timestamped stores.
     public static KeyValueBytesStoreSupplier persistentTimestampedKeyValueStore(String name) {
         return new Supplied.KeyValues(checked(name), Place.DISK, ValueLayout.TIMESTAMPED).marked();
     }
 
-    /// On disk, for builders of stores with headers.
+    /// Returns a supplier of stores on disk, for the builders of stores with headers.
     public static KeyValueBytesStoreSupplier persistentTimestampedKeyValueStoreWithHeaders(
             String name) {
         return new Supplied.KeyValues(checked(name), Place.DISK, ValueLayout.HEADERS).marked();
     }
 
-    /// On disk, with the values that keys had for so long.
+    /// Returns a supplier of stores on disk that keep earlier values for the history retention.
     public static VersionedBytesStoreSupplier persistentVersionedKeyValueStore(
             String name, Duration historyRetention) {
         long historyMs = Millis.of(historyRetention, "historyRetention");
@@ -42,7 +42,9 @@ public final class Stores {
                 name, historyRetention, Duration.ofMillis(versionedSegmentMs(historyMs)));
     }
 
-    /// @param segmentInterval old versions are kept in lots of this much time
+    /// Returns a supplier of versioned stores on disk.
+    ///
+    /// @param segmentInterval the time span of a segment of old versions
     public static VersionedBytesStoreSupplier persistentVersionedKeyValueStore(
             String name, Duration historyRetention, Duration segmentInterval) {
         long historyMs = Millis.of(historyRetention, "historyRetention");
@@ -64,12 +66,12 @@ public final class Stores {
         return Math.max(historyMs / 24, 300_000);
     }
 
-    /// In memory.
+    /// Returns a supplier of stores in memory.
     public static KeyValueBytesStoreSupplier inMemoryKeyValueStore(String name) {
         return new Supplied.KeyValues(checked(name), Place.MEMORY, ValueLayout.PLAIN).marked();
     }
 
-    /// In memory, with at most so many entries: the least recently used go.
+    /// Returns a supplier of stores in memory, which evict the least recently used entry beyond `maxCacheSize`.
     public static KeyValueBytesStoreSupplier lruMap(String name, int maxCacheSize) {
         if (maxCacheSize < 0) {
             throw new IllegalArgumentException("The maximum number of entries must be 0 or more, not " + maxCacheSize);
@@ -77,9 +79,9 @@ public final class Stores {
         return new Supplied.Lately(checked(name), maxCacheSize);
     }
 
-    /// On disk.
+    /// Returns a supplier of window stores on disk.
     ///
-    /// @param retainDuplicates whether a key may have several entries at one time
+    /// @param retainDuplicates whether a key may have several entries with the same timestamp
     public static WindowBytesStoreSupplier persistentWindowStore(String name,
             Duration retentionPeriod, Duration windowSize, boolean retainDuplicates)
             throws IllegalArgumentException {
@@ -87,7 +89,7 @@ public final class Stores {
                 ValueLayout.PLAIN);
     }
 
-    /// On disk, for builders of timestamped stores.
+    /// Returns a supplier of stores on disk, for the builders of timestamped stores.
     public static WindowBytesStoreSupplier persistentTimestampedWindowStore(String name,
             Duration retentionPeriod, Duration windowSize, boolean retainDuplicates)
             throws IllegalArgumentException {
@@ -95,7 +97,7 @@ public final class Stores {
                 ValueLayout.TIMESTAMPED);
     }
 
-    /// On disk, for builders of stores with headers.
+    /// Returns a supplier of stores on disk, for the builders of stores with headers.
     public static WindowBytesStoreSupplier persistentTimestampedWindowStoreWithHeaders(
             String name, Duration retentionPeriod, Duration windowSize, boolean retainDuplicates)
             throws IllegalArgumentException {
@@ -103,7 +105,7 @@ public final class Stores {
                 ValueLayout.HEADERS);
     }
 
-    /// In memory.
+    /// Returns a supplier of stores in memory.
     public static WindowBytesStoreSupplier inMemoryWindowStore(String name,
             Duration retentionPeriod, Duration windowSize, boolean retainDuplicates)
             throws IllegalArgumentException {
@@ -127,19 +129,19 @@ public final class Stores {
                 retainDuplicates, Order.BY_KEY).marked();
     }
 
-    /// On disk.
+    /// Returns a supplier of stores on disk.
     public static SessionBytesStoreSupplier persistentSessionStore(
             String name, Duration retentionPeriod) {
         return sessions(name, retentionPeriod, Place.DISK, ValueLayout.PLAIN);
     }
 
-    /// On disk, for builders of stores with headers.
+    /// Returns a supplier of stores on disk, for the builders of stores with headers.
     public static SessionBytesStoreSupplier persistentSessionStoreWithHeaders(
             String name, Duration retentionPeriod) {
         return sessions(name, retentionPeriod, Place.DISK, ValueLayout.AGGREGATED);
     }
 
-    /// In memory.
+    /// Returns a supplier of stores in memory.
     public static SessionBytesStoreSupplier inMemorySessionStore(
             String name, Duration retentionPeriod) {
         return sessions(name, retentionPeriod, Place.MEMORY, ValueLayout.PLAIN);
@@ -159,8 +161,10 @@ public final class Stores {
         return Objects.requireNonNull(name, "name is null");
     }
 
-    /// @param keySerde null for the application's
-    /// @param valueSerde null for the application's
+    /// Returns a builder of key-value stores.
+    ///
+    /// @param keySerde null for the application's default
+    /// @param valueSerde null for the application's default
     public static <K, V> StoreBuilder<KeyValueStore<K, V>> keyValueStoreBuilder(
             KeyValueBytesStoreSupplier supplier, Serde<K> keySerde, Serde<V> valueSerde) {
         Objects.requireNonNull(supplier, "supplier is null");

@@ -2,7 +2,7 @@ package moldau.streams.state;
 
 import java.util.Objects;
 
-/// A value and when it was made.
+/// A value with its timestamp.
 public final class ValueAndTimestamp<V> {
     private final V value;
     private final long timestamp;

@@ -4,7 +4,7 @@ import java.util.Objects;
 import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
 
-/// A value, when it was made, and the headers it came with.
+/// A value with its timestamp and headers.
 public final class ValueTimestampHeaders<V> {
     private final V value;
     private final long timestamp;

@@ -3,13 +3,14 @@ package moldau.streams.state;
 import moldau.client.common.IsolationLevel;
 import moldau.client.common.utils.Bytes;
 
-/// A versioned store of bytes: a put has a timestamp.
+/// A versioned store of bytes, in which each write has a timestamp.
 public interface VersionedBytesStore
         extends KeyValueStore<Bytes, byte[]>, TimestampedBytesStore {
-    /// @return until when the new version is valid, or one of the codes of [VersionedKeyValueStore]
+    /// Adds a version. It returns the time until which that version is valid, or one of the codes in
+    /// [VersionedKeyValueStore].
     long put(Bytes key, byte[] value, long timestamp);
 
-    /// The version valid at a time, as `i64 timestamp, value`.
+    /// Returns the version that was valid at a time, as a 64-bit timestamp followed by the value.
     byte[] get(Bytes key, long asOfTimestamp);
 
     byte[] delete(Bytes key, long timestamp);

@@ -1,6 +1,6 @@
 package moldau.streams.state;
 
-/// Makes versioned stores of bytes.
+/// Creates versioned stores of bytes.
 public interface VersionedBytesStoreSupplier extends KeyValueBytesStoreSupplier {
     long historyRetentionMs();
 }

@@ -3,29 +3,30 @@ package moldau.streams.state;
 import moldau.client.common.IsolationLevel;
 import moldau.streams.processor.StateStore;
 
-/// Keeps what a key's value was over time.
+/// A state store that keeps the history of each key's values.
 public interface VersionedKeyValueStore<K, V> extends StateStore {
     /// The new version is the latest.
     long PUT_RETURN_CODE_VALID_TO_UNDEFINED = -1;
-    /// The record was older than the history that is kept.
+    /// The record was not stored, because it is older than the history retention.
     long PUT_RETURN_CODE_NOT_PUT = Long.MIN_VALUE;
 
-    /// @param value null: the key has no value from then on
-    /// @return until when the new version is valid, or one of the two codes
+    /// Adds a version.
+    ///
+    /// @param value null if the key has no value from this time on
+    /// @return the time until which the new version is valid, or one of the two return codes
     long put(K key, V value, long timestamp);
 
-    /// Ends the value at a time.
-    ///
-    /// @return the version valid then, or null
+    /// Deletes a key as of a time, and returns the version that was valid then, or null.
     VersionedRecord<V> delete(K key, long timestamp);
 
-    /// The latest version, or null.
+    /// Returns the latest version, or null.
     VersionedRecord<V> get(K key);
 
-    /// The version valid at a time, or null; null too if that time is older than what is kept.
+    /// Returns the version that was valid at a time. It returns null if there is none, or if that time is older than
+    /// the history retention.
     VersionedRecord<V> get(K key, long asOfTimestamp);
 
-    /// A view that shows what is committed, or all.
+    /// Returns a view with this isolation level. `READ_COMMITTED` hides uncommitted changes.
     default VersionedKeyValueStore<K, V> readOnly(IsolationLevel isolationLevel) {
         return this;
     }

@@ -3,7 +3,7 @@ package moldau.streams.state;
 import java.util.Objects;
 import java.util.Optional;
 
-/// A value and from when, perhaps until when, it is valid.
+/// A value with the time range in which it is valid.
 public final class VersionedRecord<V> {
     private final V value;
     private final long timestamp;
@@ -13,7 +13,7 @@ public final class VersionedRecord<V> {
         this(value, timestamp, Optional.empty());
     }
 
-    /// @param validTo exclusive
+    /// Creates a version that is valid from `timestamp` up to, but not including, `validTo`.
     public VersionedRecord(V value, long timestamp, long validTo) {
         this(value, timestamp, Optional.of(validTo));
     }
@@ -32,7 +32,7 @@ public final class VersionedRecord<V> {
         return timestamp;
     }
 
-    /// Empty if the version is still valid.
+    /// Returns the exclusive end of the version's validity. It is empty for the latest version.
     public Optional<Long> validTo() {
         return validTo;
     }

@@ -3,7 +3,7 @@ package moldau.streams.state;
 import java.io.Closeable;
 import java.util.Iterator;
 
-/// Versions of one key. Must be closed.
+/// An iterator over the versions of one key. You must close it.
 public interface VersionedRecordIterator<V> extends Iterator<VersionedRecord<V>>, Closeable {
     @Override
     void close();

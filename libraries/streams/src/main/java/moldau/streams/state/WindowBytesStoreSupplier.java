@@ -2,14 +2,14 @@ package moldau.streams.state;
 
 import moldau.client.common.utils.Bytes;
 
-/// Makes window stores of bytes.
+/// Creates window stores of bytes.
 public interface WindowBytesStoreSupplier extends StoreSupplier<WindowStore<Bytes, byte[]>> {
-    /// Entries are kept and dropped in lots of this much time.
+    /// Returns the time span of a segment. Expired entries are deleted a segment at a time.
     long segmentIntervalMs();
 
     long windowSize();
 
-    /// Whether one key may have several entries at one time, as joins need it.
+    /// Returns whether a key may have several entries with the same timestamp, as joins require.
     boolean retainDuplicates();
 
     long retentionPeriod();

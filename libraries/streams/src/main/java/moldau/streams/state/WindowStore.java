@@ -4,9 +4,9 @@ import java.time.Instant;
 import moldau.streams.kstream.Windowed;
 import moldau.streams.processor.StateStore;
 
-/// Values by key and the time their windows begin. Old windows leave by themselves.
+/// A state store with a value for each key and window start. Windows expire after the retention time.
 public interface WindowStore<K, V> extends StateStore, ReadOnlyWindowStore<K, V> {
-    /// @param value null deletes
+    /// Stores the value of a window. A null value deletes it.
     void put(K key, V value, long windowStartTimestamp);
 
     WindowStoreIterator<V> fetch(K key, long timeFrom, long timeTo);

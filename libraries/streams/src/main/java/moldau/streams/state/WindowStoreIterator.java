@@ -2,7 +2,7 @@ package moldau.streams.state;
 
 import java.io.Closeable;
 
-/// One key's entries by the time their windows begin. Must be closed.
+/// An iterator over one key's values, by window start. You must close it.
 public interface WindowStoreIterator<V> extends KeyValueIterator<Long, V>, Closeable {
     @Override
     void close();

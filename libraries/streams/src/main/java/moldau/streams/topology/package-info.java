@@ -1,2 +1,2 @@
-/// One released name. Topologies are made in `moldau.streams.engine.topology`.
+/// Keeps the released class name `Blueprint`. Topologies are built in `moldau.streams.engine.topology`.
 package moldau.streams.topology;

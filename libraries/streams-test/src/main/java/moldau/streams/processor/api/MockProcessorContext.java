@@ -19,8 +19,8 @@ import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
 import moldau.streams.processor.TaskId;
 
-/// The surroundings of a processor in a unit test. It does nothing but note what the processor forwards, schedules
-/// and commits; `TopologyTestDriver` is for tests in which that has to happen.
+/// A processor's context for unit tests. It only records what the processor forwards, schedules and commits. Use
+/// `TopologyTestDriver` if those calls must take effect.
 ///
 /// ```java
 /// var context = new MockProcessorContext<String, Long>();
@@ -34,9 +34,9 @@ public class MockProcessorContext<KForward, VForward> implements ProcessorContex
     private final List<CapturedPunctuator> punctuators = new ArrayList<>();
     private boolean committed;
 
-    /// A record that the processor forwarded.
+    /// A record that the processor has forwarded.
     ///
-    /// @param childName empty if it was for all children
+    /// @param childName empty if it was forwarded to all children
     public record CapturedForward<K, V>(Record<K, V> record, Optional<String> childName) {
         public CapturedForward {
             Objects.requireNonNull(record, "record is null");
@@ -48,7 +48,7 @@ public class MockProcessorContext<KForward, VForward> implements ProcessorContex
         }
     }
 
-    /// A call that the processor asked for. Nobody makes it but the test.
+    /// A punctuator that was scheduled. It runs only when the test calls it.
     public static final class CapturedPunctuator {
         private final Instant startTime;
         private final Duration interval;
@@ -63,7 +63,7 @@ public class MockProcessorContext<KForward, VForward> implements ProcessorContex
             this.punctuator = punctuator;
         }
 
-        /// Null if none was asked for.
+        /// Returns the start time, or null if none was given.
         public Instant getStartTime() {
             return startTime;
         }
@@ -93,12 +93,16 @@ public class MockProcessorContext<KForward, VForward> implements ProcessorContex
         this(new Properties());
     }
 
-    /// @param config `application.id` and `bootstrap.servers` may be left out
+    /// Creates a context.
+    ///
+    /// @param config needs no `application.id` or `bootstrap.servers`
     public MockProcessorContext(Properties config) {
         this(config, new TaskId(0, 0), null);
     }
 
-    /// @param stateDir for stores on disk; null if there are none
+    /// Creates a context for one task.
+    ///
+    /// @param stateDir the directory of persistent stores, or null if there are none
     public MockProcessorContext(Properties config, TaskId taskId, File stateDir) {
         task = new MockTask(config, taskId, stateDir);
     }
@@ -111,7 +115,7 @@ public class MockProcessorContext<KForward, VForward> implements ProcessorContex
         task.streamTimeMs(currentStreamTimeMs);
     }
 
-    /// All that were scheduled, cancelled ones too.
+    /// Returns all punctuators that were scheduled, including cancelled ones.
     public List<CapturedPunctuator> scheduledPunctuators() {
         return new ArrayList<>(punctuators);
     }
@@ -120,7 +124,7 @@ public class MockProcessorContext<KForward, VForward> implements ProcessorContex
         forwards.clear();
     }
 
-    /// Whether a commit was asked for since [#resetCommit].
+    /// Returns whether a commit was requested since the last [#resetCommit].
     public boolean committed() {
         return committed;
     }
@@ -129,12 +133,12 @@ public class MockProcessorContext<KForward, VForward> implements ProcessorContex
         committed = false;
     }
 
-    /// Says where the next records come from.
+    /// Sets the topic, partition and offset of the next records.
     public void setRecordMetadata(String topic, int partition, long offset) {
         task.record(topic, partition, offset);
     }
 
-    /// What stores are initialized with. Those that register there can be had from [#getStateStore].
+    /// Returns the context with which to initialize stores. [#getStateStore] finds the stores that register with it.
     public StateStoreContext getStateStoreContext() {
         return task;
     }
@@ -143,12 +147,12 @@ public class MockProcessorContext<KForward, VForward> implements ProcessorContex
         task.register(stateStore, null);
     }
 
-    /// All that was forwarded since [#resetForwards], in order.
+    /// Returns the records that were forwarded since the last [#resetForwards], in order.
     public List<CapturedForward<? extends KForward, ? extends VForward>> forwarded() {
         return new ArrayList<>(forwards);
     }
 
-    /// Of that, what this child would have got.
+    /// Returns the forwarded records that this child would have received.
     public List<CapturedForward<? extends KForward, ? extends VForward>> forwarded(String childName) {
         List<CapturedForward<? extends KForward, ? extends VForward>> its = forwarded();
         its.removeIf(each -> each.childName().isPresent() && !each.childName().get().equals(childName));

@@ -2,7 +2,7 @@ package moldau.streams.errors.internals;
 
 import moldau.streams.processor.ProcessorContext;
 
-/// The context of an error that also has what the oldest form of handlers is given.
+/// An error context that also has the processor context, which the oldest form of the handlers takes.
 public interface WithProcessorContext {
     ProcessorContext processorContext();
 }

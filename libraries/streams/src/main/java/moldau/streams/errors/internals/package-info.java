@@ -1,2 +1,2 @@
-/// What the published handlers and the engine both know. Programs import nothing from here.
+/// Types that the public handlers share with the engine. Programs should not import them.
 package moldau.streams.errors.internals;

@@ -4,9 +4,9 @@ import java.util.Map;
 import moldau.streams.kstream.Suppressed.EagerBufferConfig;
 import moldau.streams.kstream.Suppressed.StrictBufferConfig;
 
-/// A buffer that is full gives out its oldest rows.
+/// A buffer that emits its oldest rows when it is full.
 ///
-/// @param topicConfig of the changelog; null if there is none
+/// @param topicConfig the settings of the changelog, or null if there is none
 public record EagerBuffer(long maxRecords, long maxBytes, Map<String, String> topicConfig)
         implements EagerBufferConfig {
 

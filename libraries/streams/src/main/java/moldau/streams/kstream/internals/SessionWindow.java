@@ -2,7 +2,7 @@ package moldau.streams.kstream.internals;
 
 import moldau.streams.kstream.Window;
 
-/// A stretch of activity; both ends are part of it.
+/// The window of a session. Both ends are inclusive.
 public final class SessionWindow extends Window {
     public SessionWindow(long startMs, long endMs) {
         super(startMs, endMs);

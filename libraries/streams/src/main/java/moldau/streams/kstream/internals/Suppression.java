@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Objects;
 import moldau.streams.kstream.Suppressed;
 
-/// What a program asked for with [Suppressed].
+/// The options of a [Suppressed].
 ///
-/// @param waiting how long updates are held back; with `finalResults` the window's grace is meant
+/// @param waiting how long updates are held back; with `finalResults`, the window's grace period applies instead
 /// @param finalResults whether each window is emitted once, when it closes
 public record Suppression<K>(
         String name, Suppressed.BufferConfig<?> buffer, Duration waiting, boolean finalResults)

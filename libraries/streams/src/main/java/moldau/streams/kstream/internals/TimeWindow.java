@@ -2,7 +2,7 @@ package moldau.streams.kstream.internals;
 
 import moldau.streams.kstream.Window;
 
-/// A window of fixed size; its end is not part of it.
+/// A window of a fixed size. Its end is exclusive.
 public class TimeWindow extends Window {
     public TimeWindow(long startMs, long endMs) {
         super(startMs, endMs);
@@ -11,7 +11,7 @@ public class TimeWindow extends Window {
         }
     }
 
-    /// The window of `sizeMs` from `startMs`; at the end of time it is shorter.
+    /// Creates a window of `sizeMs` from `startMs`. It is shortened if its end would overflow.
     public static TimeWindow ofSize(long startMs, long sizeMs) {
         long endMs = startMs + sizeMs;
         return new TimeWindow(startMs, endMs < 0 ? Long.MAX_VALUE : endMs);

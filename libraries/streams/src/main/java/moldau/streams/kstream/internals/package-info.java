@@ -1,2 +1,2 @@
-/// The windows the library makes itself.
+/// The built-in windows and suppression buffers.
 package moldau.streams.kstream.internals;

@@ -12,7 +12,7 @@ public abstract class ContextualFixedKeyProcessor<KIn, VIn, VOut>
         this.context = context;
     }
 
-    /// Null before [#init].
+    /// Returns the context, which is null before [#init].
     protected final FixedKeyProcessorContext<KIn, VOut> context() {
         return context;
     }

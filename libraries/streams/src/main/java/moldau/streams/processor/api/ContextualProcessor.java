@@ -12,7 +12,7 @@ public abstract class ContextualProcessor<KIn, VIn, KOut, VOut>
         this.context = context;
     }
 
-    /// Null before [#init].
+    /// Returns the context, which is null before [#init].
     protected final ProcessorContext<KOut, VOut> context() {
         return context;
     }

@@ -1,6 +1,6 @@
 package moldau.streams.processor.api;
 
-/// A processor that cannot change keys, so that what it gives on is still partitioned by them.
+/// A processor that cannot change keys, so its output needs no repartitioning.
 public interface FixedKeyProcessor<KIn, VIn, VOut> {
     default void init(FixedKeyProcessorContext<KIn, VOut> context) {}
 

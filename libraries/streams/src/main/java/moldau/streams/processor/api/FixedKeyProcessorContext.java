@@ -1,11 +1,11 @@
 package moldau.streams.processor.api;
 
-/// The surroundings of a [FixedKeyProcessor].
+/// The context of a [FixedKeyProcessor].
 public interface FixedKeyProcessorContext<KForward, VForward> extends ProcessingContext {
-    /// Gives a record to all children, one whole subtree after the other.
+    /// Forwards a record to all children. Each child's whole subtree processes it before the next child does.
     <K extends KForward, V extends VForward> void forward(FixedKeyRecord<K, V> record);
 
-    /// Gives a record to the child named so.
+    /// Forwards a record to the child with this name.
     <K extends KForward, V extends VForward> void forward(
             FixedKeyRecord<K, V> record, String childName);
 }

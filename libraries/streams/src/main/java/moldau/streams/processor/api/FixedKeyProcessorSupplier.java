@@ -3,7 +3,7 @@ package moldau.streams.processor.api;
 import java.util.function.Supplier;
 import moldau.streams.processor.ConnectedStoreProvider;
 
-/// Makes a [FixedKeyProcessor] for each task: a new one at each call.
+/// Creates a [FixedKeyProcessor] for each task. Each call must return a new one.
 @FunctionalInterface
 public interface FixedKeyProcessorSupplier<KIn, VIn, VOut>
         extends ConnectedStoreProvider, Supplier<FixedKeyProcessor<KIn, VIn, VOut>> {}

@@ -1,7 +1,7 @@
 package moldau.streams.processor.api;
 
-/// Makes records whose key is fixed from ordinary ones. Only the library may: a processor that
-/// could would have a way around the fixed key.
+/// Converts ordinary records to records with a fixed key. It is only for the library, because a processor could use it
+/// to change a key.
 public final class InternalFixedKeyRecordFactory {
     private InternalFixedKeyRecordFactory() {}
 

@@ -1,12 +1,12 @@
 package moldau.streams.processor.api;
 
-/// One node at work in one task: eats records, gives on others.
+/// Processes the records of one node in one task, and forwards results to the node's children.
 public interface Processor<KIn, VIn, KOut, VOut> {
-    /// Called once, before the first record; the place to fetch stores and schedule punctuators.
+    /// Is called once, before the first record. Get stores and schedule punctuators here.
     default void init(ProcessorContext<KOut, VOut> context) {}
 
     void process(Record<KIn, VIn> record);
 
-    /// Called once, at the end. Stores are closed by the library.
+    /// Is called once, when the task closes. Do not close stores here, because the library does that.
     default void close() {}
 }

@@ -1,10 +1,10 @@
 package moldau.streams.processor.api;
 
-/// The surroundings of a [Processor].
+/// The context of a [Processor].
 public interface ProcessorContext<KForward, VForward> extends ProcessingContext {
-    /// Gives a record to all children, one whole subtree after the other, before it returns.
+    /// Forwards a record to all children. Each child's whole subtree processes it before this method returns.
     <K extends KForward, V extends VForward> void forward(Record<K, V> record);
 
-    /// Gives a record to the child named so.
+    /// Forwards a record to the child with this name.
     <K extends KForward, V extends VForward> void forward(Record<K, V> record, String childName);
 }

@@ -3,7 +3,7 @@ package moldau.streams.processor.api;
 import java.util.function.Supplier;
 import moldau.streams.processor.ConnectedStoreProvider;
 
-/// Makes a [Processor] for each task: a new one at each call.
+/// Creates a [Processor] for each task. Each call must return a new one.
 @FunctionalInterface
 public interface ProcessorSupplier<KIn, VIn, KOut, VOut>
         extends ConnectedStoreProvider, Supplier<Processor<KIn, VIn, KOut, VOut>> {}

@@ -5,7 +5,7 @@ import java.util.Set;
 import moldau.client.common.Configurable;
 import moldau.streams.state.StoreBuilder;
 
-/// Puts something around every processor of a topology: named by `processor.wrapper.class`.
+/// Wraps every processor of a topology. Name it in `processor.wrapper.class`.
 public interface ProcessorWrapper extends Configurable {
     @Override
     default void configure(Map<String, ?> configs) {}
@@ -16,7 +16,7 @@ public interface ProcessorWrapper extends Configurable {
     <KIn, VIn, VOut> WrappedFixedKeyProcessorSupplier<KIn, VIn, VOut> wrapFixedKeyProcessorSupplier(
             String processorName, FixedKeyProcessorSupplier<KIn, VIn, VOut> processorSupplier);
 
-    /// The same supplier, for wrappers that leave a node alone.
+    /// Returns the supplier without changing its behavior, for nodes that a wrapper leaves alone.
     static <KIn, VIn, KOut, VOut> WrappedProcessorSupplier<KIn, VIn, KOut, VOut> asWrapped(
             ProcessorSupplier<KIn, VIn, KOut, VOut> processorSupplier) {
         return new WrappedProcessorSupplier<>() {
@@ -32,7 +32,7 @@ public interface ProcessorWrapper extends Configurable {
         };
     }
 
-    /// The same supplier, for wrappers that leave a node alone.
+    /// Returns the supplier without changing its behavior, for nodes that a wrapper leaves alone.
     static <KIn, VIn, VOut> WrappedFixedKeyProcessorSupplier<KIn, VIn, VOut> asWrappedFixedKey(
             FixedKeyProcessorSupplier<KIn, VIn, VOut> processorSupplier) {
         return new WrappedFixedKeyProcessorSupplier<>() {

@@ -2,7 +2,7 @@ package moldau.streams.processor.api;
 
 import moldau.client.common.header.Headers;
 
-/// A record to look at.
+/// A read-only view of a record.
 public interface ReadOnlyRecord<K, V> {
     K key();
 

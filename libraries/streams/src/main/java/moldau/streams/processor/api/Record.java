@@ -5,15 +5,17 @@ import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
 import moldau.streams.errors.StreamsException;
 
-/// A record on its way through a topology. `with...` make changed copies.
+/// A record that passes through a topology. The `with` methods return changed copies.
 public class Record<K, V> implements ReadOnlyRecord<K, V> {
     private final K key;
     private final V value;
     private final long timestamp;
     private final Headers headers;
 
-    /// @param timestamp not negative
-    /// @param headers copied; null for none
+    /// Creates a record.
+    ///
+    /// @param timestamp must not be negative
+    /// @param headers are copied; may be null
     public Record(K key, V value, long timestamp, Headers headers) {
         if (timestamp < 0) throw negative(timestamp);
         this.key = key;

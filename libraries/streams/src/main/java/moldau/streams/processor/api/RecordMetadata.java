@@ -1,6 +1,6 @@
 package moldau.streams.processor.api;
 
-/// Where a record was read.
+/// The topic, partition and offset from which a record was read.
 public interface RecordMetadata {
     String topic();
 

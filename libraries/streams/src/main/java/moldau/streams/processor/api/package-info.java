@@ -1,2 +1,2 @@
-/// Processors, typed: what they get, what they give on, and what they may ask.
+/// The Processor API: typed processors, their records and their contexts.
 package moldau.streams.processor.api;

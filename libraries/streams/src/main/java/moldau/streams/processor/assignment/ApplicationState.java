@@ -3,10 +3,12 @@ package moldau.streams.processor.assignment;
 import java.util.Map;
 import moldau.streams.processor.TaskId;
 
-/// What an assignor decides on.
+/// The instances and tasks from which an assignor computes an assignment.
 public interface ApplicationState {
-    /// @param computeTaskLags whether they may be asked for lags
-    /// @throws moldau.streams.errors.TaskAssignmentException if lags are wanted and the cluster does not tell them
+    /// Returns the state of each instance.
+    ///
+    /// @param computeTaskLags true if the assignor needs the lags of tasks
+    /// @throws moldau.streams.errors.TaskAssignmentException if lags are requested and cannot be fetched
     Map<ProcessId, KafkaStreamsState> kafkaStreamsStates(boolean computeTaskLags);
 
     AssignmentConfigs assignmentConfigs();

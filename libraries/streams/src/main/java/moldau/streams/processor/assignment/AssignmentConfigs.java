@@ -40,7 +40,7 @@ public class AssignmentConfigs {
                 rackAwareAssignmentStrategy);
     }
 
-    /// Without regard to racks.
+    /// Creates settings without rack awareness.
     public AssignmentConfigs(Long acceptableRecoveryLag, Integer maxWarmupReplicas, Integer numStandbyReplicas,
             Long probingRebalanceIntervalMs, List<String> rackAwareAssignmentTags) {
         this(acceptableRecoveryLag, maxWarmupReplicas, numStandbyReplicas, probingRebalanceIntervalMs,

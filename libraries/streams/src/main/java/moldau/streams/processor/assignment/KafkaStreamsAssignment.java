@@ -9,13 +9,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import moldau.streams.processor.TaskId;
 
-/// The tasks that one instance is to have.
+/// The tasks that are assigned to one instance.
 public class KafkaStreamsAssignment {
     private final ProcessId processId;
     private final Map<TaskId, AssignedTask> tasks;
     private final Instant followupRebalanceDeadline;
 
-    /// A task, to be run or to be kept on standby.
+    /// An active or a standby task.
     public static class AssignedTask {
         private final TaskId id;
         private final Type taskType;
@@ -71,7 +71,7 @@ public class KafkaStreamsAssignment {
         return new KafkaStreamsAssignment(processId, tasks, null);
     }
 
-    /// The same tasks, for an instance that asks for the next rebalance at this time.
+    /// Returns the same tasks, and makes the instance trigger another rebalance at this time.
     public KafkaStreamsAssignment withFollowupRebalance(Instant rebalanceDeadline) {
         return new KafkaStreamsAssignment(processId, tasks, rebalanceDeadline);
     }

@@ -6,34 +6,34 @@ import java.util.SortedSet;
 import moldau.streams.processor.TaskId;
 import moldau.streams.state.HostInfo;
 
-/// An instance, and what it has before the assignment.
+/// An instance, with the tasks and state that it has before the assignment.
 public interface KafkaStreamsState {
     ProcessId processId();
 
     int numProcessingThreads();
 
-    /// The names of its threads in the group.
+    /// Returns the ids of the instance's threads in the group.
     SortedSet<String> consumerClientIds();
 
     SortedSet<TaskId> previousActiveTasks();
 
-    /// Tasks of which it has state without running them.
+    /// Returns the tasks for which the instance has state, but which it does not run.
     SortedSet<TaskId> previousStandbyTasks();
 
-    /// Records that it would have to restore; negative if it runs the task.
+    /// Returns how many records the instance would have to restore, or a negative number if it runs the task.
     ///
-    /// @throws UnsupportedOperationException if lags were not asked for, as do the next two
+    /// @throws UnsupportedOperationException if lags were not requested; the other methods that use lags do the same
     long lagFor(TaskId task);
 
-    /// The stateful tasks that one of its threads has had, the one with the least lag first.
+    /// Returns the stateful tasks that one thread has had, with the smallest lag first.
     SortedSet<TaskId> prevTasksByLag(String consumerClientId);
 
     Map<TaskId, Long> statefulTasksToLagSums();
 
-    /// Its `application.server`.
+    /// Returns the instance's `application.server`.
     Optional<HostInfo> hostInfo();
 
-    /// Its settings `client.tag.*`.
+    /// Returns the instance's `client.tag.*` settings.
     Map<String, String> clientTags();
 
     Optional<String> rackId();

@@ -2,7 +2,7 @@ package moldau.streams.processor.assignment;
 
 import java.util.UUID;
 
-/// Names an instance. It stays the same over restarts if the instance has state on disk.
+/// Identifies an instance. The id survives restarts if the instance has state on disk.
 public class ProcessId implements Comparable<ProcessId> {
     private final UUID id;
 

@@ -14,7 +14,7 @@ import moldau.streams.processor.assignment.KafkaStreamsAssignment.AssignedTask;
 import moldau.streams.processor.assignment.TaskAssignor.AssignmentError;
 import moldau.streams.processor.assignment.TaskAssignor.TaskAssignment;
 
-/// Parts for assignors.
+/// Building blocks for task assignors.
 public final class TaskAssignmentUtils {
     private TaskAssignmentUtils() {}
 
@@ -41,7 +41,7 @@ public final class TaskAssignmentUtils {
         return hasUnknownTask ? AssignmentError.UNKNOWN_TASK_ID : AssignmentError.NONE;
     }
 
-    /// Gives each instance what it has.
+    /// Assigns each instance the tasks that it already has.
     public static Map<ProcessId, KafkaStreamsAssignment> identityAssignment(ApplicationState applicationState) {
         Map<ProcessId, KafkaStreamsAssignment> all = new TreeMap<>();
         applicationState.kafkaStreamsStates(false).forEach((id, instance) -> {
@@ -57,8 +57,8 @@ public final class TaskAssignmentUtils {
         return all;
     }
 
-    /// Adds `num.standby.replicas` copies of each stateful task: apart from the others by `rack.aware.assignment.tags`,
-    /// and then where a thread has least to do.
+    /// Adds `num.standby.replicas` standby tasks for each stateful task. It spreads them by
+    /// `rack.aware.assignment.tags` first, and then prefers the instances with the fewest tasks per thread.
     public static void defaultStandbyTaskAssignment(
             ApplicationState applicationState, Map<ProcessId, KafkaStreamsAssignment> kafkaStreamsAssignments) {
         AssignmentConfigs configs = applicationState.assignmentConfigs();

@@ -6,14 +6,14 @@ import moldau.client.common.Configurable;
 import moldau.client.consumer.ConsumerPartitionAssignor.GroupAssignment;
 import moldau.client.consumer.ConsumerPartitionAssignor.GroupSubscription;
 
-/// Decides which instance runs which task, and which keep copies. It is called on the thread that leads the group.
-/// Which thread of an instance gets a task is not its matter.
+/// Assigns active and standby tasks to instances. It is called on the thread that leads the group. The library chooses
+/// the thread within each instance.
 public interface TaskAssignor extends Configurable {
-    /// What is wrong with an assignment.
+    /// The ways in which an assignment can be invalid.
     enum AssignmentError {
         NONE,
         ACTIVE_TASK_ASSIGNED_MULTIPLE_TIMES,
-        /// A task without state is to stand by.
+        /// A stateless task is assigned as a standby.
         INVALID_STANDBY_TASK,
         /// An instance has no assignment, not even an empty one.
         MISSING_PROCESS_ID,
@@ -34,10 +34,12 @@ public interface TaskAssignor extends Configurable {
         }
     }
 
-    /// @throws moldau.streams.errors.TaskAssignmentException to leave tasks where they are, and be asked again
+    /// Computes the assignment.
+    ///
+    /// @throws moldau.streams.errors.TaskAssignmentException to keep the current assignment and try again later
     TaskAssignment assign(ApplicationState applicationState);
 
-    /// Hears what the threads are told. After an error they are told to end.
+    /// Receives the final assignment of each thread. If the assignment is invalid, the threads shut down.
     default void onAssignmentComputed(
             GroupAssignment assignment, GroupSubscription subscription, AssignmentError error) {}
 

@@ -7,7 +7,7 @@ import moldau.streams.processor.TaskId;
 public interface TaskInfo {
     TaskId id();
 
-    /// Whether it has stores that a changelog restores.
+    /// Returns whether the task has stores with a changelog.
     boolean isStateful();
 
     Set<String> stateStoreNames();

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.Set;
 import moldau.client.TopicPartition;
 
-/// A partition that a task reads, or keeps a store in.
+/// An input or changelog partition of a task.
 public interface TaskTopicPartition {
     TopicPartition topicPartition();
 
@@ -12,6 +12,6 @@ public interface TaskTopicPartition {
 
     boolean isChangelog();
 
-    /// The racks of its replicas; empty if they are not known.
+    /// Returns the racks of the partition's replicas, if they are known.
     Optional<Set<String>> rackIds();
 }

@@ -1,3 +1,2 @@
-/// For programs that decide themselves which instance runs which task: a [TaskAssignor], named in
-/// `task.assignor.class`.
+/// The API for custom task assignment. Implement [TaskAssignor], and name it in `task.assignor.class`.
 package moldau.streams.processor.assignment;

@@ -10,7 +10,7 @@ import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.Producer;
 import moldau.streams.KafkaClientSupplier;
 
-/// Makes clients with nothing around them.
+/// Creates plain clients, without wrappers.
 public class DefaultKafkaClientSupplier implements KafkaClientSupplier {
     @Override
     public Admin getAdmin(Map<String, Object> config) {

@@ -1,2 +1,2 @@
-/// What programs and frameworks use although Kafka calls it internal.
+/// Classes that programs and frameworks use, although Kafka declares them internal.
 package moldau.streams.processor.internals;

@@ -3,8 +3,8 @@ package moldau.streams.state.internals;
 import java.util.List;
 import moldau.streams.state.QueryableStoreType;
 
-/// Finds the stores of a name that are here now: one for each partition.
+/// Finds the partitions of a store that are on this instance.
 public interface StateStoreProvider {
-    /// @return empty if none of them is here
+    /// Returns one store for each partition on this instance. The list may be empty.
     <T> List<T> stores(String storeName, QueryableStoreType<T> queryableStoreType);
 }

@@ -1,2 +1,2 @@
-/// The one word that kinds of queryable stores need from inside the library.
+/// The one internal interface that types of queryable stores need.
 package moldau.streams.state.internals;

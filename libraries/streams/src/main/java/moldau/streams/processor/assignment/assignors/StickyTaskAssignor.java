@@ -18,8 +18,8 @@ import moldau.streams.processor.assignment.ProcessId;
 import moldau.streams.processor.assignment.TaskAssignmentUtils;
 import moldau.streams.processor.assignment.TaskAssignor;
 
-/// Evens the tasks out at once and moves as few as it can. Unlike the usual assignment, it does not wait for state to
-/// warm up: a task that moves is restored before it runs again.
+/// Balances tasks at once, and moves as few as possible. Unlike the default assignor, it does not warm up state, so a
+/// task that moves is restored before it runs again.
 public class StickyTaskAssignor implements TaskAssignor {
     public static final int DEFAULT_STICKY_TRAFFIC_COST = 1;
     public static final int DEFAULT_STICKY_NON_OVERLAP_COST = 10;
@@ -30,7 +30,9 @@ public class StickyTaskAssignor implements TaskAssignor {
         this(false);
     }
 
-    /// @param mustPreserveActiveTaskAssignment whether running tasks stay even where they are too many
+    /// Creates the assignor.
+    ///
+    /// @param mustPreserveActiveTaskAssignment true to leave active tasks where they are, even if that is unbalanced
     public StickyTaskAssignor(boolean mustPreserveActiveTaskAssignment) {
         this.mustPreserveActiveTaskAssignment = mustPreserveActiveTaskAssignment;
     }
