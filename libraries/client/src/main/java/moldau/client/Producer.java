@@ -164,6 +164,11 @@ public final class Producer implements AutoCloseable {
         return engine.waitingFor();
     }
 
+    /// Whether an error on the producer's own thread has made it unusable for good. Close it then, and open another.
+    public boolean hasFailed() {
+        return engine.links().failure().hasHappened();
+    }
+
     /// Waits until everything that was queued has been sent or has failed.
     public void flush() {
         if (engine.isInCallback()) throw new IllegalStateException("flush() in a callback would wait for itself");

@@ -6,7 +6,7 @@ import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.http.CallerClients;
-import moldau.http.Sessions;
+import moldau.http.Logins;
 
 /// `moldau.http.password`: protects the console of a node that has no users, such as one in a container whose port is
 /// published. Whoever knows the password acts as a client without authentication.
@@ -29,7 +29,7 @@ final class ConsolePassword {
                 .remedy("remove the setting", KEY + "=");
     }
 
-    static Sessions.Entry entry(Node node) {
+    static Logins.Users entry(Node node) {
         Secret expected = node.settings().settings().get(BrokerSettings.MOLDAU_HTTP_PASSWORD);
         var clients = new NodeClients(node.settings());
         return (user, password, from) -> expected.matches(new Secret(password)) && user.equals(USER)

@@ -5,8 +5,6 @@ import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import javax.net.ssl.SSLEngine;
 import moldau.base.settings.Settings;
 import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
@@ -18,12 +16,13 @@ import moldau.console.api.Apis;
 import moldau.console.api.Pulse;
 import moldau.console.api.RecoveryApi;
 import moldau.console.api.RegistryRoutes;
-import moldau.http.AnonymousCallers;
 import moldau.http.CallerClients;
+import moldau.http.CallerRoutes;
 import moldau.http.Callers;
 import moldau.http.HttpListener;
+import moldau.http.Logins;
 import moldau.http.Routes;
-import moldau.http.Sessions;
+import moldau.http.ServiceContext;
 import moldau.server.client.NodeConnection;
 import moldau.server.watch.NodeWatch;
 import org.slf4j.Logger;
@@ -144,13 +143,15 @@ final class HttpEndpoints implements AutoCloseable {
     }
 
     /// Begins to answer, if the settings want it. The node may still be starting.
-    static HttpEndpoints start(Node node, NodeConnection own, NodeWatch watch, NodeRegistry registry, Callers callers) {
+    static HttpEndpoints start(Node node, NodeConnection own, NodeWatch watch, NodeRegistry registry,
+            ServiceContext services, Callers callers) {
         Settings settings = node.settings().settings();
         var clients = new NodeClients(node.settings());
         var parts = new ArrayList<AutoCloseable>();
         boolean isBroker = node.settings().isBroker();
         var monitoring = new MonitoringRoutes(node, watch,
-                isBroker ? new GroupLagMetrics(own, node.settings().nodeId(), node.containment()) : null);
+                isBroker ? new GroupLagMetrics(own, node.settings().nodeId(), node.containment()) : null,
+                services.memory());
         parts.addFirst(new JmxMetrics(monitoring::readings, node.containment()));
         String pages = null;
         String wanted = settings.get(BrokerSettings.MOLDAU_HTTP_LISTENERS);
@@ -159,7 +160,9 @@ final class HttpEndpoints implements AutoCloseable {
             boolean mayMove = wanted.equals(BrokerSettings.MOLDAU_HTTP_LISTENERS.preset());
             try {
                 if (isBroker && (clients.guarded() != null || clients.open() != null)) {
-                    Console console = console(node, registry, callers, address, mayMove, monitoring, watch, parts);
+                    var place = new HttpListener.Place(address.getHost(), port(address), mayMove,
+                            isEncrypted(address) ? clients.certificate() : null, services);
+                    Console console = console(node, registry, callers, place, monitoring, watch, parts);
                     parts.addFirst(console);
                     pages = console.address();
                     LOG.info("The console is at {}", pages);
@@ -167,7 +170,7 @@ final class HttpEndpoints implements AutoCloseable {
                     if (isBroker) LOG.warn("The web console is disabled: it needs a listener with password"
                             + " authentication or without authentication");
                     boolean isPrivate = isHere(address) || !ConsolePassword.isSet(node.settings());
-                    parts.addFirst(listen(address, mayMove,
+                    parts.addFirst(listen(address, mayMove, services,
                             isPrivate ? monitoring.answerOn(new Routes()) : monitoring.answerStatusOnly(new Routes())));
                 }
             } catch (IOException e) {
@@ -177,41 +180,36 @@ final class HttpEndpoints implements AutoCloseable {
         String others = settings.get(BrokerSettings.MOLDAU_METRICS_LISTENERS);
         if (!others.isEmpty()) {
             try {
-                parts.addFirst(listen(address(METRICS, others, false), false, monitoring.answerAll()));
+                parts.addFirst(listen(address(METRICS, others, false), false, services, monitoring.answerAll()));
             } catch (IOException e) {
                 LOG.error("The listener for metrics and health checks could not start: {}", e.getMessage());
             }
         }
         String forSchemas = settings.get(BrokerSettings.MOLDAU_REGISTRY_LISTENERS);
         if (isBroker && !forSchemas.isEmpty()) {
-            listenForSchemas(node, address(REGISTRY, forSchemas, true), callers, registry, parts);
+            listenForSchemas(node, address(REGISTRY, forSchemas, true), callers, registry, services, parts);
         }
-        if (hasRestProxy(node.settings())) new RestProxyEndpoint(node.settings()).start(node, callers, registry, parts);
+        if (hasRestProxy(node.settings())) {
+            new RestProxyEndpoint(node.settings()).start(node, callers, registry, services, parts);
+        }
         return new HttpEndpoints(pages, parts);
     }
 
-    private static AnonymousCallers anonymous(Node node, Callers callers) {
+    /// For callers with a password, or for those without.
+    private static Logins.Access access(Node node, Callers callers, boolean needsPassword) {
         var clients = new NodeClients(node.settings());
-        return new AnonymousCallers(callers,
-                address -> new CallerClients(() -> clients.ofAnybody(node, address), null));
+        Logins.Users users = (user, password, from) -> clients.ofUser(node, user, password, from);
+        if (needsPassword) return new Logins.Access(callers, users, null);
+        return new Logins.Access(callers, null, from -> new CallerClients(() -> clients.ofAnybody(node, from), null));
     }
 
     private static void listenForSchemas(Node node, URI address, Callers callers, NodeRegistry registry,
-            List<AutoCloseable> parts) {
-        var clients = new NodeClients(node.settings());
-        RegistryRoutes.Door door;
-        if (isEncrypted(address)) {
-            var sessions = new Sessions((user, password, from) -> clients.ofUser(node, user, password, from),
-                    callers, _ -> new Routes());
-            parts.add(sessions);
-            door = call -> registry.as(sessions.caller(call));
-        } else {
-            AnonymousCallers anybody = anonymous(node, callers);
-            parts.add(anybody);
-            door = call -> anybody.registry(call, registry::as);
-        }
+            ServiceContext services, List<AutoCloseable> parts) {
+        var each = new CallerRoutes(access(node, callers, isEncrypted(address)), services, _ -> new Routes());
+        parts.add(each);
+        RegistryRoutes.Door door = call -> registry.as(each.clients(call));
         var place = new HttpListener.Place(address.getHost(), address.getPort() < 0 ? REGISTRY_PORT : address.getPort(),
-                false, isEncrypted(address) ? clients.certificate() : null);
+                false, isEncrypted(address) ? new NodeClients(node.settings()).certificate() : null, services);
         try {
             HttpListener listener = HttpListener.start(place, new RegistryRoutes(door).answerAlone());
             parts.addFirst(listener);
@@ -221,7 +219,7 @@ final class HttpEndpoints implements AutoCloseable {
         }
     }
 
-    private static Console console(Node node, NodeRegistry registry, Callers callers, URI address, boolean mayMove,
+    private static Console console(Node node, NodeRegistry registry, Callers callers, HttpListener.Place place,
             MonitoringRoutes monitoring, NodeWatch watch, List<AutoCloseable> parts) throws IOException {
         var clients = new NodeClients(node.settings());
         var pulse = new Pulse(node.vitals()::readings, node.settings().nodeId());
@@ -230,26 +228,20 @@ final class HttpEndpoints implements AutoCloseable {
                 watch::backupStatus);
         // Whoever is on this machine and let in by a listener without a log-in needs none here.
         boolean hasPassword = ConsolePassword.isSet(node.settings());
-        boolean asks = clients.open() == null || !isHere(address) || hasPassword;
-        Supplier<SSLEngine> tls = isEncrypted(address) ? clients.certificate() : null;
-        var place = new HttpListener.Place(address.getHost(), port(address), mayMove, tls);
-        if (asks) {
-            var sessions = new Sessions(hasPassword ? ConsolePassword.entry(node)
-                    : (user, password, from) -> clients.ofUser(node, user, password, from), callers, apis);
-            Routes routes = new RegistryRoutes(call -> registry.as(sessions.caller(call))).answerOn(new Routes());
-            if (isHere(address)) monitoring.answerOn(routes);
-            else monitoring.answerStatusOnly(routes);
-            return Console.start(place, sessions.answerOn(routes), sessions);
-        }
-        AnonymousCallers anybody = anonymous(node, callers);
-        parts.add(anybody);
-        Routes routes = new RegistryRoutes(call -> anybody.registry(call, registry::as))
-                .answerOn(anybody.answerOn(new Routes(), apis));
-        return Console.start(place, monitoring.answerOn(routes), null);
+        boolean asks = clients.open() == null || !isHere(place.host()) || hasPassword;
+        var each = new CallerRoutes(hasPassword ? new Logins.Access(callers, ConsolePassword.entry(node), null)
+                : access(node, callers, asks), place.context(), apis);
+        parts.add(each);
+        Routes routes = new RegistryRoutes(call -> registry.as(each.clients(call))).answerOn(new Routes());
+        if (isHere(place.host())) monitoring.answerOn(routes);
+        else monitoring.answerStatusOnly(routes);
+        return Console.start(place, each.answerOn(routes), each);
     }
 
-    private static HttpListener listen(URI address, boolean mayMove, Routes routes) throws IOException {
-        HttpListener listener = HttpListener.start(address.getHost(), port(address), mayMove, routes);
+    private static HttpListener listen(URI address, boolean mayMove, ServiceContext services, Routes routes)
+            throws IOException {
+        HttpListener listener = HttpListener.start(
+                new HttpListener.Place(address.getHost(), port(address), mayMove, null, services), routes);
         LOG.info("Metrics and health are at {}", listener.address());
         return listener;
     }

@@ -9,9 +9,11 @@ import moldau.base.metrics.Recent;
 import moldau.broker.Node;
 import moldau.broker.NodeProbes;
 import moldau.broker.Vitals;
+import moldau.broker.metrics.MemoryFigures;
 import moldau.http.Answerer;
 import moldau.http.Call;
 import moldau.http.Routes;
+import moldau.http.ServiceMemory;
 import moldau.server.watch.NodeWatch;
 
 /// What those ask who watch over a node:
@@ -30,11 +32,13 @@ final class MonitoringRoutes {
     private final int nodeId;
     private final NodeWatch watch;
     private final GroupLagMetrics groups;
+    private final ServiceMemory services;
     private final ProcessMetrics process = new ProcessMetrics();
     private final Recent recent = new Recent();
 
     /// @param groups null without the role broker
-    MonitoringRoutes(Node node, NodeWatch watch, GroupLagMetrics groups) {
+    MonitoringRoutes(Node node, NodeWatch watch, GroupLagMetrics groups, ServiceMemory services) {
+        this.services = services;
         this.vitals = node.vitals();
         this.probes = node.probes();
         this.stop = new StopRoute(node);
@@ -83,6 +87,7 @@ final class MonitoringRoutes {
     Readings readings() {
         Readings readings = vitals.readings();
         process.tell(readings);
+        MemoryFigures.tellServices(readings, services.usedBytes());
         return readings;
     }
 

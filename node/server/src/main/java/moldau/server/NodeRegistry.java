@@ -13,6 +13,7 @@ import moldau.registry.rest.LocalRegistry;
 import moldau.registry.rest.Registry;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.rest.SchemaImport;
+import moldau.registry.rule.SchemaCache;
 import moldau.registry.store.SchemaStore;
 import moldau.server.client.NodeConnection;
 import moldau.server.client.NodeConnection.Job;
@@ -22,11 +23,13 @@ import moldau.server.client.NodeConnection.Job;
 final class NodeRegistry implements SchemaIds.Source {
     private final Node node;
     private final NodeConnection cluster;
+    private final SchemaCache schemas;
     /// Null until somebody asks.
     private volatile SchemaStore store;
     private LocalRegistry registry;
 
-    NodeRegistry(Node node, NodeConnection cluster) {
+    NodeRegistry(Node node, NodeConnection cluster, SchemaCache schemas) {
+        this.schemas = schemas;
         this.node = node;
         this.cluster = cluster;
     }
@@ -38,13 +41,14 @@ final class NodeRegistry implements SchemaIds.Source {
 
     /// As somebody may use it who comes to the cluster so.
     synchronized Registry as(CallerClients caller) {
-        if (registry == null) registry = new LocalRegistry(store());
+        if (registry == null) registry = new LocalRegistry(store(), schemas);
         return registry.as(caller::admin);
     }
 
     /// Has the pages of this caller read records by the registry that the settings name, else by this one.
     CallerClients serve(CallerClients caller) {
-        return caller.withRegistry(() -> foreign(node.settings()).orElseGet(() -> as(caller)));
+        return caller.withSchemaCache(schemas)
+                .withRegistry(() -> foreign(node.settings()).orElseGet(() -> as(caller)));
     }
 
     /// @throws IllegalArgumentException if the setting is no address

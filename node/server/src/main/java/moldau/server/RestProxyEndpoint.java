@@ -13,7 +13,8 @@ import moldau.broker.config.NodeSettings;
 import moldau.http.CallerClients;
 import moldau.http.Callers;
 import moldau.http.HttpListener;
-import moldau.http.Sessions;
+import moldau.http.Logins;
+import moldau.http.ServiceContext;
 import moldau.proxy.BrowserOrigins;
 import moldau.proxy.ProxyDialect;
 import moldau.proxy.RestProxy;
@@ -70,9 +71,9 @@ final class RestProxyEndpoint {
     }
 
     /// @param parts gets the proxy, to be closed before the other parts
-    void start(Node node, Callers callers, NodeRegistry registry, List<AutoCloseable> parts) {
+    void start(Node node, Callers callers, NodeRegistry registry, ServiceContext services, List<AutoCloseable> parts) {
         try {
-            RestProxy proxy = listen(node, callers, registry);
+            RestProxy proxy = listen(node, callers, registry, services);
             parts.addFirst(proxy);
             LOG.info("The REST proxy is at {}", proxy.address());
         } catch (IOException e) {
@@ -80,15 +81,16 @@ final class RestProxyEndpoint {
         }
     }
 
-    private RestProxy listen(Node node, Callers callers, NodeRegistry registry) throws IOException {
-        Sessions.Entry users = (user, password, from) -> clients.ofUser(node, user, password, from).stream()
+    private RestProxy listen(Node node, Callers callers, NodeRegistry registry, ServiceContext services)
+            throws IOException {
+        Logins.Users users = (user, password, from) -> clients.ofUser(node, user, password, from).stream()
                 .map(registry::serve).toList();
         Function<String, CallerClients> anybody = from -> registry.serve(
                 new CallerClients(() -> clients.ofAnybody(node, from), null));
         Settings all = settings.settings();
         var place = new HttpListener.Place(address.getHost(), port(), false,
-                HttpEndpoints.isEncrypted(address) ? clients.certificate() : null);
-        var access = new RestProxy.Access(callers, acceptsPasswords ? users : null, acceptsAnybody ? anybody : null);
+                HttpEndpoints.isEncrypted(address) ? clients.certificate() : null, services);
+        var access = new Logins.Access(callers, acceptsPasswords ? users : null, acceptsAnybody ? anybody : null);
         return new RestProxy(place, access, new RestProxy.Setup(origins,
                 ProxyDialect.valueOf(all.get(BrokerSettings.MOLDAU_REST_DIALECT).toUpperCase(Locale.ROOT)),
                 () -> node.ready().isDone() ? node.clusterId() : null,

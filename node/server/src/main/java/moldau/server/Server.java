@@ -6,12 +6,15 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
+import moldau.base.Containment;
 import moldau.base.os.JvmMemory;
 import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
+import moldau.http.ServiceContext;
+import moldau.http.ServiceMemory;
 import moldau.server.backup.BackupSchedule;
 import moldau.server.client.NodeConnection;
 import moldau.server.watch.NodeWatch;
@@ -37,6 +40,7 @@ public final class Server implements AutoCloseable {
     private final Node node;
     private final PluginFolder folder;
     private final NodeConnection connection;
+    private final ServiceContext services;
     private final NodeRegistry registry;
     /// Null until they are opened.
     private HttpEndpoints endpoints;
@@ -50,7 +54,9 @@ public final class Server implements AutoCloseable {
         this.folder = folder;
         this.node = node;
         this.connection = new NodeConnection(() -> new NodeClients(node.settings()).ofOwnWork(node));
-        this.registry = new NodeRegistry(node, connection);
+        this.services = new ServiceContext(new ServiceMemory(world.memory().serviceBytes()),
+                (subject, bug) -> node.containment().report(Containment.Part.SERVICE, subject, bug));
+        this.registry = new NodeRegistry(node, connection, services.memory().schemas());
         node.knowSchemasBy(registry);
         node.importSchemasBy(registry::importFrom);
     }
@@ -136,7 +142,7 @@ public final class Server implements AutoCloseable {
         watch = new NodeWatch(node, connection);
         if (hasBackups(node.settings())) watch.backups(backups = new BackupSchedule(world, node, connection).start());
         watch.start();
-        endpoints = HttpEndpoints.start(node, connection, watch, registry,
+        endpoints = HttpEndpoints.start(node, connection, watch, registry, services,
                 new CallerAddresses(node, folder.plugins().authorizer() != null));
     }
 

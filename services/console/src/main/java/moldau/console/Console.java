@@ -1,9 +1,9 @@
 package moldau.console;
 
 import java.io.IOException;
+import moldau.http.CallerRoutes;
 import moldau.http.HttpListener;
 import moldau.http.Routes;
-import moldau.http.Sessions;
 import moldau.http.Site;
 
 /// The console of a node: pages for people, and over the same port what programs ask for.
@@ -12,11 +12,9 @@ public final class Console implements AutoCloseable {
     public static final int PORT = 9080;
 
     private final HttpListener listener;
-    private final Sessions sessions;
 
-    private Console(HttpListener listener, Sessions sessions) {
+    private Console(HttpListener listener) {
         this.listener = listener;
-        this.sessions = sessions;
     }
 
     /// @param mayMove whether one of the next ports will do if this one is taken
@@ -27,12 +25,12 @@ public final class Console implements AutoCloseable {
         return start(new HttpListener.Place(host, port, mayMove, null), routes, null);
     }
 
-    /// @param sessions of those who logged in; null where nobody has to. Closed with the console
+    /// @param callers null where all share one set of clients
     /// @throws IOException if it cannot listen there
-    public static Console start(HttpListener.Place place, Routes routes, Sessions sessions) throws IOException {
+    public static Console start(HttpListener.Place place, Routes routes, CallerRoutes callers) throws IOException {
         var site = new Site(Console.class, "web");
-        routes.get("/*", sessions == null ? site : sessions.guard(site));
-        return new Console(HttpListener.start(place, routes), sessions);
+        routes.get("/*", callers == null ? site : callers.guard(site));
+        return new Console(HttpListener.start(place, routes));
     }
 
     /// As people type it into a browser.
@@ -43,6 +41,5 @@ public final class Console implements AutoCloseable {
     @Override
     public void close() {
         listener.close();
-        if (sessions != null) sessions.close();
     }
 }

@@ -1,13 +1,18 @@
 package moldau.http;
 
+import java.io.ByteArrayOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import moldau.registry.json.PlainJson;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
@@ -16,6 +21,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Fields;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.json.JsonFactory;
 
 /// One request and its answer, which is given once.
@@ -28,14 +34,29 @@ public final class Call {
 
     /// Larger requests are refused.
     public static final int BODY_BYTES_MAX = 1 << 20;
+    /// A body is held in a buffer that doubles, as an array and as text.
+    private static final int BODY_COPIES = 4;
+    /// The JDK copies all that it is given to write into native memory, however little the socket takes.
+    private static final int PIECE_BYTES = 16 << 10;
     private static final JsonFactory JSON = new JsonFactory();
 
     private final Request request;
     private final Response response;
     private final Map<String, String> parts;
+    private final ServiceContext context;
+    private final ServiceMemory.Charge charge;
+    private final List<Runnable> endings;
     private Fields query;
 
-    Call(Request request, Response response, Map<String, String> parts) {
+    Call(Request request, Response response, ServiceContext context) {
+        this(request, response, Map.of(), context, context.memory().open(ServiceMemory.Use.WORK), new ArrayList<>());
+    }
+
+    private Call(Request request, Response response, Map<String, String> parts, ServiceContext context,
+            ServiceMemory.Charge charge, List<Runnable> endings) {
+        this.context = context;
+        this.charge = charge;
+        this.endings = endings;
         this.request = request;
         this.response = response;
         this.parts = parts;
@@ -48,7 +69,38 @@ public final class Call {
 
     /// The same request, with what its route has in braces.
     Call with(Map<String, String> parts) {
-        return new Call(request, response, parts);
+        return new Call(request, response, parts, context, charge, endings);
+    }
+
+    public ServiceMemory memory() {
+        return context.memory();
+    }
+
+    /// What the request holds. It is given back when the request ends.
+    public ServiceMemory.Charge charge() {
+        return charge;
+    }
+
+    /// Has something done when the request ends, however it ends.
+    public void onEnd(Runnable ending) {
+        endings.add(ending);
+    }
+
+    void end() {
+        try (charge) {
+            endings.reversed().forEach(Runnable::run);
+        }
+    }
+
+    /// Reports a failure that is neither the caller's nor the cluster's.
+    public void reportBug(Throwable bug) {
+        context.bugs().accept("HTTP " + method() + " " + path(), bug);
+    }
+
+    /// Whether a failure only means that the caller has gone, or has stopped reading or sending.
+    public static boolean isOfConnection(Throwable failure) {
+        return failure instanceof IOException || failure instanceof JacksonIOException
+                || failure instanceof UncheckedIOException;
     }
 
     public String method() {
@@ -158,14 +210,20 @@ public final class Call {
         return Content.Source.asInputStream(request);
     }
 
-    /// All that was sent, up to a limit.
+    /// All that was sent, up to a limit. It is charged as it arrives, and then for being parsed as JSON.
     public byte[] body() throws IOException {
         if (request.getLength() > BODY_BYTES_MAX) throw tooLarge();
-        try (var in = Content.Source.asInputStream(request)) {
-            byte[] read = in.readNBytes(BODY_BYTES_MAX + 1);
-            if (read.length > BODY_BYTES_MAX) throw tooLarge();
-            return read;
+        var body = new ByteArrayOutputStream();
+        byte[] piece = new byte[length() < 0 ? PIECE_BYTES : Math.clamp(length(), 1, PIECE_BYTES)];
+        InputStream in = input();
+        for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
+            if (body.size() + count > BODY_BYTES_MAX) throw tooLarge();
+            charge.add((long) count * BODY_COPIES);
+            body.write(piece, 0, count);
         }
+        byte[] whole = body.toByteArray();
+        charge.add(PlainJson.treeBytes(whole));
+        return whole;
     }
 
     /// Reads what nobody wanted, up to the same limit: with some of it left the connection would end, and with it
@@ -189,12 +247,13 @@ public final class Call {
         json(200, type, body);
     }
 
+    /// If the body fails, nothing is closed, because closing would complete the JSON and the response.
     public void json(int status, String type, Body body) throws IOException {
         head(status, type).put(HttpHeader.CACHE_CONTROL, "no-store");
-        try (OutputStream out = Response.asBufferedOutputStream(request, response);
-                JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
-            body.write(json);
-        }
+        OutputStream out = Response.asBufferedOutputStream(request, response);
+        JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out);
+        body.write(json);
+        json.close();
     }
 
     /// Writes the bytes of a file.
@@ -221,7 +280,14 @@ public final class Call {
     /// Begins a response without a length. Each write is sent at once, and blocks while the client does not read.
     public OutputStream stream(String type) {
         head(200, type).put(HttpHeader.CACHE_CONTROL, "no-store");
-        return Content.Sink.asOutputStream(response);
+        return new FilterOutputStream(Content.Sink.asOutputStream(response)) {
+            @Override
+            public void write(byte[] bytes, int from, int count) throws IOException {
+                for (int at = 0; at < count; at += PIECE_BYTES) {
+                    out.write(bytes, from + at, Math.min(PIECE_BYTES, count - at));
+                }
+            }
+        };
     }
 
     public void noContent() throws IOException {
@@ -242,7 +308,11 @@ public final class Call {
     /// @param type with its character set
     public void send(int status, String type, byte[] bytes) throws IOException {
         head(status, type).put(HttpHeader.CONTENT_LENGTH, bytes.length);
-        Content.Sink.write(response, true, ByteBuffer.wrap(bytes));
+        int at = 0;
+        for (; bytes.length - at > PIECE_BYTES; at += PIECE_BYTES) {
+            Content.Sink.write(response, false, ByteBuffer.wrap(bytes, at, PIECE_BYTES));
+        }
+        Content.Sink.write(response, true, ByteBuffer.wrap(bytes, at, bytes.length - at));
     }
 
     public void text(int status, String text) throws IOException {
@@ -251,7 +321,8 @@ public final class Call {
 
     /// Says no in words, as an object with `error`.
     void refuse(int status, String message) throws IOException {
-        if (response.isCommitted()) return;
+        response.getHeaders().remove("Content-Disposition");
+        if (status == 503) with("Retry-After", "1");
         head(status, "application/json").put(HttpHeader.CACHE_CONTROL, "no-store");
         try (OutputStream out = Response.asBufferedOutputStream(request, response);
                 JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
@@ -269,8 +340,7 @@ public final class Call {
 
     /// Begins a stream of news; the page asks again by itself if it breaks.
     public Events events() {
-        head(200, "text/event-stream").put(HttpHeader.CACHE_CONTROL, "no-store");
-        return new Events(response);
+        return new Events(stream("text/event-stream"));
     }
 
     private org.eclipse.jetty.http.HttpFields.Mutable head(int status, String type) {

@@ -2,22 +2,21 @@ package moldau.http;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Producer;
 import moldau.client.Refused;
-import moldau.client.Shape;
 import moldau.client.Unreachable;
+import moldau.client.engine.consumer.RecordTimes;
 import moldau.client.net.Links;
 import moldau.registry.rest.LocalRegistry;
 import moldau.registry.rest.Registry;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rule.RegistryError;
+import moldau.registry.rule.SchemaCache;
 import moldau.registry.store.SchemaStore;
-import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
@@ -30,13 +29,11 @@ public final class CallerClients implements AutoCloseable {
     private static final String BROKERS = "bootstrap.servers";
     /// A node that stops does not wait longer for what is still being sent.
     private static final Duration CLOSING = Duration.ofSeconds(2);
-    /// Records may be a megabyte each, and many times that when they are unpacked.
-    private static final Map<String, String> CONSUMER = Map.of(
-            "fetch.max.bytes", "2097152", "max.partition.fetch.bytes", "524288", "max.poll.records", "8");
 
     private final Supplier<Map<String, String>> connection;
     private final String user;
     private Supplier<Registry> registry = () -> new LocalRegistry(new SchemaStore(this::admin));
+    private SchemaCache schemaCache = new SchemaCache();
     private RegistryClient schemas;
     private Admin admin;
     private Admin quickAdmin;
@@ -104,14 +101,20 @@ public final class CallerClients implements AutoCloseable {
         return this;
     }
 
+    /// Has schemas parsed into a cache that all callers share.
+    public synchronized CallerClients withSchemaCache(SchemaCache shared) {
+        schemaCache = shared;
+        return this;
+    }
+
     public synchronized RegistryClient schemas() {
-        if (schemas == null) schemas = new RegistryClient(registry.get());
+        if (schemas == null) schemas = new RegistryClient(registry.get(), schemaCache);
         return schemas;
     }
 
     public synchronized Admin admin() {
         if (isClosed) throw new Refusal(503, "the node is shutting down");
-        if (admin == null) admin = Admin.open(settings(Map.of("request.timeout.ms", "10000")));
+        if (isDue(admin)) admin = Admin.open(settings(Map.of("request.timeout.ms", "10000")));
         return admin;
     }
 
@@ -119,35 +122,46 @@ public final class CallerClients implements AutoCloseable {
     /// connections of [#admin] they would wait behind a request for a controller or a leader that is gone.
     public synchronized Admin quickAdmin() {
         if (isClosed) throw new Refusal(503, "the node is shutting down");
-        if (quickAdmin == null) {
+        if (isDue(quickAdmin)) {
             quickAdmin = Admin.open(settings(Map.of("request.timeout.ms", "10000", "default.api.timeout.ms", "10000")));
         }
         return quickAdmin;
     }
 
+    /// Whether a client has to be opened. One whose event loop has failed is closed, to be replaced.
+    private static boolean isDue(Admin client) {
+        if (client == null) return true;
+        if (!client.links().failure().hasHappened()) return false;
+        client.close();
+        return true;
+    }
+
     /// It gives a record up after ten seconds, so that none is written minutes after a page has said that it failed.
     public synchronized Producer producer() {
         if (isClosed) throw new Refusal(503, "the node is shutting down");
-        if (producer == null) {
+        if (producer == null || producer.hasFailed()) {
+            if (producer != null) producer.close(Duration.ZERO);
             producer = Producer.open(settings(Map.of("max.block.ms", "10000", "delivery.timeout.ms", "10000")));
         }
         return producer;
     }
 
-    /// For the one who asked; it is closed with the answer.
-    public Consumer consumer() {
-        return consumer(Map.of());
+    /// A consumer without a group, which the caller closes.
+    ///
+    /// @throws Refusal if there is no memory for it
+    public RecordReader reader(ServiceMemory memory, Map<String, String> changes) {
+        return new RecordReader(memory, consumerSettings(changes));
     }
 
-    public Consumer consumer(Map<String, String> changes) {
-        return consumer(changes, Shape.RECEIVED);
+    /// A consumer that only tells when records were written, which the caller closes.
+    public Consumer recordTimes() {
+        return RecordTimes.open(consumerSettings(Map.of("max.partition.fetch.bytes", "16384")));
     }
 
-    public Consumer consumer(Map<String, String> changes, Shape<?> shape) {
-        var more = new HashMap<>(CONSUMER);
-        more.putAll(changes);
+    private Map<String, String> consumerSettings(Map<String, String> changes) {
+        var more = new HashMap<>(changes);
         more.put("auto.offset.reset", "earliest");
-        return Consumer.open(null, settings(more), shape, List.of());
+        return settings(more);
     }
 
     private Map<String, String> settings(Map<String, String> more) {
@@ -162,13 +176,8 @@ public final class CallerClients implements AutoCloseable {
         return call -> {
             try {
                 answerer.answer(call);
-            } catch (Refused e) {
-                throw new Refusal(status(e), e.words());
-            } catch (Unreachable e) {
-                throw new Refusal(503, e.getMessage());
-            } catch (RegistryError e) {
-                // That another registry wants a password does not end the session here.
-                throw new Refusal(e.status() == 401 ? 403 : e.status() >= 500 ? 503 : e.status(), e.getMessage());
+            } catch (Refused | Unreachable | RegistryError e) {
+                throw Refusal.of(e);
             }
         };
     }
@@ -178,27 +187,9 @@ public final class CallerClients implements AutoCloseable {
         try {
             return part.get();
         } catch (Refused e) {
-            if (status(e) == 403) return Map.of("denied", e.words());
+            if (Refusal.of(e).status() == 403) return Map.of("denied", e.words());
             throw e;
         }
-    }
-
-    private static int status(Refused e) {
-        return switch (e.code()) {
-            // Whoever was let in before is not any more.
-            case Errors.SASL_AUTHENTICATION_FAILED -> e.isByTls() ? 503 : 401;
-            case Errors.TOPIC_AUTHORIZATION_FAILED, Errors.GROUP_AUTHORIZATION_FAILED,
-                Errors.CLUSTER_AUTHORIZATION_FAILED, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED -> 403;
-            default -> 409;
-        };
-    }
-
-    /// Connects anew with the next question, by the settings as they are then.
-    public synchronized void forget() {
-        if (admin != null) admin.close();
-        if (quickAdmin != null) quickAdmin.close();
-        admin = null;
-        quickAdmin = null;
     }
 
     @Override

@@ -1,18 +1,16 @@
 package moldau.http;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import org.eclipse.jetty.io.Content;
-import org.eclipse.jetty.server.Response;
 
 /// News to one page, as server-sent events. Used by one thread; sending blocks while the page does
 /// not read, and throws once it is gone.
 public final class Events {
-    private final Response response;
+    private final OutputStream out;
 
-    Events(Response response) {
-        this.response = response;
+    Events(OutputStream out) {
+        this.out = out;
     }
 
     /// @param kind what the page listens for
@@ -28,7 +26,6 @@ public final class Events {
     }
 
     private void write(String text) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-        Content.Sink.write(response, false, bytes);
+        out.write(text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -9,7 +9,6 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
@@ -38,6 +37,7 @@ public final class HttpListener implements AutoCloseable {
     /// How many ports behind a taken one are tried.
     private static final int PORTS_TRIED = 20;
     private static final int HEADER_BYTES_MAX = 8 << 10;
+    private static final int BUFFER_BYTES = 16 << 10;
     private static final int CALLS_AT_ONCE = 1_000;
     /// Nothing from elsewhere, nothing inline, and no frame of another site around it.
     private static final String CONTENT_POLICY = "default-src 'none'; script-src 'self'; "
@@ -59,7 +59,12 @@ public final class HttpListener implements AutoCloseable {
     /// @param port 0 for any
     /// @param mayMove whether one of the next ports will do if that one is taken
     /// @param tls gives the accepting end of each connection; null for plain text
-    public record Place(String host, int port, boolean mayMove, Supplier<SSLEngine> tls) {}
+    public record Place(String host, int port, boolean mayMove, Supplier<SSLEngine> tls, ServiceContext context) {
+        /// In a process without a node.
+        public Place(String host, int port, boolean mayMove, Supplier<SSLEngine> tls) {
+            this(host, port, mayMove, tls, ServiceContext.standalone());
+        }
+    }
 
     /// @param port where to listen; if it is taken, and it is `mayMove`, one of the next; 0 for any
     /// @throws IOException if none is free
@@ -80,7 +85,7 @@ public final class HttpListener implements AutoCloseable {
         // A name that leads here by TLS has a certificate that says so.
         Gate gate = new Gate(place.tls == null ? names(place.host) : null, token);
         for (int tried = 0; ; tried++) {
-            Server server = server(place, place.port + tried, new Dispatcher(routes, gate));
+            Server server = server(place, place.port + tried, new Dispatcher(routes, gate, place.context));
             if (connectionsMax > 0) server.addBean(new NetworkConnectionLimit(connectionsMax, server));
             try {
                 server.start();
@@ -111,6 +116,10 @@ public final class HttpListener implements AutoCloseable {
         var configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
         configuration.setRequestHeaderSize(HEADER_BYTES_MAX);
+        // Direct memory is the broker's, and a buffer stays taken for as long as a caller does not read.
+        configuration.setUseOutputDirectByteBuffers(false);
+        configuration.setUseInputDirectByteBuffers(false);
+        configuration.setOutputBufferSize(BUFFER_BYTES);
         // Names of topics may hold what is ambiguous in a path, encoded; each part is decoded once.
         configuration.setUriCompliance(UriCompliance.from(
                 Set.of(UriCompliance.Violation.AMBIGUOUS_PATH_SEPARATOR,
@@ -184,8 +193,10 @@ public final class HttpListener implements AutoCloseable {
     private static final class Dispatcher extends Handler.Abstract {
         private final Routes routes;
         private final Gate gate;
+        private final ServiceContext context;
 
-        Dispatcher(Routes routes, Gate gate) {
+        Dispatcher(Routes routes, Gate gate, ServiceContext context) {
+            this.context = context;
             this.routes = routes;
             this.gate = gate;
         }
@@ -196,9 +207,13 @@ public final class HttpListener implements AutoCloseable {
                     .put("Content-Security-Policy", CONTENT_POLICY)
                     .put("X-Content-Type-Options", "nosniff")
                     .put("Referrer-Policy", "no-referrer");
-            Call call = new Call(request, response, Map.of());
+            Call call = new Call(request, response, context);
             try {
-                answer(request, call);
+                try {
+                    answer(request, call);
+                } finally {
+                    call.end();
+                }
                 callback.succeeded();
             } catch (Throwable e) {
                 refuse(call, e, callback);
@@ -215,20 +230,21 @@ public final class HttpListener implements AutoCloseable {
         }
 
         private static void refuse(Call call, Throwable why, Callback callback) {
+            boolean isGone = Call.isOfConnection(why);
+            Refusal refusal = Refusal.of(why);
+            if (refusal == null && !isGone) {
+                call.reportBug(why);
+                refusal = new Refusal(500, "the request failed; see the node's log");
+            }
             try {
-                if (why instanceof Refusal) call.drain();
-                switch (why) {
-                    case Refusal refusal -> call.refuse(refusal.status(), refusal.getMessage());
-                    // The page was closed, or its computer is gone.
-                    case IOException _ -> { }
-                    case IllegalArgumentException e -> call.refuse(400, e.getMessage());
-                    default -> {
-                        LOG.warn("The console failed to handle {}", call.path(), why);
-                        call.refuse(500, "the console failed to handle the request: " + why.getMessage());
-                    }
+                if (isGone || call.isAnswered()) {
+                    call.abort(why);
+                } else {
+                    call.drain();
+                    call.refuse(refusal.status(), refusal.getMessage());
                 }
                 callback.succeeded();
-            } catch (IOException e) {
+            } catch (IOException | RuntimeException e) {
                 callback.failed(e);
             }
         }

@@ -2,6 +2,7 @@ package moldau.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.Test;
 class HttpListenerTest {
     private final HttpClient browser = HttpClient.newHttpClient();
     private final List<String> written = new ArrayList<>();
+    private final List<String> bugs = new CopyOnWriteArrayList<>();
     private HttpListener listener;
 
     @BeforeEach
@@ -28,12 +31,17 @@ class HttpListenerTest {
                     written.add(new String(call.body()));
                     call.text(200, "made");
                 })
+                .get("/bug", call -> call.json(json -> {
+                    json.writeStartArray().writeString("x".repeat((int) call.number("after", 0, 0, 1 << 20)));
+                    throw new AssertionError("planted");
+                }))
                 .get("/news", call -> {
                     Events events = call.events();
                     events.send("count", "1");
                     events.send("count", "2");
                 });
-        listener = HttpListener.start("127.0.0.1", 0, false, routes);
+        listener = HttpListener.start(new HttpListener.Place("127.0.0.1", 0, false, null,
+                new ServiceContext(new ServiceMemory(1 << 20), (subject, _) -> bugs.add(subject))), routes);
     }
 
     @AfterEach
@@ -53,6 +61,15 @@ class HttpListenerTest {
 
         assertEquals(404, answer.statusCode());
         assertTrue(answer.body().contains("/api/nothing was not found"), answer.body());
+    }
+
+    @Test
+    void aBugIsReportedAndEndsOnlyItsRequestWhichNeverLooksComplete() throws Exception {
+        assertEquals(500, get("/bug").statusCode());
+        assertThrows(IOException.class, () -> get("/bug?after=500000"));
+
+        assertEquals(List.of("HTTP GET /bug", "HTTP GET /bug"), bugs);
+        assertEquals("a", get("/api/topics/a").body());
     }
 
     @Test

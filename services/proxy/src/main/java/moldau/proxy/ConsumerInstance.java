@@ -2,9 +2,7 @@ package moldau.proxy;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import moldau.client.Consumer;
@@ -13,6 +11,10 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
+import moldau.http.RecordReader;
+import moldau.http.RecordReader.Read;
+import moldau.http.RecordTooLarge;
+import moldau.http.Refusal;
 import moldau.proxy.JsonSlice.Members;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +34,7 @@ final class ConsumerInstance {
     /// Whether the group assigns the partitions.
     boolean isSubscribed;
 
+    private final RecordReader reader;
     private final String group;
     private final EmbeddedFormat format;
     private final boolean commitsByItself;
@@ -61,16 +64,27 @@ final class ConsumerInstance {
                 "fetch.min.bytes", "" + Math.max(1, given.number("fetch.min.bytes", 1, Integer.MAX_VALUE))));
         slot = slots.take(call.caller().user());
         try {
-            consumer = Consumer.open(settings);
-        } catch (RuntimeException e) {
+            reader = new RecordReader(call.http().memory(), settings);
+        } catch (RuntimeException | Error e) {
             slot.close();
-            throw e instanceof IllegalArgumentException
-                    ? new ProxyError(ProxyError.INVALID_CONSUMER_SETTING, e.getMessage()) : e;
+            if (!(e instanceof IllegalArgumentException)) throw e;
+            throw new ProxyError(ProxyError.INVALID_CONSUMER_SETTING, e.getMessage());
         }
+        consumer = reader.consumer();
     }
 
     boolean isClosed() {
         return isClosed;
+    }
+
+    /// Whether its event loop has ended. Its owner has to create it again, and then reads from the last commit.
+    boolean hasFailed() {
+        return reader.hasFailed();
+    }
+
+    /// Gives back the memory of the records that were fetched ahead.
+    void rest() {
+        reader.rest();
     }
 
     /// Responds with the next records. If that fails, the consumer goes back to the first of them.
@@ -85,44 +99,38 @@ final class ConsumerInstance {
         commitDelivered();
         var firsts = new HashMap<TopicPartition, Long>();
         boolean isSent = false;
-        try {
-            List<byte[]> records = collect(call, firsts);
-            ProxyCall.send(call.http(), 200, format.mediaType(), RecordJson.array("", records, ""));
+        try (var page = new ResponsePage(call.http().memory())) {
+            collect(call, page, firsts);
+            page.send(call.http(), format.mediaType(), "", "");
             isSent = true;
-            hasUncommitted |= !records.isEmpty();
+            hasUncommitted |= !page.isEmpty();
         } finally {
             if (!isSent) firsts.forEach(this::goBack);
         }
     }
 
     /// @param firsts gets the first offset that is taken of each partition
-    private List<byte[]> collect(ProxyCall call, Map<TopicPartition, Long> firsts) {
+    private void collect(ProxyCall call, ResponsePage page, Map<TopicPartition, Long> firsts) {
         long wanted = call.http().number("max_bytes", -1, -1, Long.MAX_VALUE);
-        long bytesMax = wanted <= 0 ? ReaderSlots.PAGE_BYTES : Math.min(wanted, ReaderSlots.PAGE_BYTES);
-        var json = new RecordJson(call, format);
-        var records = new ArrayList<byte[]>();
-        long bytes = 0;
-        for (Duration wait = call.timeout(timeoutMs); bytes < bytesMax; wait = Duration.ZERO) {
-            List<Received> polled = consumer.poll(wait);
-            assert polled.size() <= 1 : polled.size();
-            if (polled.isEmpty()) break;
-            Received record = polled.getFirst();
+        long bytesMax = wanted <= 0 ? ResponsePage.BYTES_MAX : Math.min(wanted, ResponsePage.BYTES_MAX);
+        var json = new RecordJson(call, format, reader::need);
+        for (Duration wait = call.timeout(timeoutMs); page.bytes() < bytesMax; wait = Duration.ZERO) {
+            Read read = reader.next(wait);
+            if (read == null) return;
+            Received record = read.record();
             var partition = new TopicPartition(record.topic(), record.partition());
             firsts.putIfAbsent(partition, record.offset());
             byte[] written = null;
             try {
-                written = json.of(record, 0);
-            } catch (ProxyError e) {
-                if (records.isEmpty()) throw e;
+                written = json.of(read.whole(), 0);
+            } catch (ProxyError | Refusal | RecordTooLarge e) {
+                if (page.isEmpty()) throw e;
             }
-            if (written == null || !records.isEmpty() && bytes + written.length > bytesMax) {
+            if (written == null || !page.isEmpty() && page.bytes() + written.length > bytesMax || !page.add(written)) {
                 goBack(partition, record.offset());
-                break;
+                return;
             }
-            records.add(written);
-            bytes += written.length + 1;
         }
-        return records;
     }
 
     private void goBack(TopicPartition partition, long offset) {
@@ -147,7 +155,7 @@ final class ConsumerInstance {
     void close(boolean isAsked) {
         if (isClosed) return;
         isClosed = true;
-        try (slot) {
+        try (slot; reader) {
             try {
                 if (isAsked) commitDelivered();
             } finally {

@@ -27,6 +27,8 @@ import moldau.registry.json.PlainJson;
 final class ConsumerRoutes implements AutoCloseable {
     private static final String INSTANCE = "/consumers/{group}/instances/{name}";
     private static final long IDLE_NANOS = Duration.ofMinutes(5).toNanos();
+    /// An instance that is not asked for so long keeps no fetched records.
+    private static final long REST_NANOS = Duration.ofSeconds(1).toNanos();
     private static final int NAME_LENGTH_MAX = 255;
     private static final int ITEMS_MAX = 10_000;
 
@@ -72,6 +74,7 @@ final class ConsumerRoutes implements AutoCloseable {
                 throw new ProxyError(ProxyError.UNAVAILABLE, "other requests are using this consumer; try again");
             }
             try {
+                if (instance.hasFailed()) close(instance);
                 if (instance.isClosed()) throw noInstance();
                 step.run(call, body, instance);
             } finally {
@@ -275,17 +278,20 @@ final class ConsumerRoutes implements AutoCloseable {
 
     void closeIdle() {
         for (ConsumerInstance each : instances.values()) {
-            if (System.nanoTime() - each.usedNanos > IDLE_NANOS && each.lock.tryLock()) closeLocked(each);
+            if (System.nanoTime() - each.usedNanos < REST_NANOS || !each.lock.tryLock()) continue;
+            try {
+                if (System.nanoTime() - each.usedNanos > IDLE_NANOS || each.hasFailed()) close(each);
+                else if (!each.isClosed()) each.rest();
+            } finally {
+                each.lock.unlock();
+            }
         }
     }
 
-    private void closeLocked(ConsumerInstance instance) {
-        try {
-            instances.values().remove(instance);
-            instance.close(false);
-        } finally {
-            instance.lock.unlock();
-        }
+    /// The caller holds the instance's lock.
+    private void close(ConsumerInstance instance) {
+        instances.values().remove(instance);
+        instance.close(false);
     }
 
     /// Closes all instances at the same time, because each may wait for its group.
@@ -296,7 +302,11 @@ final class ConsumerRoutes implements AutoCloseable {
                 threads.execute(() -> {
                     each.consumer.wakeup();
                     each.lock.lock();
-                    closeLocked(each);
+                    try {
+                        close(each);
+                    } finally {
+                        each.lock.unlock();
+                    }
                 });
             }
         }

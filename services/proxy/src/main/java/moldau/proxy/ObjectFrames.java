@@ -39,7 +39,7 @@ final class ObjectFrames {
             }
         }
         unfinished.write(bytes, from, count - from);
-        if (unfinished.size() > BodyBudget.BODY_BYTES_MAX) throw ProxyCall.tooLarge();
+        if (unfinished.size() > BodyLimits.BODY_BYTES_MAX) throw ProxyCall.tooLarge();
     }
 
     int unfinishedBytes() {

@@ -9,16 +9,21 @@ import java.util.Locale;
 import java.util.Map;
 import moldau.http.Call;
 import moldau.http.Callers;
+import moldau.http.ServiceMemory.Charge;
 import moldau.registry.json.PlainJson;
 
 /// A request of an authenticated caller.
-record ProxyCall(Call http, ProxyCaller caller, Callers addresses, BodyBudget.Charge charge) {
+record ProxyCall(Call http, ProxyCaller caller, Callers addresses) {
     static final String JSON = "application/json";
     static final String V2 = "application/vnd.kafka.v2+json";
     static final int READ_BYTES = 16 << 10;
     static final long TIMEOUT_MS_MAX = 30_000;
 
     private static final Duration BODY_TIME_MAX = Duration.ofMinutes(1);
+
+    Charge charge() {
+        return http.charge();
+    }
 
     String topic() {
         return http.part("topic");
@@ -63,15 +68,15 @@ record ProxyCall(Call http, ProxyCaller caller, Callers addresses, BodyBudget.Ch
 
     /// Reads the whole body, once.
     byte[] bytes() throws IOException {
-        if (http.length() > BodyBudget.BODY_BYTES_MAX) throw tooLarge();
+        if (http.length() > BodyLimits.BODY_BYTES_MAX) throw tooLarge();
         long beganNanos = System.nanoTime();
         InputStream in = input();
         var body = new ByteArrayOutputStream();
         byte[] piece = new byte[http.length() < 0 ? READ_BYTES : Math.clamp(http.length(), 1, READ_BYTES)];
         for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
-            if (body.size() + count > BodyBudget.BODY_BYTES_MAX) throw tooLarge();
+            if (body.size() + count > BodyLimits.BODY_BYTES_MAX) throw tooLarge();
             checkPace(beganNanos);
-            charge.add((long) count * BodyBudget.COPIES);
+            charge().add((long) count * BodyLimits.COPIES);
             body.write(piece, 0, count);
         }
         return body.toByteArray();
@@ -85,7 +90,7 @@ record ProxyCall(Call http, ProxyCaller caller, Callers addresses, BodyBudget.Ch
     }
 
     static ProxyError tooLarge() {
-        return new ProxyError(ProxyError.TOO_LARGE, "the body is larger than " + BodyBudget.BODY_BYTES_MAX
+        return new ProxyError(ProxyError.TOO_LARGE, "the body is larger than " + BodyLimits.BODY_BYTES_MAX
                 + " bytes; send it in several requests");
     }
 

@@ -8,13 +8,14 @@ import java.util.function.Function;
 import moldau.client.Admin;
 import moldau.client.Producer;
 import moldau.http.CallerClients;
+import moldau.http.Logins;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rule.RegistryError;
 
 /// The clients that the requests of one user share: one producer and one admin client.
-final class ProxyCaller implements AutoCloseable {
+final class ProxyCaller implements Logins.Clients {
     static final int BATCH_BYTES = 16 << 10;
-    static final int BUFFER_BYTES = BodyBudget.BODY_BYTES_MAX + (1 << 20);
+    static final int BUFFER_BYTES = BodyLimits.BODY_BYTES_MAX + (1 << 20);
     /// The producer gives a record up after this time, so that it is not sent long after the caller saw a failure.
     static final Duration DELIVERY = Duration.ofSeconds(30);
 
@@ -33,14 +34,13 @@ final class ProxyCaller implements AutoCloseable {
     private Producer producer;
     private boolean isClosed;
 
-    /// @param user empty for an unauthenticated caller
-    /// @param atAddress gives the cluster as the same user sees it from an address
-    ProxyCaller(String user, CallerClients cluster, Function<String, CallerClients> atAddress) {
-        this.user = user;
-        this.cluster = cluster;
-        this.atAddress = atAddress;
+    ProxyCaller(Logins.Identity identity) {
+        this.user = identity.user();
+        this.cluster = identity.at().apply(identity.address());
+        this.atAddress = identity.at();
     }
 
+    /// Empty for an unauthenticated caller.
     String user() {
         return user;
     }
@@ -70,7 +70,8 @@ final class ProxyCaller implements AutoCloseable {
 
     synchronized Producer producer() {
         if (isClosed) throw new ProxyError(ProxyError.UNAVAILABLE, "the node is shutting down");
-        if (producer != null) return producer;
+        if (producer != null && !producer.hasFailed()) return producer;
+        if (producer != null) producer.close(Duration.ZERO);
         return producer = Producer.open(settings(cluster, Map.of("acks", "all", "enable.idempotence", "true",
                 "batch.size", "" + BATCH_BYTES, "buffer.memory", "" + BUFFER_BYTES,
                 "max.request.size", "" + BUFFER_BYTES, "max.block.ms", "15000", "request.timeout.ms", "20000",
@@ -79,7 +80,7 @@ final class ProxyCaller implements AutoCloseable {
 
     /// A consumer can outlive the ACLs under which addresses did not matter, so it always names the real address.
     Map<String, String> consumerSettings(String address, Map<String, String> more) {
-        var own = new HashMap<>(ReaderSlots.SMALL_CONSUMER);
+        var own = new HashMap<>(Map.of("max.poll.records", "1", "default.api.timeout.ms", "30000"));
         own.putAll(more);
         return settings(atAddress.apply(address), own);
     }

@@ -1,7 +1,6 @@
 package moldau.proxy;
 
 import moldau.client.Refused;
-import moldau.client.Unreachable;
 import moldau.http.Refusal;
 import moldau.registry.rule.RegistryError;
 import moldau.wire.Errors;
@@ -41,16 +40,17 @@ final class ProxyError extends RuntimeException {
     }
 
     /// @return null if the failure is a bug, and not a refusal
-    static ProxyError of(RuntimeException failure) {
+    static ProxyError of(Throwable failure) {
         return switch (failure) {
             case ProxyError e -> e;
             case Refused e -> new ProxyError(code(e), e.getMessage());
-            case Unreachable e -> new ProxyError(UNAVAILABLE, e.getMessage());
-            case Refusal e -> new ProxyError(e.status(), e.getMessage());
             case RegistryError e -> new ProxyError(e.status() == 401 || e.status() == 403 ? FORBIDDEN
                     : e.status() >= 500 ? UNAVAILABLE : e.status(), "schema registry: " + e.getMessage());
-            case IllegalArgumentException e -> new ProxyError(BAD_REQUEST, e.getMessage());
-            default -> null;
+            default -> {
+                Refusal refusal = Refusal.of(failure);
+                yield refusal == null ? null : new ProxyError(refusal.status() == 401 ? NOT_AUTHENTICATED
+                        : refusal.status() == 403 ? FORBIDDEN : refusal.status(), refusal.getMessage());
+            }
         };
     }
 

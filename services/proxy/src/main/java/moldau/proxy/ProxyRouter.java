@@ -4,16 +4,12 @@ import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import moldau.http.Answerer;
 import moldau.http.Call;
-import moldau.http.Callers;
+import moldau.http.Logins;
 import moldau.http.Routes;
 import moldau.registry.json.PlainJson;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import tools.jackson.core.exc.JacksonIOException;
 
 /// What happens around every request: the check of its origin, authentication, the limits, and the form of a refusal.
 final class ProxyRouter {
-    private static final Logger LOG = LoggerFactory.getLogger(ProxyRouter.class);
     /// This is below the listener's number of threads, so that one is left to refuse.
     private static final int REQUESTS_MAX = 768;
 
@@ -23,16 +19,15 @@ final class ProxyRouter {
 
     private final Routes routes = new Routes();
     private final Semaphore requests = new Semaphore(REQUESTS_MAX);
-    private final BodyBudget budget = BodyBudget.ofHeap();
     private final BrowserOrigins origins;
-    private final ProxyCallers callers;
-    private final Callers addresses;
+    private final Logins<ProxyCaller> logins;
+    private final Logins.Access access;
     private final ProxyDialect dialect;
 
-    ProxyRouter(BrowserOrigins origins, ProxyCallers callers, Callers addresses, ProxyDialect dialect) {
+    ProxyRouter(BrowserOrigins origins, Logins<ProxyCaller> logins, Logins.Access access, ProxyDialect dialect) {
         this.origins = origins;
-        this.callers = callers;
-        this.addresses = addresses;
+        this.logins = logins;
+        this.access = access;
         this.dialect = dialect;
     }
 
@@ -48,17 +43,20 @@ final class ProxyRouter {
                 throw new ProxyError(ProxyError.UNAVAILABLE, REQUESTS_MAX + " requests are in progress, which is"
                         + " this node's limit; try again");
             }
-            try (BodyBudget.Charge charge = budget.open()) {
-                ProxyCallers.Known known = callers.enter(call);
-                try {
-                    responder.respond(new ProxyCall(call, known.caller, addresses, charge));
-                } finally {
-                    callers.leave(known);
-                }
+            try {
+                responder.respond(new ProxyCall(call, caller(call), access.addresses()));
             } finally {
                 requests.release();
             }
         });
+    }
+
+    private ProxyCaller caller(Call call) throws InterruptedException {
+        access.addresses().checkBrokers(call);
+        if (call.header("Authorization") == null) return logins.ofAnybody(call);
+        if (access.users() != null) return logins.ofProgram(call);
+        throw new ProxyError(ProxyError.FORBIDDEN, "this listener cannot check passwords; send no Authorization"
+                + " header, or use https on a node with a SASL_SSL listener");
     }
 
     /// Adds a route that needs no authentication.
@@ -67,15 +65,10 @@ final class ProxyRouter {
             try {
                 origins.admit(call);
                 answerer.answer(call);
-            } catch (InterruptedException e) {
-                refuse(call, new ProxyError(ProxyError.UNAVAILABLE, "the node is shutting down"));
-            } catch (IOException | JacksonIOException e) {
-                // The listener would otherwise end a request whose body never arrived with status 200.
-                LOG.debug("The connection of a request for {} failed", call.path(), e);
-                call.abort(e);
-            } catch (RuntimeException e) {
+            } catch (Exception | Error e) {
+                if (Call.isOfConnection(e)) throw e;
                 ProxyError known = ProxyError.of(e);
-                if (known == null) LOG.warn("The REST proxy failed to handle {}", call.path(), e);
+                if (known == null) call.reportBug(e);
                 refuse(call, known != null ? known : new ProxyError(500, "the request failed; see the node's log"));
             }
         });

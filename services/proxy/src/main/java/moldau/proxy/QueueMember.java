@@ -10,11 +10,16 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.AcknowledgeType;
 import moldau.client.engine.share.ShareWorker;
+import moldau.http.RecordReader;
+import moldau.http.ServiceMemory;
+import moldau.http.ServiceMemory.Charge;
 
 /// A member of a share group, which holds the records of one take until they are acknowledged. For one thread at a
 /// time.
 final class QueueMember {
     private static final Duration ANSWER = Duration.ofSeconds(30);
+    /// For joining the group and asking each broker once, which a take does whatever its timeout is.
+    private static final Duration JOINING = Duration.ofSeconds(10);
     private static final Duration CLOSING = Duration.ofSeconds(5);
     private static final int USUAL_LOCK_MS = 30_000;
 
@@ -25,30 +30,48 @@ final class QueueMember {
 
     final Purpose purpose;
     private final ReaderSlots.Slot slot;
+    private final Charge own;
+    private final PackedJob.Packer packer;
     private final ShareWorker<PackedJob> worker;
     private final Set<Place> held = new HashSet<>();
 
     QueueMember(ProxyCall call, Purpose purpose, ReaderSlots slots, Runnable beforeWait) {
         this.purpose = purpose;
         Map<String, String> settings = call.consumerSettings(Map.of("group.id", purpose.group,
-                "max.poll.records", "" + purpose.recordsMax, "share.acquire.mode", "record_limit"));
-        // A share consumer warns of settings that it does not use.
-        settings.keySet().removeAll(Set.of("enable.auto.commit", "max.partition.fetch.bytes"));
+                "max.poll.records", "" + purpose.recordsMax, "share.acquire.mode", "record_limit",
+                "fetch.max.bytes", "1048576", "allow.auto.create.topics", "false"));
         slot = slots.take(purpose.user);
+        own = call.http().memory().open(ServiceMemory.Use.CONSUMERS);
+        packer = new PackedJob.Packer(call.http().memory());
         try {
-            worker = new ShareWorker<>(settings, new PackedJob.Packer(), beforeWait);
-        } catch (RuntimeException e) {
+            if (!own.tryAdd(RecordReader.CONSUMER_BYTES)) throw ServiceMemory.busy();
+            worker = new ShareWorker<>(settings, packer, () -> {
+                beforeWait.run();
+                packer.checkAdmitted();
+            });
+        } catch (RuntimeException | Error e) {
+            own.close();
             slot.close();
             throw e;
         }
         worker.subscribe(List.of(purpose.topic));
     }
 
+    /// The jobs can be unpacked until [#forgetContent] is called.
     List<PackedJob> take(Duration timeout) {
         assert held.isEmpty() : held;
-        List<PackedJob> jobs = worker.poll(timeout).values().stream().flatMap(List::stream).toList();
+        packer.checkRoom();
+        return hold(worker.pollOnce(timeout, JOINING));
+    }
+
+    private List<PackedJob> hold(Map<TopicPartition, List<PackedJob>> polled) {
+        List<PackedJob> jobs = polled.values().stream().flatMap(List::stream).toList();
         for (PackedJob each : jobs) held.add(new Place(each.partition().partition(), each.offset()));
         return jobs;
+    }
+
+    void forgetContent() {
+        packer.release();
     }
 
     /// The records that are not acknowledged yet.
@@ -71,12 +94,12 @@ final class QueueMember {
         Refused failure = worker.commit(ANSWER).values().stream().filter(Objects::nonNull).findFirst().orElse(null);
         if (failure != null) throw failure;
         // The client hands renewed records out again.
-        if (actions.containsValue(AcknowledgeType.RENEW)) take(Duration.ZERO);
+        if (actions.containsValue(AcknowledgeType.RENEW)) hold(worker.poll(Duration.ZERO));
     }
 
     /// Releases the records that it still holds.
     void close() {
-        try (slot) {
+        try (slot; own; packer) {
             worker.close(CLOSING);
         }
     }

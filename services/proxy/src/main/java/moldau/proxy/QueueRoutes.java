@@ -17,6 +17,8 @@ import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import moldau.client.consumer.AcknowledgeType;
 import moldau.http.HttpListener;
+import moldau.http.RecordTooLarge;
+import moldau.http.Refusal;
 import moldau.proxy.JsonSlice.Members;
 import moldau.proxy.QueueMember.Place;
 import moldau.proxy.QueueMember.Purpose;
@@ -58,7 +60,7 @@ final class QueueRoutes implements AutoCloseable {
         var purpose = new Purpose(call.caller().user(), call.address(), call.http().part("group"), topic,
                 (int) call.http().number("limit", 1, 1, RECORDS_MAX));
         Duration timeout = call.timeout(10_000);
-        RecordJson json = RecordJson.asQueried(call);
+        EmbeddedFormat format = RecordJson.queriedFormat(call);
         QueueMember member = borrowIdle(purpose);
         if (member == null) {
             MetadataRoutes.topic(call, topic);
@@ -69,8 +71,9 @@ final class QueueRoutes implements AutoCloseable {
         try {
             jobs = member.take(timeout);
             out = new BufferedOutputStream(call.http().stream(ProxyCall.JSON), ProxyCall.READ_BYTES);
-            write(jobs, json, out);
-        } catch (IOException | RuntimeException e) {
+            write(call, jobs, format, out);
+            member.forgetContent();
+        } catch (IOException | RuntimeException | Error e) {
             member.close();
             throw e;
         }
@@ -88,15 +91,27 @@ final class QueueRoutes implements AutoCloseable {
     }
 
     /// Writes the response up to its receipt. Only one job at a time is in memory without its compression.
-    private static void write(List<PackedJob> jobs, RecordJson json, OutputStream out) throws IOException {
+    private static void write(ProxyCall call, List<PackedJob> jobs, EmbeddedFormat format, OutputStream out)
+            throws IOException {
         out.write("{\"records\":[".getBytes(StandardCharsets.UTF_8));
-        try (var unpacker = new PackedJob.Unpacker()) {
+        try (var unpacker = new PackedJob.Unpacker(call.http().memory())) {
+            var json = new RecordJson(call, format, unpacker::need);
             for (int i = 0; i < jobs.size(); i++) {
                 if (i > 0) out.write(',');
-                out.write(json.ofJob(unpacker.record(jobs.get(i)), jobs.get(i).deliveries()));
+                out.write(json(jobs.get(i), unpacker, json));
             }
         }
         out.write(']');
+    }
+
+    /// A job for which there is no memory comes with the reason, so that those taken with it keep their delivery.
+    private static byte[] json(PackedJob job, PackedJob.Unpacker unpacker, RecordJson json) {
+        try {
+            return json.ofJob(unpacker.record(job), job.deliveries());
+        } catch (RecordTooLarge | Refusal e) {
+            return RecordJson.withoutContent(job.partition(), job.offset(), job.timestampMs(), job.deliveries(),
+                    e.getMessage());
+        }
     }
 
     private void checkOpen() {
@@ -130,13 +145,13 @@ final class QueueRoutes implements AutoCloseable {
         var actions = new HashMap<Place, AcknowledgeType>();
         try {
             for (Place each : places(body, member.held(), action)) actions.put(each, action);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             park(receipt, member);
             throw e;
         }
         try {
             member.acknowledge(actions);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             member.close();
             throw e;
         }

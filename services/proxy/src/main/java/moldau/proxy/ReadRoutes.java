@@ -1,28 +1,32 @@
 package moldau.proxy;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import moldau.client.Received;
+import moldau.client.TopicPartition;
 import moldau.http.Call;
+import moldau.http.RecordReader.Read;
+import moldau.http.RecordTooLarge;
+import moldau.http.Refusal;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.Where;
 
 /// Reads that need no consumer instance: a page from an offset, and server-sent events.
 final class ReadRoutes {
+    static final String EVENT_STREAM = "text/event-stream";
+
     private static final int LIMIT_MAX = 10_000;
     private static final Duration LOOK = Duration.ofMillis(100);
     /// A page ends after this time, however few records have matched. The caller goes on with its cursor.
     private static final long SCAN_NANOS = Duration.ofSeconds(20).toNanos();
     /// Writing is the only way to find out that a client has gone.
     private static final long BEAT_NANOS = Duration.ofSeconds(3).toNanos();
-    private static final int EVENTS_BYTES = 32 << 10;
 
     private final ReaderSlots slots;
     private final BooleanSupplier isClosed;
@@ -32,17 +36,20 @@ final class ReadRoutes {
         this.isClosed = isClosed;
     }
 
+    /// The consumer is closed before the page is sent, so a caller who reads slowly holds only the page.
     void page(ProxyCall call) throws IOException {
         Call http = call.http();
-        RecordJson json = RecordJson.asQueried(call);
-        Predicate<Received> filter = filter(call, json);
+        var query = Query.of(call);
         long limit = http.number("limit", 100, 1, LIMIT_MAX);
         Duration timeout = call.timeout(0);
-        try (var _ = slots.take(call.caller().user());
-                var reading = new TopicReading(call, http.query("partition", null), http.query("offset", "earliest"))) {
-            List<byte[]> records = collect(reading, json, filter, limit, timeout);
-            ProxyCall.send(http, 200, ProxyCall.JSON, RecordJson.array("{\"records\":", records,
-                    ",\"next\":\"" + reading.cursor() + "\",\"end\":" + reading.isAtEnd() + "}"));
+        try (var page = new ResponsePage(http.memory())) {
+            String behind;
+            try (var _ = slots.take(call.caller().user());
+                    var reading = new TopicReading(call, query.partitions, http.query("offset", "earliest"))) {
+                collect(reading, query.writer(call, reading), page, limit, timeout);
+                behind = ",\"next\":\"" + reading.cursor() + "\",\"end\":" + reading.isAtEnd() + "}";
+            }
+            page.send(http, ProxyCall.JSON, "{\"records\":", behind);
         }
     }
 
@@ -52,98 +59,120 @@ final class ReadRoutes {
         EmbeddedFormat format = Objects.requireNonNullElse(
                 EmbeddedFormat.inHeader(http.header("Accept"), ProxyError.WRONG_FORMAT), EmbeddedFormat.BINARY);
         long limit = http.number("count", 1, 1, LIMIT_MAX);
-        try (var _ = slots.take(call.caller().user());
-                var reading = new TopicReading(call, "" + call.partition(), http.query("offset", "earliest"))) {
-            List<byte[]> records = collect(reading, new RecordJson(call, format), _ -> true, limit, Duration.ZERO);
-            ProxyCall.send(http, 200, format.mediaType(), RecordJson.array("", records, ""));
+        try (var page = new ResponsePage(http.memory())) {
+            try (var _ = slots.take(call.caller().user());
+                    var reading = new TopicReading(call, "" + call.partition(), http.query("offset", "earliest"))) {
+                var json = new RecordJson(call, format, reading::need);
+                collect(reading, read -> json.of(read.whole(), 0), page, limit, Duration.ZERO);
+            }
+            page.send(http, format.mediaType(), "", "");
         }
     }
 
-    private static Predicate<Received> filter(ProxyCall call, RecordJson json) {
-        String condition = call.http().query("where", "");
-        if (condition.isBlank()) return _ -> true;
-        Where where = Where.parse(condition);
-        return record -> where.test(json.searchable(record));
+    /// What a page and a stream of events are asked for alike.
+    ///
+    /// @param partitions null for all; so are the others
+    private record Query(String partitions, EmbeddedFormat format, Where where) {
+        static Query of(ProxyCall call) {
+            String condition = call.http().query("where", "");
+            return new Query(call.http().query("partition", null), RecordJson.queriedFormat(call),
+                    condition.isBlank() ? null : Where.parse(condition));
+        }
+
+        /// Gives a record's JSON, or null if it does not match. Nobody knows whether a record that is too large would
+        /// match, so it is always reported.
+        Function<Read, byte[]> writer(ProxyCall call, TopicReading reading) {
+            var json = new RecordJson(call, format, reading::need);
+            return read -> {
+                try {
+                    Received record = read.whole();
+                    return where == null || where.matches(json.searchable(record)) ? json.of(record, 0) : null;
+                } catch (RecordTooLarge e) {
+                    Received record = read.record();
+                    return RecordJson.withoutContent(new TopicPartition(record.topic(), record.partition()),
+                            record.offset(), record.timestampMs(), 0, e.getMessage());
+                }
+            };
+        }
     }
 
     /// @param timeout how long to wait at the end of the topic for a first record
-    private List<byte[]> collect(TopicReading reading, RecordJson json, Predicate<Received> filter, long limit,
+    private void collect(TopicReading reading, Function<Read, byte[]> writer, ResponsePage page, long limit,
             Duration timeout) {
-        var records = new ArrayList<byte[]>();
         long beganNanos = System.nanoTime();
-        for (long bytes = 0; records.size() < limit && bytes < ReaderSlots.PAGE_BYTES && !isClosed.getAsBoolean(); ) {
+        while (page.size() < limit && page.bytes() < ResponsePage.BYTES_MAX && !isClosed.getAsBoolean()) {
             long nanos = System.nanoTime() - beganNanos;
-            boolean waits = !reading.isAtEnd() || records.isEmpty() && nanos < timeout.toNanos();
-            if (nanos > Math.max(SCAN_NANOS, timeout.toNanos()) || !waits && records.isEmpty()) break;
-            Received record = reading.poll(waits ? LOOK : Duration.ZERO);
-            if (record == null && !waits) break;
-            if (record == null) continue;
+            boolean waits = !reading.isAtEnd() || page.isEmpty() && nanos < timeout.toNanos();
+            if (nanos > Math.max(SCAN_NANOS, timeout.toNanos()) || !waits && page.isEmpty()) return;
             try {
-                if (filter.test(record)) {
-                    records.add(json.of(record, 0));
-                    bytes += records.getLast().length;
-                }
-            } catch (ProxyError e) {
+                Read read = reading.poll(waits ? LOOK : Duration.ZERO);
+                if (read == null && !waits) return;
+                if (read == null) continue;
+                byte[] json = writer.apply(read);
+                if (json != null && !page.add(json)) return;
+                reading.pass(read.record());
+            } catch (ProxyError | Refusal | RecordTooLarge e) {
                 // The records before it are returned first. The next request then begins with the refusal.
-                if (records.isEmpty()) throw e;
-                break;
+                if (page.isEmpty()) throw e;
+                return;
             }
-            reading.pass(record);
         }
-        return records;
     }
 
     /// Writing blocks while the client does not read, and nothing more is fetched in that time.
     void events(ProxyCall call) throws IOException {
         Call http = call.http();
-        RecordJson json = RecordJson.asQueried(call);
-        Predicate<Received> filter = filter(call, json);
+        var query = Query.of(call);
         String resumed = http.header("Last-Event-ID");
         String from = resumed == null || resumed.isEmpty() ? http.query("offset", "latest") : resumed;
         try (var _ = slots.take(call.caller().user());
-                var reading = new TopicReading(call, http.query("partition", null), from)) {
+                var reading = new TopicReading(call, query.partitions, from)) {
             // This header keeps nginx from holding events back.
-            OutputStream out = http.with("X-Accel-Buffering", "no").stream("text/event-stream");
-            var events = new StringBuilder();
+            OutputStream out = new BufferedOutputStream(http.with("X-Accel-Buffering", "no").stream(EVENT_STREAM),
+                    ProxyCall.READ_BYTES);
             try {
-                stream(reading, json, filter, events, out);
+                stream(reading, query.writer(call, reading), out);
             } catch (RuntimeException e) {
                 ProxyError error = ProxyError.of(e);
                 if (error == null) throw e;
-                String data = PlainJson.write(
-                        PlainJson.object("error_code", error.code(), "message", error.getMessage()));
-                flush(events.append("event: failure\ndata: ").append(data).append("\n\n"), out);
+                out.write(failureEvent(error));
             }
             out.close();
         }
     }
 
-    private void stream(TopicReading reading, RecordJson json, Predicate<Received> filter, StringBuilder events,
-            OutputStream out) throws IOException {
+    static byte[] failureEvent(ProxyError error) {
+        String data = PlainJson.write(PlainJson.object("error_code", error.code(), "message", error.getMessage()));
+        return bytes("event: failure\ndata: " + data + "\n\n");
+    }
+
+    private void stream(TopicReading reading, Function<Read, byte[]> writer, OutputStream out) throws IOException {
         long beatNanos = System.nanoTime();
+        boolean hasUnsent = false;
         while (!isClosed.getAsBoolean()) {
             if (System.nanoTime() - beatNanos >= 0) {
                 // An id without data is no event for the page, but the browser resumes from it.
-                flush(events.append("id: ").append(reading.cursor()).append("\n\n"), out);
+                out.write(bytes("id: " + reading.cursor() + "\n\n"));
+                out.flush();
                 beatNanos = System.nanoTime() + BEAT_NANOS;
             }
-            Received record = reading.poll(events.isEmpty() ? Duration.ofMillis(500) : Duration.ZERO);
-            if (record != null) {
-                byte[] data = filter.test(record) ? json.of(record, 0) : null;
-                reading.pass(record);
-                if (data != null) {
-                    events.append("id: ").append(reading.cursor()).append("\ndata: ")
-                            .append(new String(data, StandardCharsets.UTF_8)).append("\n\n");
-                }
+            Read read = reading.poll(hasUnsent ? Duration.ZERO : Duration.ofMillis(500));
+            if (read == null) {
+                if (hasUnsent) out.flush();
+                hasUnsent = false;
+                continue;
             }
-            if (record == null && !events.isEmpty() || events.length() >= EVENTS_BYTES) flush(events, out);
+            byte[] data = writer.apply(read);
+            reading.pass(read.record());
+            if (data == null) continue;
+            out.write(bytes("id: " + reading.cursor() + "\ndata: "));
+            out.write(data);
+            out.write(bytes("\n\n"));
+            hasUnsent = true;
         }
     }
 
-    private static void flush(StringBuilder events, OutputStream out) throws IOException {
-        byte[] bytes = events.toString().getBytes(StandardCharsets.UTF_8);
-        events.setLength(0);
-        if (events.capacity() > 4 * EVENTS_BYTES) events.trimToSize();
-        out.write(bytes);
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

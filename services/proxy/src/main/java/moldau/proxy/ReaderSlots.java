@@ -4,16 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/// Limits the consumers in the node: consumer instances, queue workers, event streams and reads. Each holds little at a
-/// time, so their number bounds their memory.
+/// Limits the consumers in the node: consumer instances, queue workers, event streams and reads. Each has a thread, and
+/// no user may have them all. Their bytes are charged to [moldau.http.ServiceMemory].
 final class ReaderSlots {
-    /// A consumer that fetches little and unpacks one record at a time.
-    static final Map<String, String> SMALL_CONSUMER = Map.of("fetch.max.bytes", "1048576",
-            "max.partition.fetch.bytes", "524288", "max.poll.records", "1", "enable.auto.commit", "false",
-            "allow.auto.create.topics", "false", "default.api.timeout.ms", "30000");
-    /// A response takes no further record once it has this size.
-    static final int PAGE_BYTES = 1 << 20;
-
     private final int total;
     private final Map<String, Integer> byUser = new HashMap<>();
     private int used;

@@ -6,8 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import moldau.client.Received;
+import moldau.client.TopicPartition;
+import moldau.registry.json.MemoryMeter;
+import moldau.registry.json.PlainJson;
 import moldau.registry.record.Decoded;
 import moldau.registry.record.RecordDecoder;
+import moldau.registry.record.RecordFields;
 import moldau.registry.rule.RegistryError;
 import moldau.wire.batch.Header;
 import tools.jackson.core.JsonGenerator;
@@ -17,25 +21,41 @@ import tools.jackson.core.json.JsonFactory;
 /// Writes a record as one line of JSON. For one thread.
 final class RecordJson {
     private static final JsonFactory JSON = new JsonFactory();
+    /// The JSON is held in a buffer that doubles, and then in an array of its own size.
+    private static final int OUTPUT_COPIES = 3;
 
     private final EmbeddedFormat format;
+    private final MemoryMeter meter;
     private final RecordDecoder decoder;
 
     /// @param format null to choose the best form for each key and value, and to name it if it is not JSON
-    RecordJson(ProxyCall call, EmbeddedFormat format) {
+    /// @param meter pays for what is made of a record
+    RecordJson(ProxyCall call, EmbeddedFormat format, MemoryMeter meter) {
         this.format = format;
-        this.decoder = new RecordDecoder(call.caller().schemas());
+        this.meter = meter;
+        this.decoder = new RecordDecoder(call.caller().schemas(), meter);
     }
 
-    /// The format that the query of a plain read asks for.
-    static RecordJson asQueried(ProxyCall call) {
+    /// The format that the query of a plain read asks for; null for none.
+    static EmbeddedFormat queriedFormat(ProxyCall call) {
         String name = call.http().query("format", null);
-        return new RecordJson(call, name == null ? null : EmbeddedFormat.named(name, ProxyError.BAD_REQUEST));
+        return name == null ? null : EmbeddedFormat.named(name, ProxyError.BAD_REQUEST);
     }
 
     /// The record as a condition should see it.
-    Received searchable(Received record) {
-        return RecordDecoder.searchable(record, answered(decoder.key(record)), answered(decoder.value(record)));
+    RecordFields searchable(Received record) {
+        Decoded key = answered(decoder.key(record));
+        return new RecordFields(RecordDecoder.searchable(record, key, answered(decoder.value(record))), meter);
+    }
+
+    /// Stands for a record whose content cannot be sent. It has neither key nor value, so nobody takes it for a
+    /// tombstone.
+    ///
+    /// @param timestampMs -1 if it is not known
+    static byte[] withoutContent(TopicPartition partition, long offset, long timestampMs, int deliveries, String why) {
+        return PlainJson.write(PlainJson.object("topic", partition.topic(), "partition", partition.partition(),
+                "offset", offset, "timestamp", timestampMs < 0 ? null : timestampMs,
+                "delivery_count", deliveries > 0 ? deliveries : null, "error", why)).getBytes(StandardCharsets.UTF_8);
     }
 
     /// @param deliveries how often a queue has delivered the record; 0 if it does not come from a queue
@@ -55,31 +75,25 @@ final class RecordJson {
     }
 
     private byte[] write(Received record, int deliveries, EmbeddedFormat wanted, String error) {
-        var out = new ByteArrayOutputStream();
-        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
-            json.writeStartObject().writeStringProperty("topic", record.topic())
-                    .writeNumberProperty("partition", record.partition())
-                    .writeNumberProperty("offset", record.offset())
-                    .writeNumberProperty("timestamp", record.timestampMs());
-            if (deliveries > 0) json.writeNumberProperty("delivery_count", deliveries);
-            if (error != null) json.writeStringProperty("error", error);
-            part(json, record, true, wanted);
-            part(json, record, false, wanted);
-            if (!record.headers().isEmpty()) headers(json, record.headers());
-            json.writeEndObject();
-        }
-        return out.toByteArray();
-    }
-
-    /// Joins records to an array, with a text before and behind it.
-    static byte[] array(String before, List<byte[]> records, String behind) {
-        var out = new ByteArrayOutputStream(records.stream().mapToInt(each -> each.length + 1).sum() + 256);
-        out.writeBytes((before + "[").getBytes(StandardCharsets.UTF_8));
-        for (int i = 0; i < records.size(); i++) {
-            if (i > 0) out.write(',');
-            out.writeBytes(records.get(i));
-        }
-        out.writeBytes(("]" + behind + "\n").getBytes(StandardCharsets.UTF_8));
+        var out = new ByteArrayOutputStream() {
+            @Override
+            public void write(byte[] bytes, int from, int count) {
+                meter.need((long) count * OUTPUT_COPIES);
+                super.write(bytes, from, count);
+            }
+        };
+        // After a failure it is not closed, because that would write more.
+        JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out);
+        json.writeStartObject().writeStringProperty("topic", record.topic())
+                .writeNumberProperty("partition", record.partition())
+                .writeNumberProperty("offset", record.offset())
+                .writeNumberProperty("timestamp", record.timestampMs());
+        if (deliveries > 0) json.writeNumberProperty("delivery_count", deliveries);
+        if (error != null) json.writeStringProperty("error", error);
+        part(json, record, true, wanted);
+        part(json, record, false, wanted);
+        if (!record.headers().isEmpty()) headers(json, record.headers());
+        json.writeEndObject().close();
         return out.toByteArray();
     }
 

@@ -47,17 +47,17 @@ final class RecordWrite {
     }
 
     void add(int partition, long timestampMs, byte[] key, byte[] value, List<Header> headers) {
-        if (events.size() == BodyBudget.RECORDS_MAX) throw tooMany();
+        if (events.size() == BodyLimits.RECORDS_MAX) throw tooMany();
         // The producer's count may be older than the topic's newest partitions.
         if (partition >= partitions) partitions = MetadataRoutes.partition(call, partition).partitionIndex() + 1;
         boolean mayOpenBatch = events.size() < Math.min(partitions, ProxyCaller.BUFFER_BYTES / ProxyCaller.BATCH_BYTES);
-        call.charge().add(BodyBudget.BYTES_PER_RECORD + (mayOpenBatch ? ProxyCaller.BATCH_BYTES : 0)
+        call.charge().add(BodyLimits.BYTES_PER_RECORD + (mayOpenBatch ? ProxyCaller.BATCH_BYTES : 0)
                 + (key == null ? 0 : key.length));
         events.add(new Event(call.topic(), partition, timestampMs, key, value, headers));
     }
 
     static ProxyError tooMany() {
-        return new ProxyError(ProxyError.TOO_LARGE, "a request may have at most " + BodyBudget.RECORDS_MAX
+        return new ProxyError(ProxyError.TOO_LARGE, "a request may have at most " + BodyLimits.RECORDS_MAX
                 + " records");
     }
 
@@ -68,7 +68,7 @@ final class RecordWrite {
         if (array.isNull()) return List.of();
         var headers = new ArrayList<Header>();
         array.eachItem(each -> {
-            call.charge().add(BodyBudget.BYTES_PER_RECORD);
+            call.charge().add(BodyLimits.BYTES_PER_RECORD);
             JsonSlice.Members header = each.members();
             headers.add(Header.of(header.required(nameField).string(),
                     EmbeddedFormat.BINARY.bytes(header.get("value"))));

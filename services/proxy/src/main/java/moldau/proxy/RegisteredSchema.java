@@ -2,6 +2,7 @@ package moldau.proxy;
 
 import java.util.List;
 import java.util.Map;
+import moldau.http.ServiceMemory.Charge;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.format.SchemaType;
 import moldau.registry.json.PlainJson;
@@ -16,8 +17,8 @@ import moldau.wire.batch.SchemaMark;
 /// @param version null if the schema was named by its id
 record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchema parsed) {
     private static final int JSON_BYTES_MAX = 1 << 20;
-    /// Encoding builds a tree, which takes up to about this many bytes for each byte of JSON.
-    private static final int TREE_BYTES = 40;
+    /// The JSON becomes a tree, and the library of the schema's format makes one of its own.
+    private static final int TREES = 3;
 
     static RegisteredSchema ofId(RegistryClient registry, int id, String subject) {
         SchemaDefinition definition = registry.byId(id, subject);
@@ -42,12 +43,12 @@ record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchem
     }
 
     /// @return null for JSON's null, as serializers do
-    byte[] encode(JsonSlice json, BodyBudget.Charge charge) {
+    byte[] encode(JsonSlice json, Charge charge) {
         if (json.isNull()) return null;
         if (json.length() > JSON_BYTES_MAX) {
             throw new ProxyError(ProxyError.TOO_LARGE, "a key or value with a schema may have at most 1 MiB of JSON");
         }
-        long tree = (long) json.length() * TREE_BYTES;
+        long tree = TREES * PlainJson.treeBytes(json.bytes());
         charge.add(tree);
         byte[] encoded;
         try {

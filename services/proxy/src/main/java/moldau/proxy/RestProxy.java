@@ -4,61 +4,57 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
+import moldau.base.os.Periodic;
 import moldau.http.Call;
-import moldau.http.CallerClients;
-import moldau.http.Callers;
 import moldau.http.HttpListener;
-import moldau.http.Sessions;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import moldau.http.Logins;
 
 /// The REST proxy of one node: its listener and its routes.
 public final class RestProxy implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(RestProxy.class);
     private static final Duration SWEEP = Duration.ofSeconds(2);
     private static final int CONNECTIONS_MAX = 2_000;
-
-    /// How callers reach the cluster.
-    ///
-    /// @param users null if the listener accepts no passwords
-    /// @param anybody gives the cluster for an unauthenticated caller at an address; null if there may be none
-    public record Access(Callers addresses, Sessions.Entry users, Function<String, CallerClients> anybody) {}
 
     /// @param clusterId gives null until the node is ready
     /// @param createsTopics whether brokers create a topic that a producer asks for
     public record Setup(BrowserOrigins origins, ProxyDialect dialect, Supplier<String> clusterId,
             boolean createsTopics) {}
 
-    private final CountDownLatch closing = new CountDownLatch(1);
     private final ReaderSlots slots = ReaderSlots.ofHeap();
     private final QueueRoutes queues = new QueueRoutes(slots);
-    private final ProxyCallers callers;
+    private final Logins<ProxyCaller> logins;
+    private final Periodic sweeper;
     private final ConsumerRoutes consumers;
     private final HttpListener listener;
+    private volatile boolean isClosed;
 
     /// Begins to listen.
     ///
     /// @throws IOException if it cannot listen there
-    public RestProxy(HttpListener.Place place, Access access, Setup setup) throws IOException {
-        callers = new ProxyCallers(access);
+    public RestProxy(HttpListener.Place place, Logins.Access access, Setup setup) throws IOException {
+        logins = new Logins<>(access, place.context(), ProxyCaller::new);
         consumers = new ConsumerRoutes(slots, setup.dialect);
-        var router = new ProxyRouter(setup.origins, callers, access.addresses, setup.dialect);
+        var router = new ProxyRouter(setup.origins, logins, access, setup.dialect);
         addTopics(router, setup);
         addV3(router, setup);
         consumers.addTo(router);
         queues.addTo(router);
         addPublic(router, setup);
-        listener = HttpListener.start(place, router.routes(), CONNECTIONS_MAX);
-        Thread.ofVirtual().name("rest-proxy").start(this::sweep);
+        try {
+            listener = HttpListener.start(place, router.routes(), CONNECTIONS_MAX);
+        } catch (IOException e) {
+            logins.close();
+            throw e;
+        }
+        sweeper = new Periodic(place.context().guard("rest-proxy"), SWEEP::toMillis, () -> {
+            queues.closeIdle();
+            consumers.closeIdle();
+        }).start();
     }
 
     private void addTopics(ProxyRouter router, Setup setup) {
         var produce = new TopicProduce(setup.createsTopics, setup.dialect);
-        var reads = new ReadRoutes(slots, () -> closing.getCount() == 0);
+        var reads = new ReadRoutes(slots, () -> isClosed);
         String partition = "/topics/{topic}/partitions/{partition}";
         router.add("POST", "/topics/{topic}", produce::produce);
         router.add("POST", partition, produce::produce);
@@ -105,32 +101,17 @@ public final class RestProxy implements AutoCloseable {
         return id;
     }
 
-    private void sweep() {
-        try {
-            while (!closing.await(SWEEP.toMillis(), TimeUnit.MILLISECONDS)) {
-                try {
-                    queues.closeIdle();
-                    consumers.closeIdle();
-                    callers.closeIdle();
-                } catch (RuntimeException e) {
-                    LOG.warn("The REST proxy could not close an idle client", e);
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
     public String address() {
         return listener.address();
     }
 
     @Override
     public void close() {
-        closing.countDown();
+        isClosed = true;
+        sweeper.close();
         queues.close();
         listener.close();
         consumers.close();
-        callers.close();
+        logins.close();
     }
 }

@@ -11,6 +11,8 @@ import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.http.RecordReader;
+import moldau.http.RecordReader.Read;
 import moldau.wire.acl.AclOperation;
 
 /// Reads the committed records of a topic without a group, and keeps a cursor from which another request, on any node,
@@ -23,7 +25,7 @@ final class TopicReading implements AutoCloseable {
     private final String topic;
     private final SortedMap<Integer, Long> next = new TreeMap<>();
     private final Map<TopicPartition, Admin.Position> ends;
-    private final Consumer consumer;
+    private final RecordReader reader;
 
     /// @param wanted numbers of partitions, separated by commas; null for all
     /// @param from `earliest`, `latest`, an offset or a cursor
@@ -38,11 +40,17 @@ final class TopicReading implements AutoCloseable {
         }
         ends = admin.offsets(partitions.stream().collect(Collectors.toMap(each -> each, _ -> Admin.LATEST)), COMMITTED);
         begin(admin, partitions, from);
-        consumer = Consumer.open(call.consumerSettings(Map.of("isolation.level", "read_committed",
-                "auto.offset.reset", "earliest", "metadata.max.age.ms", "30000")));
-        consumer.assign(partitions);
-        for (TopicPartition each : partitions) consumer.seek(each, next.get(each.partition()));
-        if (wanted == null) consumer.assignAdded(topic, partitions.size());
+        reader = new RecordReader(call.http().memory(), call.consumerSettings(Map.of("isolation.level",
+                "read_committed", "auto.offset.reset", "earliest", "metadata.max.age.ms", "30000")));
+        try {
+            Consumer consumer = reader.consumer();
+            consumer.assign(partitions);
+            for (TopicPartition each : partitions) consumer.seek(each, next.get(each.partition()));
+            if (wanted == null) consumer.assignAdded(topic, partitions.size());
+        } catch (RuntimeException | Error e) {
+            reader.close();
+            throw e;
+        }
     }
 
     private static List<TopicPartition> partitions(ProxyCall call, String wanted) {
@@ -95,13 +103,17 @@ final class TopicReading implements AutoCloseable {
     }
 
     /// Returns the next record, or null if none comes in time. Call [#pass] when the record is dealt with.
-    Received poll(Duration timeout) {
-        List<Received> records = consumer.poll(timeout);
-        assert records.size() <= 1 : records.size();
-        if (!records.isEmpty()) return records.getFirst();
+    Read poll(Duration timeout) {
+        Read read = reader.next(timeout);
+        if (read != null) return read;
         // The consumer also moves over transaction markers and aborted records.
-        consumer.positions().forEach((partition, at) -> next.put(partition.partition(), at.offset()));
+        reader.consumer().positions().forEach((partition, at) -> next.put(partition.partition(), at.offset()));
         return null;
+    }
+
+    /// Charges what is made of the record that was polled last.
+    void need(long bytes) {
+        reader.need(bytes);
     }
 
     void pass(Received record) {
@@ -123,6 +135,6 @@ final class TopicReading implements AutoCloseable {
 
     @Override
     public void close() {
-        consumer.closeInGroup();
+        reader.close();
     }
 }

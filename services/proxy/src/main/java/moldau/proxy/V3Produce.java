@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import moldau.client.Event;
+import moldau.http.Refusal;
 import moldau.proxy.JsonSlice.Members;
 import moldau.proxy.RecordWrite.Result;
 import moldau.registry.json.PlainJson;
@@ -58,6 +59,8 @@ final class V3Produce {
     void stream() throws IOException, InterruptedException {
         InputStream in = call.input();
         var frames = new ObjectFrames();
+        call.charge().add(ProxyCall.READ_BYTES);
+        long ownBytes = call.charge().held();
         byte[] piece = new byte[ProxyCall.READ_BYTES];
         OutputStream out = null;
         long objectBeganNanos = 0;
@@ -71,11 +74,11 @@ final class V3Produce {
                 if (isOver) break;
                 if (frames.unfinishedBytes() == 0) objectBeganNanos = System.nanoTime();
                 ProxyCall.checkPace(objectBeganNanos);
-                call.charge().add((long) count * BodyBudget.COPIES);
+                call.charge().add((long) count * BodyLimits.COPIES);
                 frames.add(piece, count, object -> add(() -> JsonSlice.of(BodyText.asUtf8(object)).members()));
-            } catch (ProxyError e) {
+            } catch (ProxyError | Refusal e) {
                 if (out == null && pending.isEmpty()) throw e;
-                pending.add(new Pending(null, null, e));
+                pending.add(new Pending(null, null, ProxyError.of(e)));
                 isOver = true;
             }
             if (!pending.isEmpty()) {
@@ -85,8 +88,7 @@ final class V3Produce {
                 out.write(lines.toString().getBytes(StandardCharsets.UTF_8));
                 objectBeganNanos = System.nanoTime();
             }
-            call.charge().remove(Math.max(0,
-                    call.charge().held() - (long) frames.unfinishedBytes() * BodyBudget.COPIES));
+            call.charge().shrinkTo(ownBytes + (long) frames.unfinishedBytes() * BodyLimits.COPIES);
         }
         out.close();
     }
@@ -114,7 +116,7 @@ final class V3Produce {
 
     private void add(Supplier<Members> reading) {
         // The charge covers the report, also that of a record that fails.
-        call.charge().add(4 * BodyBudget.BYTES_PER_RECORD);
+        call.charge().add(4 * BodyLimits.BYTES_PER_RECORD);
         try {
             if (paused != null && System.nanoTime() - pausedUntilNanos < 0) throw paused;
             Members record = reading.get();
@@ -130,7 +132,7 @@ final class V3Produce {
             ProxyError failure = ProxyError.of(e);
             if (failure == null) throw e;
             // The proxy's own refusals have not waited for anything.
-            if (!(e instanceof ProxyError)) pauseIfUnavailable(failure);
+            if (!(e instanceof ProxyError || e instanceof Refusal)) pauseIfUnavailable(failure);
             pending.add(new Pending(null, null, failure));
         }
     }

@@ -71,17 +71,4 @@ class RequestBodiesTest {
             assertEquals(0, frames.unfinishedBytes());
         }
     }
-
-    @Test
-    void bodiesShareOneBudget() {
-        var budget = new BodyBudget(100);
-        BodyBudget.Charge second = budget.open();
-        try (BodyBudget.Charge first = budget.open()) {
-            first.add(60);
-            assertEquals(503, assertThrows(ProxyError.class, () -> second.add(41)).status());
-            assertEquals(413, assertThrows(ProxyError.class, () -> first.add(41)).status());
-        }
-        second.add(100);
-        assertEquals(100, second.held());
-    }
 }

@@ -3,6 +3,7 @@ package moldau.wire.conversation;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 
 /// Cuts a stream of bytes into frames that their taker keeps: each is copied once, to an array of its own.
 /// [FrameReader] is for frames that are borrowed.
@@ -12,6 +13,7 @@ import java.util.function.IntFunction;
 final class KeptFrames {
     private final int frameBytesMax;
     private final IntFunction<byte[]> arrays;
+    private final IntPredicate admits;
     private final Consumer<ByteBuffer> taker;
     private long believedBytes = FrameReader.FIRST_BYTES;
     /// Of the frame that is coming, and how many bytes of that number have come.
@@ -20,9 +22,12 @@ final class KeptFrames {
     /// Null until the size is known.
     private byte[] frame;
     private int filled;
+    private boolean isRefused;
 
     /// @param arrays gives one of at least so many bytes
-    KeptFrames(int frameBytesMax, IntFunction<byte[]> arrays, Consumer<ByteBuffer> taker) {
+    /// @param admits is told the size of each frame; once it has refused one, all further bytes are dropped
+    KeptFrames(int frameBytesMax, IntFunction<byte[]> arrays, IntPredicate admits, Consumer<ByteBuffer> taker) {
+        this.admits = admits;
         this.frameBytesMax = frameBytesMax;
         this.arrays = arrays;
         this.taker = taker;
@@ -32,7 +37,7 @@ final class KeptFrames {
     ///
     /// @throws moldau.base.fault.Malformed when a size is negative or over the limit: close the connection
     void bytes(ByteBuffer borrowed) {
-        while (borrowed.hasRemaining()) {
+        while (borrowed.hasRemaining() && !isRefused) {
             if (frame == null) readSize(borrowed);
             else fill(borrowed);
             if (frame != null && filled == size) hand();
@@ -43,7 +48,8 @@ final class KeptFrames {
         size = size << Byte.SIZE | from.get() & 0xff;
         if (++sizeBytes < FrameReader.SIZE_BYTES) return;
         FrameReader.checkSize(size, frameBytesMax);
-        frame = arrays.apply((int) Math.min(size, believedBytes));
+        isRefused = !admits.test(size);
+        if (!isRefused) frame = arrays.apply((int) Math.min(size, believedBytes));
     }
 
     private void fill(ByteBuffer from) {

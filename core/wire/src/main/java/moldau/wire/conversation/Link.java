@@ -81,6 +81,12 @@ public final class Link {
         void answered(Response response, int version);
 
         void unanswered(Silence why);
+
+        /// Whether there is memory for a response of this size. If not, the connection is closed, and the request stays
+        /// unanswered. It is asked only where [Manner#keepsAnswers].
+        default boolean admits(int bytes) {
+            return true;
+        }
     }
 
     private record Asked(Request request, int versionMax, long fromNanos, long answerMs, Reply reply) {
@@ -214,8 +220,8 @@ public final class Link {
         private final FrameReader frames = new FrameReader(loop.replicationBuffers(), manner.answerBytesMax(), this)
                 .trustUpTo(manner.trustedAnswerBytes());
         /// Stands in for the reader above where answers are kept; else null.
-        private final KeptFrames kept =
-                manner.keepsAnswers() ? new KeptFrames(manner.answerBytesMax(), manner::array, this::frame) : null;
+        private final KeptFrames kept = !manner.keepsAnswers() ? null
+                : new KeptFrames(manner.answerBytesMax(), manner::array, this::admits, this::frame);
         private Connection connection;
         private Loop.Timer setup;
         /// The version of ApiVersions that was asked in.
@@ -338,6 +344,12 @@ public final class Link {
             } catch (Malformed malformed) {
                 fail(Silence.unreachable(to + " sent a response that cannot be parsed: " + malformed.getMessage()));
             }
+        }
+
+        private boolean admits(int bytes) {
+            if (sent.isEmpty() || sent.peek().reply.admits(bytes)) return true;
+            fail(Silence.unreachable("there is no memory for a response of " + bytes + " bytes from " + to));
+            return false;
         }
 
         /// Where the buffers are used up the rest of an answer waits in the kernel.

@@ -16,7 +16,7 @@ class KeptFramesTest {
     private final KeptFrames reader = new KeptFrames(1 << 30, bytes -> {
         asked.add(bytes);
         return new byte[bytes + bytes / 8];
-    }, frames::add);
+    }, _ -> true, frames::add);
 
     @Test
     void framesComeWholeWhereverTheStreamIsCut() {

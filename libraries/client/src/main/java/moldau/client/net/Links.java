@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntPredicate;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Network;
@@ -225,6 +226,14 @@ public final class Links implements AutoCloseable {
     /// As above, giving the connection up when no answer came in `timeoutMs`.
     public CompletableFuture<Response> ask(
             Endpoint at, Request request, short versionMax, long timeoutMs) {
+        return ask(at, request, versionMax, timeoutMs, _ -> true);
+    }
+
+    /// As above, within a limit of memory.
+    ///
+    /// @param admits is given the size of the response, on the loop; see [Link.Reply#admits]
+    public CompletableFuture<Response> ask(
+            Endpoint at, Request request, short versionMax, long timeoutMs, IntPredicate admits) {
         CompletableFuture<Response> answer = failure.future();
         if (answer.isDone()) return answer;
         if (closed) {
@@ -242,6 +251,11 @@ public final class Links implements AutoCloseable {
             @Override
             public void unanswered(Silence why) {
                 answer.completeExceptionally(failure.hasHappened() ? failure.exception() : failure(at, request, why));
+            }
+
+            @Override
+            public boolean admits(int bytes) {
+                return admits.test(bytes);
             }
         }));
         return answer;

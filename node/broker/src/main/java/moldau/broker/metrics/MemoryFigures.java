@@ -17,6 +17,11 @@ public record MemoryFigures(MemoryBudget budget, MemoryShares shares, Loop loop)
             "Bytes of memory that are charged to a share of the node's budget now");
     private static final String SHARE = "share";
 
+    /// The services are no part of the broker, and count their own share.
+    public static void tellServices(Readings to, long usedBytes) {
+        to.value(USED, usedBytes, SHARE, "services");
+    }
+
     public void tell(Readings to) {
         to.value(LIMIT, budget.remoteStorageBytes(), SHARE, "remote-storage");
         to.value(LIMIT, budget.compactionBytes(), SHARE, "compaction");

@@ -14,6 +14,7 @@ import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.common.KafkaException;
+import moldau.client.engine.consumer.RecordTimes;
 import moldau.wire.Errors;
 
 /// Opens and closes the clients through which a node's own jobs reach its cluster. Nothing connects before it is
@@ -89,15 +90,16 @@ public final class NodeConnection implements AutoCloseable {
         old.close(CLOSING);
     }
 
-    /// Returns a new consumer, which the caller closes.
+    /// Returns a new consumer of [RecordTimes], which the caller closes.
     public synchronized Consumer consumer(Job job, Map<String, String> changes) {
         var all = new HashMap<>(CONSUMER);
         all.putAll(changes);
-        return open(job, all, Consumer::open);
+        return open(job, all, RecordTimes::open);
     }
 
     /// Returns the producer of the watch's warnings, which the caller does not close.
     public synchronized Producer producer() {
+        if (producer != null && producer.hasFailed()) disconnect(Job.WATCH);
         if (producer == null) producer = open(Job.WATCH, PRODUCER, Producer::open);
         return producer;
     }

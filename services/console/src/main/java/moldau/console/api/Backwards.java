@@ -11,6 +11,8 @@ import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.http.CallerClients;
+import moldau.http.RecordReader;
+import moldau.http.RecordReader.Read;
 import moldau.http.Refusal;
 
 /// One search: reads a topic from its newest records backwards, a stretch of each partition at a time, until a page
@@ -44,6 +46,7 @@ final class Backwards {
     }
 
     private final CallerClients cluster;
+    private final RecordReader reader;
     private final RecordSearch search;
     private final RecordPage page;
     private final Map<TopicPartition, Long> reached;
@@ -52,26 +55,26 @@ final class Backwards {
     private long recordBytes = 1;
 
     /// @param before offsets behind the newest records that are wanted
-    Backwards(CallerClients cluster, Map<TopicPartition, Long> before, int count, RecordSearch search) {
+    Backwards(CallerClients cluster, RecordReader reader, Map<TopicPartition, Long> before, RecordSearch search,
+            RecordPage page) {
+        this.reader = reader;
         this.cluster = cluster;
         this.search = search;
-        this.page = new RecordPage(count);
+        this.page = page;
         this.reached = new TreeMap<>(before);
     }
 
     Found read() {
         Map<TopicPartition, Long> starts = cluster.admin().offsets(reached.keySet(), Admin.EARLIEST);
-        try (Consumer consumer = cluster.consumer(Map.of(), RecordOutcomes.Written.SHAPE)) {
-            long deadline = System.nanoTime() + PATIENCE.toNanos();
-            Map<TopicPartition, Stretch> round = nextRound(starts, STRETCH_FIRST);
-            if (!round.isEmpty() && read(consumer, round, System.nanoTime() + FIRST_PATIENCE.toNanos()) == 0) {
-                throw new Refusal(503, "no broker returned records within " + FIRST_PATIENCE.toSeconds() + " seconds");
-            }
-            for (long length = STRETCH_FIRST; !round.isEmpty() && System.nanoTime() < deadline;) {
-                length = Math.clamp(ROUND_BYTES / recordBytes / round.size(), 1, Math.min(STRETCH_MAX, length * 8));
-                round = nextRound(starts, length);
-                read(consumer, round, deadline);
-            }
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        Map<TopicPartition, Stretch> round = nextRound(starts, STRETCH_FIRST);
+        if (!round.isEmpty() && read(round, System.nanoTime() + FIRST_PATIENCE.toNanos()) == 0) {
+            throw new Refusal(503, "no broker returned records within " + FIRST_PATIENCE.toSeconds() + " seconds");
+        }
+        for (long length = STRETCH_FIRST; !round.isEmpty() && System.nanoTime() < deadline;) {
+            length = Math.clamp(ROUND_BYTES / recordBytes / round.size(), 1, Math.min(STRETCH_MAX, length * 8));
+            round = nextRound(starts, length);
+            read(round, deadline);
         }
         var next = new TreeMap<>(reached);
         page.leftOver().forEach((partition, end) -> next.merge(partition, end, Math::max));
@@ -94,38 +97,40 @@ final class Backwards {
     /// A stretch counts only if it was read to its end: what is behind a gap could not be told to the next search.
     ///
     /// @return how many were
-    private int read(Consumer consumer, Map<TopicPartition, Stretch> round, long deadline) {
+    private int read(Map<TopicPartition, Stretch> round, long deadline) {
         if (round.isEmpty()) return 0;
+        Consumer consumer = reader.consumer();
         var open = new HashMap<>(round);
         consumer.assign(round.keySet());
         consumer.resume(round.keySet());
         round.forEach((partition, stretch) -> consumer.seek(partition, stretch.from));
         while (!open.isEmpty() && System.nanoTime() < deadline) {
             var partitions = new HashSet<TopicPartition>();
-            consumer.poll(Duration.ofMillis(100), (partition, each) -> {
+            reader.poll(Duration.ofMillis(100), each -> {
+                var partition = new TopicPartition(each.record().topic(), each.record().partition());
                 partitions.add(partition);
-                take(partition, (RecordOutcomes.Written) each, open);
+                take(partition, each, open);
             });
             // Markers and compaction leave offsets without records, so that only the position tells the end.
             List<TopicPartition> moved = List.copyOf(partitions.isEmpty() ? open.keySet() : partitions);
             for (TopicPartition each : moved) {
                 if (!open.containsKey(each) || consumer.position(each) < reached.get(each)) continue;
                 complete(each, open.remove(each));
-                ReadBudget.letGo(consumer, each);
+                consumer.pause(List.of(each));
             }
         }
         open.keySet().forEach(partition -> page.dropBefore(partition, reached.get(partition)));
         return round.size() - open.size();
     }
 
-    private void take(TopicPartition partition, RecordOutcomes.Written written, Map<TopicPartition, Stretch> open) {
+    private void take(TopicPartition partition, Read written, Map<TopicPartition, Stretch> open) {
         Received record = written.record();
         Stretch stretch = open.get(partition);
         if (stretch == null || record.offset() >= reached.get(partition)) return;
         var rank = new RecordPage.Rank(record.timestampMs(), record.offset(), partition, written.isTransactional());
         if (stretch.records++ == 0) stretch.first = rank;
-        recordBytes = Math.max(1, (7 * recordBytes + Shown.size(record)) / 8);
-        if (search.wants(record)) page.offer(rank, () -> search.shown(written));
+        recordBytes = Math.max(1, (7 * recordBytes + written.size()) / 8);
+        if (search.wants(written)) page.offer(rank, () -> search.shown(written));
     }
 
     private void complete(TopicPartition partition, Stretch stretch) {

@@ -15,6 +15,9 @@ import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.Events;
+import moldau.http.RecordReader;
+import moldau.http.RecordReader.Read;
+import moldau.http.RecordTooLarge;
 import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.registry.json.PlainJson;
@@ -43,12 +46,12 @@ final class ChartApi {
 
     private void follow(Call call) throws IOException {
         ChartTally tally = tally(call);
-        var search = new RecordSearch(cluster, call.query("where", ""));
         List<TopicPartition> partitions = cluster.admin().partitions(call.part("topic"));
         try (var _ = ReadBudget.FOLLOWERS.enter();
-                Consumer consumer = cluster.consumer(
+                RecordReader reader = cluster.reader(call.memory(),
                         Map.of("isolation.level", "read_committed", "metadata.max.age.ms", "30000"))) {
-            var reading = new Reading(consumer, partitions, search, tally);
+            var search = new RecordSearch(cluster.schemas(), reader, call.query("where", ""));
+            var reading = new Reading(reader, partitions, search, tally);
             reading.begin();
             // One poll shows whether this user may read the topic, while a refusal can still be the answer.
             reading.read(Duration.ofMillis(100));
@@ -86,6 +89,7 @@ final class ChartApi {
 
     /// What one page has read.
     private final class Reading {
+        private final RecordReader reader;
         private final Consumer consumer;
         private final List<TopicPartition> partitions;
         private final RecordSearch search;
@@ -97,8 +101,9 @@ final class ChartApi {
         private long backlog;
         private long backlogBytes;
 
-        Reading(Consumer consumer, List<TopicPartition> partitions, RecordSearch search, ChartTally tally) {
-            this.consumer = consumer;
+        Reading(RecordReader reader, List<TopicPartition> partitions, RecordSearch search, ChartTally tally) {
+            this.reader = reader;
+            this.consumer = reader.consumer();
             this.partitions = partitions;
             this.search = search;
             this.tally = tally;
@@ -124,9 +129,8 @@ final class ChartApi {
         void read(Duration time) {
             long endNanos = System.nanoTime() + time.toNanos();
             for (long left = time.toNanos(); left > 0; left = endNanos - System.nanoTime()) {
-                List<Received> polled = consumer.poll(Duration.ofNanos(left));
+                reader.poll(Duration.ofNanos(left), this::take);
                 tally.advance(System.currentTimeMillis());
-                polled.forEach(this::take);
             }
             // Until every partition has answered, the last figure stands.
             Set<TopicPartition> assigned = consumer.assignment();
@@ -144,9 +148,18 @@ final class ChartApi {
             backlogBytes = 0;
         }
 
-        private void take(Received record) {
+        private void take(Read read) {
             records++;
-            backlogBytes += Shown.size(record);
+            backlogBytes += read.size();
+            tally.advance(System.currentTimeMillis());
+            try {
+                count(read.whole());
+            } catch (RecordTooLarge _) {
+                search.leaveOut(read.record());
+            }
+        }
+
+        private void count(Received record) {
             if (shortened.remove(record.partition())) {
                 tally.skipTo(Math.min(record.timestampMs() + 1, System.currentTimeMillis()));
             }
@@ -162,7 +175,7 @@ final class ChartApi {
         Map<String, Object> shown() {
             Map<String, Object> chart = tally.shown();
             chart.putAll(PlainJson.object("read", records, "backlog", backlog, "remarks", search.remarks(),
-                    "fields", names.stream().sorted().toList()));
+                    "leftOut", search.leftOut(), "fields", names.stream().sorted().toList()));
             return chart;
         }
     }

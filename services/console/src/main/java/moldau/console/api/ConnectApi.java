@@ -66,7 +66,7 @@ final class ConnectApi {
         try (var _ = ReadBudget.SEARCHES.enter()) {
             var clusters = new ArrayList<Map<String, Object>>();
             for (MetadataResponse.Topic topic : found.subList(0, shown)) {
-                var json = new HashMap<>(views.part(() -> connectors(topic, time, workers, groups)));
+                var json = new HashMap<>(views.part(() -> connectors(call, topic, time, workers, groups)));
                 json.put("topic", topic.name());
                 clusters.add(json);
             }
@@ -76,9 +76,9 @@ final class ConnectApi {
     }
 
     private Map<String, Object> connectors(
-            MetadataResponse.Topic topic, Duration time, ConnectWorkers workers, GroupView groups) {
+            Call call, MetadataResponse.Topic topic, Duration time, ConnectWorkers workers, GroupView groups) {
         List<TopicPartition> reachable = views.reachable(topic);
-        ConnectStatusReader.Read read = ConnectStatusReader.read(cluster, reachable, time);
+        ConnectStatusReader.Read read = ConnectStatusReader.read(cluster, call.memory(), reachable, time);
         var sinks = new HashMap<String, GroupView.Row>();
         for (GroupView.Row each : groups.groups()) sinks.put(each.name(), each);
         var connectors = new ArrayList<Map<String, Object>>();

@@ -8,6 +8,10 @@ import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.http.CallerClients;
+import moldau.http.RecordReader;
+import moldau.http.RecordTooLarge;
+import moldau.http.ServiceMemory;
+import moldau.registry.json.PlainJson;
 
 /// Reads a Connect status topic within a time limit. The topic may be long, because it is compacted only now and then.
 /// So it is read in ranges, the newest first: when time runs out, connectors may be missing, but none is outdated.
@@ -19,19 +23,22 @@ final class ConnectStatusReader {
     /// @param isWhole whether all records were read
     record Read(ConnectStatuses statuses, boolean isWhole) {}
 
+    private final RecordReader reader;
     private final Consumer consumer;
     private final long deadlineNanos;
+    private boolean hasLeftOut;
 
-    private ConnectStatusReader(Consumer consumer, long deadlineNanos) {
-        this.consumer = consumer;
+    private ConnectStatusReader(RecordReader reader, long deadlineNanos) {
+        this.reader = reader;
+        this.consumer = reader.consumer();
         this.deadlineNanos = deadlineNanos;
     }
 
     /// Blocks.
-    static Read read(CallerClients cluster, List<TopicPartition> partitions, Duration time) {
+    static Read read(CallerClients cluster, ServiceMemory memory, List<TopicPartition> partitions, Duration time) {
         // A fetch that waits at the end of one partition would hold up the next range.
-        try (Consumer consumer = cluster.consumer(Map.of("fetch.max.wait.ms", "10"))) {
-            return new ConnectStatusReader(consumer, System.nanoTime() + time.toNanos()).read(partitions);
+        try (RecordReader reader = cluster.reader(memory, Map.of("fetch.max.wait.ms", "10"))) {
+            return new ConnectStatusReader(reader, System.nanoTime() + time.toNanos()).read(partitions);
         }
     }
 
@@ -41,7 +48,7 @@ final class ConnectStatusReader {
         var ends = new HashMap<>(consumer.endOffsets(partitions));
         for (long size = FIRST_RANGE; ; size *= RANGE_GROWTH) {
             ends.entrySet().removeIf(each -> each.getValue() <= starts.get(each.getKey()));
-            if (ends.isEmpty()) return new Read(all, !all.isFull());
+            if (ends.isEmpty()) return new Read(all, !all.isFull() && !hasLeftOut);
             boolean isOtherTopic = !all.hasAny() && all.unreadable() > 0;
             if (all.isFull() || isOtherTopic) return new Read(all, false);
             var from = new HashMap<TopicPartition, Long>();
@@ -64,16 +71,27 @@ final class ConnectStatusReader {
         from.forEach(consumer::seek);
         while (!left.isEmpty()) {
             if (System.nanoTime() - deadlineNanos > 0) return null;
-            for (Received each : consumer.poll(POLL)) {
-                long end = ends.get(new TopicPartition(each.topic(), each.partition()));
-                if (each.offset() < end) range.add(each.key(), each.value());
-            }
+            reader.poll(POLL, each -> {
+                Received record = each.record();
+                long end = ends.get(new TopicPartition(record.topic(), record.partition()));
+                if (record.offset() < end) add(range, each);
+            });
             for (TopicPartition each : List.copyOf(left.keySet())) {
                 if (consumer.position(each) < ends.get(each)) continue;
-                ReadBudget.letGo(consumer, each);
+                consumer.pause(List.of(each));
                 left.remove(each);
             }
         }
         return range;
+    }
+
+    private void add(ConnectStatuses range, RecordReader.Read read) {
+        try {
+            Received record = read.whole();
+            if (record.value() != null) reader.need(PlainJson.treeBytes(record.value()));
+            range.add(record.key(), record.value());
+        } catch (RecordTooLarge _) {
+            hasLeftOut = true;
+        }
     }
 }

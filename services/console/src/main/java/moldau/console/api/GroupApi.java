@@ -35,7 +35,7 @@ final class GroupApi {
     GroupApi(CallerClients cluster, Views views) {
         this.cluster = cluster;
         this.views = views;
-        this.writtenAt = new WrittenAt(cluster::consumer);
+        this.writtenAt = new WrittenAt(cluster::recordTimes);
     }
 
     void answerOn(Routes routes) {

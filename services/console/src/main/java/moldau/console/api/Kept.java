@@ -60,7 +60,7 @@ final class Kept<T> {
                 Thread.sleep(everyMs - System.currentTimeMillis() % everyMs);
                 if (begins()) refresh();
             }
-        } catch (InterruptedException | RuntimeException _) {
+        } catch (InterruptedException | RuntimeException | Error _) {
             giveUp();
         } finally {
             synchronized (this) {
@@ -146,7 +146,7 @@ final class Kept<T> {
     private void refreshQuietly() {
         try {
             refresh();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             // The old view grows too old, and then whoever asks is told why.
             giveUp();
         }

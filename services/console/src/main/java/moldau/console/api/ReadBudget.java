@@ -1,14 +1,11 @@
 package moldau.console.api;
 
-import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import moldau.client.Consumer;
-import moldau.client.TopicPartition;
 import moldau.http.Refusal;
 
-/// What pages may take of the heap, which they share with the broker: each reader of records holds little at a time,
-/// and only so many read at once, whoever they are.
+/// How many pages read records at once, whoever asks. The others wait for their turn, so that searches leave the
+/// broker its cores, and do not refuse each other for lack of memory.
 final class ReadBudget {
     private static final long HEAP = Runtime.getRuntime().maxMemory();
     static final ReadBudget SEARCHES = new ReadBudget(Math.clamp(HEAP / (120 << 20), 1, 8), "searches are running");
@@ -39,11 +36,5 @@ final class ReadBudget {
             throw new Refusal(503, "the node is shutting down");
         }
         return places::release;
-    }
-
-    /// No more is wanted of a partition. A paused one keeps what was fetched; seeking drops that.
-    static void letGo(Consumer consumer, TopicPartition partition) {
-        consumer.pause(List.of(partition));
-        consumer.seek(partition, 0);
     }
 }

@@ -22,8 +22,11 @@ import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.Events;
 import moldau.http.Given;
+import moldau.http.RecordReader;
 import moldau.http.Refusal;
 import moldau.http.Routes;
+import moldau.http.ServiceMemory.Charge;
+import moldau.http.ServiceMemory.Use;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.RecordEncoder;
 import moldau.wire.Errors;
@@ -33,9 +36,6 @@ import moldau.wire.message.MetadataResponse;
 /// Records of a topic: backwards from the newest or from a time, as they come, and new ones.
 final class RecordApi {
     private static final int COUNT_MAX = 1_000;
-    /// How many a page is told of in a second while it looks on.
-    private static final int NEWS_MAX = 200;
-    private static final int NEWS_SIZE_MAX = 1 << 20;
     private static final int MOMENTS = 90;
 
     private final CallerClients cluster;
@@ -75,14 +75,27 @@ final class RecordApi {
     }
 
     private void read(Call call) throws IOException {
-        var search = new RecordSearch(cluster, call.query("where", ""));
         int count = (int) call.number("count", 100, 1, COUNT_MAX);
-        try (var _ = ReadBudget.SEARCHES.enter()) {
-            Map<TopicPartition, Long> before = before(call);
-            Backwards.Found found = new Backwards(cluster, before, count, search).read();
-            tell(call, found, PlainJson.object("before", place(before), "remarks", search.remarks(),
-                    "outcomes", RecordOutcomes.of(cluster, found.transactional())));
+        try (Charge charge = call.memory().open(Use.PAGES)) {
+            Backwards.Found found;
+            Map<String, Object> more;
+            try (var _ = ReadBudget.SEARCHES.enter()) {
+                try (RecordReader reader = cluster.reader(call.memory(), Map.of())) {
+                    RecordSearch search = search(call, reader);
+                    Map<TopicPartition, Long> before = before(call);
+                    found = new Backwards(cluster, reader, before, search, new RecordPage(count, charge)).read();
+                    more = PlainJson.object("before", place(before), "remarks", search.remarks(),
+                            "leftOut", search.leftOut());
+                }
+                more.put("outcomes", RecordOutcomes.of(cluster, call.memory(), found.transactional()));
+            }
+            // A browser that reads slowly holds only its page.
+            tell(call, found, more);
         }
+    }
+
+    private RecordSearch search(Call call, RecordReader reader) {
+        return new RecordSearch(cluster.schemas(), reader, call.query("where", ""));
     }
 
     private static void tell(Call call, Backwards.Found found, Map<String, Object> more) throws IOException {
@@ -102,20 +115,20 @@ final class RecordApi {
     private void outcomes(Call call) throws IOException {
         List<RecordOutcomes.Position> records = positions(call.part("topic"), call.query("of", ""));
         try (var _ = ReadBudget.SEARCHES.enter()) {
-            Map<String, String> outcomes = RecordOutcomes.of(cluster, records);
+            Map<String, String> outcomes = RecordOutcomes.of(cluster, call.memory(), records);
             call.json(json -> PlainJson.write(json, Map.of("outcomes", outcomes)));
         }
     }
 
     /// What a search has found between the place `from`, or else the topic's start, and the place where it began.
     private void export(Call call) throws IOException {
-        var search = new RecordSearch(cluster, call.query("where", ""));
         Map<TopicPartition, Long> to = before(call);
         String place = call.query("from", "");
         Map<TopicPartition, Long> from = place.isEmpty()
                 ? cluster.admin().offsets(to.keySet(), Admin.EARLIEST) : place(call.part("topic"), place);
-        try (var _ = ReadBudget.FOLLOWERS.enter()) {
-            new RecordExport(cluster, search, from, to).send(call, call.part("topic"));
+        try (var _ = ReadBudget.FOLLOWERS.enter();
+                RecordReader reader = cluster.reader(call.memory(), Map.of("isolation.level", "read_committed"))) {
+            new RecordExport(reader, search(call, reader), from, to).send(call, call.part("topic"));
         }
     }
 
@@ -165,38 +178,26 @@ final class RecordApi {
 
     /// New records as they come, about once a second, until the page is closed.
     private void follow(Call call) throws IOException {
-        var search = new RecordSearch(cluster, call.query("where", ""));
         List<TopicPartition> partitions = partitions(call);
         try (var _ = ReadBudget.FOLLOWERS.enter();
-                Consumer consumer = cluster.consumer(Map.of(), RecordOutcomes.Written.SHAPE)) {
+                RecordReader reader = cluster.reader(call.memory(), Map.of());
+                Charge charge = call.memory().open(Use.PAGES)) {
+            RecordSearch search = search(call, reader);
+            Consumer consumer = reader.consumer();
             consumer.assign(partitions);
             consumer.seekToEnd(partitions);
             for (TopicPartition each : partitions) consumer.position(each);
             Events events = call.events();
             events.beat();
             while (true) {
-                var records = new ArrayList<String>();
-                int came = 0;
-                long size = 0;
+                var news = new RecordNews(search, charge);
                 long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
                 for (long left = until - System.nanoTime(); left > 0; left = until - System.nanoTime()) {
-                    var polled = new ArrayList<RecordOutcomes.Written>();
-                    came += consumer.poll(Duration.ofNanos(left), (_, it) -> polled.add((RecordOutcomes.Written) it));
-                    for (RecordOutcomes.Written each : polled) {
-                        if (records.size() >= NEWS_MAX || size >= NEWS_SIZE_MAX) break;
-                        if (!search.wants(each.record())) continue;
-                        records.add(search.shown(each));
-                        size += records.getLast().length();
-                    }
+                    reader.poll(Duration.ofNanos(left), news::add);
                 }
-                if (came == 0) events.beat();
-                else events.send("records", news(records, came));
+                news.sendTo(events);
             }
         }
-    }
-
-    private static String news(List<String> records, int came) {
-        return "{\"came\":" + came + ",\"records\":[" + String.join(",", records) + "]}";
     }
 
     /// How many records came when, over the topic's whole life: from its index of times, so that no

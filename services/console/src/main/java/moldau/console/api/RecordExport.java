@@ -2,6 +2,7 @@ package moldau.console.api;
 
 import java.io.IOException;
 import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -9,10 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.client.Consumer;
-import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
-import moldau.http.CallerClients;
+import moldau.http.RecordReader;
+import moldau.http.RecordReader.Read;
 import moldau.http.Refusal;
 import moldau.registry.record.CsvColumns;
 import moldau.registry.record.RecordFields;
@@ -26,41 +27,57 @@ final class RecordExport {
     private static final Duration FIRST_READ_MAX = Duration.ofSeconds(60);
     /// Without it, Excel reads UTF-8 in the encoding of its language.
     private static final char BYTE_ORDER_MARK = '\ufeff';
+    /// The name of a column is kept, and copied into the header.
+    private static final int NAME_CHAR_BYTES = 6;
 
     @FunctionalInterface
     private interface Reader {
         void read(RecordFields record) throws IOException;
     }
 
-    private final CallerClients cluster;
+    private final RecordReader source;
     private final RecordSearch search;
     private final Map<TopicPartition, Long> from;
     private final Map<TopicPartition, Long> to;
 
+    /// @param source of committed records
     /// @param to the offsets behind the last records
     RecordExport(
-            CallerClients cluster, RecordSearch search, Map<TopicPartition, Long> from, Map<TopicPartition, Long> to) {
-        this.cluster = cluster;
+            RecordReader source, RecordSearch search, Map<TopicPartition, Long> from, Map<TopicPartition, Long> to) {
+        this.source = source;
         this.search = search;
         this.from = from;
         this.to = new HashMap<>(to);
     }
 
+    /// A file cannot say that it lacks a record, so one that is too large for this node refuses the whole export.
     void send(Call call, String topic) throws IOException {
-        try (Consumer consumer = cluster.consumer(Map.of("isolation.level", "read_committed"))) {
-            consumer.endOffsets(to.keySet()).forEach((each, stable) -> to.merge(each, stable, Math::min));
-            var columns = new CsvColumns();
-            read(consumer, columns::widen, FIRST_READ_MAX);
-            call.download("text/csv; charset=utf-8", topic + ".csv", out -> {
-                Writer text = new OutputStreamWriter(out, StandardCharsets.UTF_8);
-                text.append(BYTE_ORDER_MARK).append(columns.header()).append("\r\n");
-                read(consumer, record -> text.append(columns.row(record)).append("\r\n"), Duration.ofHours(1));
-                text.flush();
-            });
+        source.consumer().endOffsets(to.keySet()).forEach((each, stable) -> to.merge(each, stable, Math::min));
+        var columns = new CsvColumns();
+        read(record -> {
+            long before = columns.nameChars();
+            columns.widen(record);
+            call.charge().add((columns.nameChars() - before) * NAME_CHAR_BYTES);
+        }, FIRST_READ_MAX);
+        call.download("text/csv; charset=utf-8", topic + ".csv", out -> {
+            Writer text = new OutputStreamWriter(out, StandardCharsets.UTF_8);
+            text.append(BYTE_ORDER_MARK).append(columns.header()).append("\r\n");
+            read(record -> text.append(columns.row(record)).append("\r\n"), Duration.ofHours(1));
+            text.flush();
+        });
+    }
+
+    private void take(Read read, Reader reader) {
+        RecordFields found = search.found(read.whole());
+        try {
+            if (found != null) reader.read(found);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private void read(Consumer consumer, Reader reader, Duration limit) throws IOException {
+    private void read(Reader reader, Duration limit) {
+        Consumer consumer = source.consumer();
         long limitNanos = System.nanoTime() + limit.toNanos();
         for (TopicPartition partition : from.keySet()) {
             long end = to.getOrDefault(partition, 0L);
@@ -68,10 +85,9 @@ final class RecordExport {
             consumer.seek(partition, from.get(partition));
             long movedNanos = System.nanoTime();
             for (long position = from.get(partition); position < end; position = consumer.position(partition)) {
-                for (Received each : consumer.poll(POLL)) {
-                    RecordFields found = each.offset() < end ? search.found(each) : null;
-                    if (found != null) reader.read(found);
-                }
+                source.poll(POLL, each -> {
+                    if (each.record().offset() < end) take(each, reader);
+                });
                 if (consumer.position(partition) != position) movedNanos = System.nanoTime();
                 if (System.nanoTime() - movedNanos > PATIENCE.toNanos()) {
                     throw new Refusal(503, partition + " returned no records within " + PATIENCE.toSeconds() + " s");

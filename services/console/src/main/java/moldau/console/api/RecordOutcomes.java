@@ -9,20 +9,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.client.Consumer;
-import moldau.client.Received;
-import moldau.client.Shape;
 import moldau.client.TopicPartition;
 import moldau.http.CallerClients;
+import moldau.http.RecordReader;
+import moldau.http.ServiceMemory;
 
 /// Finds out what became of records that were written in transactions, by reading their offsets once more as a consumer
 /// of committed records does.
 final class RecordOutcomes {
-    /// A record as it is in the log, whatever became of its transaction.
-    record Written(Received record, boolean isTransactional) {
-        static final Shape<Written> SHAPE = (partition, batch, at) ->
-                new Written(Shape.RECEIVED.of(partition, batch, at), batch.isTransactional());
-    }
-
     record Position(TopicPartition partition, long offset) {
         @Override
         public String toString() {
@@ -42,15 +36,16 @@ final class RecordOutcomes {
 
     /// By `partition:offset`, one of `committed`, `aborted`, `open` and `unknown`. A record is open while its own
     /// transaction or an earlier one in its partition is, because consumers of committed records wait for both.
-    static Map<String, String> of(CallerClients cluster, Collection<Position> records) {
+    static Map<String, String> of(CallerClients cluster, ServiceMemory memory, Collection<Position> records) {
         if (records.isEmpty()) return Map.of();
-        try (Consumer consumer = cluster.consumer(Map.of("isolation.level", "read_committed",
-                "max.poll.records", "1000"), (_, _, at) -> at.offset())) {
-            return new RecordOutcomes().find(consumer, records);
+        try (RecordReader reader =
+                cluster.reader(memory, Map.of("isolation.level", "read_committed", "max.poll.records", "1000"))) {
+            return new RecordOutcomes().find(reader.withoutContent(), records);
         }
     }
 
-    private Map<String, String> find(Consumer consumer, Collection<Position> records) {
+    private Map<String, String> find(RecordReader reader, Collection<Position> records) {
+        Consumer consumer = reader.consumer();
         Map<TopicPartition, Long> stable =
                 consumer.endOffsets(records.stream().map(Position::partition).distinct().toList());
         for (Position each : records) {
@@ -61,8 +56,11 @@ final class RecordOutcomes {
         consumer.assign(undecided.keySet());
         undecided.forEach((partition, offsets) -> consumer.seek(partition, offsets.first()));
         for (long end = System.nanoTime() + PATIENCE.toNanos(); !undecided.isEmpty() && System.nanoTime() < end; ) {
-            consumer.poll(POLL, (partition, offset) -> {
-                if (undecided.get(partition).remove(offset)) decide(partition, (Long) offset, "committed");
+            reader.poll(POLL, each -> {
+                var partition = new TopicPartition(each.record().topic(), each.record().partition());
+                long offset = each.record().offset();
+                boolean isKnown = each.content() != RecordReader.Content.IN_LARGE_BATCH;
+                if (undecided.get(partition).remove(offset) && isKnown) decide(partition, offset, "committed");
             });
             for (TopicPartition each : List.copyOf(undecided.keySet())) moveOn(consumer, each);
         }
@@ -85,7 +83,7 @@ final class RecordOutcomes {
         while (!offsets.isEmpty() && offsets.first() < position) decide(partition, offsets.pollFirst(), "aborted");
         if (offsets.isEmpty()) {
             undecided.remove(partition);
-            ReadBudget.letGo(consumer, partition);
+            consumer.pause(List.of(partition));
         } else if (offsets.first() - position > GAP_MAX) {
             consumer.seek(partition, offsets.first());
         }

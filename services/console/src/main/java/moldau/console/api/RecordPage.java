@@ -7,12 +7,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import moldau.client.TopicPartition;
+import moldau.http.ServiceMemory;
 
 /// The newest of the records that a search has found, as many as one answer holds by count and by size. Of the
 /// others it only knows where they are.
 final class RecordPage {
     /// Characters of JSON.
-    static final int SIZE_MAX = 4 << 20;
+    private static final int SIZE_MAX = 4 << 20;
 
     /// Where a record stands among the others.
     record Rank(long timestampMs, long offset, TopicPartition partition, boolean isTransactional) {}
@@ -21,13 +22,16 @@ final class RecordPage {
             .thenComparingLong(Rank::offset).thenComparing(Rank::partition).reversed();
 
     private final int countMax;
+    private final ServiceMemory.Charge charge;
     private final TreeMap<Rank, String> shown = new TreeMap<>(NEWEST);
     private final Map<TopicPartition, Long> leftOver = new HashMap<>();
     /// The newest record that found no room; null until there is one.
     private Rank newestLeft;
     private long size;
 
-    RecordPage(int countMax) {
+    /// @param charge pays for the page, which is shorter while memory is short
+    RecordPage(int countMax, ServiceMemory.Charge charge) {
+        this.charge = charge;
         this.countMax = countMax;
     }
 
@@ -45,11 +49,16 @@ final class RecordPage {
         String text = json.get();
         shown.put(rank, text);
         size += text.length();
-        while (shown.size() > countMax || size > SIZE_MAX && shown.size() > 1) {
+        while (shown.size() > 1 && (shown.size() > countMax || size > SIZE_MAX || !charge.tryAdd(unpaid()))) {
             Map.Entry<Rank, String> last = shown.pollLastEntry();
             size -= last.getValue().length();
             leave(last.getKey());
         }
+        charge.add(unpaid());
+    }
+
+    private long unpaid() {
+        return Math.max(0, size * Character.BYTES - charge.held());
     }
 
     private void leave(Rank rank) {

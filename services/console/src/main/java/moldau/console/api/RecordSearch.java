@@ -1,31 +1,51 @@
 package moldau.console.api;
 
+import java.util.Locale;
 import moldau.client.Received;
-import moldau.http.CallerClients;
+import moldau.http.RecordReader;
+import moldau.http.RecordReader.Read;
+import moldau.http.RecordTooLarge;
 import moldau.registry.record.Decoded;
 import moldau.registry.record.RecordDecoder;
 import moldau.registry.record.RecordFields;
 import moldau.registry.record.Where;
+import moldau.registry.rest.RegistryClient;
 import moldau.registry.rule.RegistryError;
 
 /// What one page looks for, among records as they are shown to it: decoded. For one thread.
 final class RecordSearch {
+    private final RecordReader reader;
     private final RecordDecoder decoder;
     private final Where wanted;
     /// Whether all are wanted, so that none has to be decoded to know it.
     private final boolean wantsAll;
     /// Why a record could not be decoded; null if the registry has always answered.
     private RegistryError unanswered;
+    private long tooLargeCount;
+    private String firstTooLarge;
 
-    RecordSearch(CallerClients cluster, String where) {
+    /// @param reader pays for what is made of its records
+    RecordSearch(RegistryClient schemas, RecordReader reader, String where) {
+        this.reader = reader;
         wanted = Where.parse(where);
         wantsAll = where.isBlank();
-        decoder = new RecordDecoder(cluster.schemas());
+        decoder = new RecordDecoder(schemas, reader::need);
     }
 
-    /// A record whose schema cannot be had is searched as it is stored, and [#remarks] says so.
-    boolean wants(Received record) {
-        return wantsAll || wanted.matches(fields(record));
+    /// A record whose schema cannot be had is searched as it is stored, and [#remarks] says so. One that is too large
+    /// is not searched, and [#leftOut] says so.
+    boolean wants(Read read) {
+        try {
+            return wantsAll || wanted.matches(fields(read.whole()));
+        } catch (RecordTooLarge _) {
+            leaveOut(read.record());
+            return false;
+        }
+    }
+
+    /// Notes a record that is too large for this node.
+    void leaveOut(Received record) {
+        if (tooLargeCount++ == 0) firstTooLarge = "partition " + record.partition() + ", offset " + record.offset();
     }
 
     /// The decoded record, for figures and files, which would look right without its fields; null if it is not wanted.
@@ -45,7 +65,7 @@ final class RecordSearch {
         // A binary number as a key looks as if it named a schema, so a missing permission for keys is ignored.
         if (key instanceof Decoded.Unanswered it && it.why().status() >= 500) unanswered = it.why();
         if (value instanceof Decoded.Unanswered it) unanswered = it.why();
-        return new RecordFields(RecordDecoder.searchable(record, key, value));
+        return new RecordFields(RecordDecoder.searchable(record, key, value), reader::need);
     }
 
     boolean wantsAll() {
@@ -58,9 +78,22 @@ final class RecordSearch {
                 : "records could not be decoded (" + unanswered.getMessage() + ")";
     }
 
+    /// A sentence about the records that were too large to look at; null if there were none.
+    String leftOut() {
+        if (tooLargeCount == 0) return null;
+        String sentence = tooLargeCount == 1 ? "%,d record is too large for this node's heap and was left out: %s."
+                : "%,d records are too large for this node's heap and were left out, such as %s.";
+        return String.format(Locale.ROOT, sentence, tooLargeCount, firstTooLarge);
+    }
+
     /// As JSON.
-    String shown(RecordOutcomes.Written written) {
-        Received record = written.record();
-        return Shown.json(record, written.isTransactional(), decoder.key(record), decoder.value(record));
+    String shown(Read read) {
+        try {
+            Received record = read.whole();
+            reader.need(Shown.bytesNeeded(record));
+            return Shown.json(record, read.isTransactional(), decoder.key(record), decoder.value(record));
+        } catch (RecordTooLarge _) {
+            return Shown.tooLarge(read);
+        }
     }
 }

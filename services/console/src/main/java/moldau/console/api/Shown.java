@@ -5,7 +5,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import moldau.client.Received;
+import moldau.http.RecordReader.Read;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.Decoded;
 import moldau.registry.record.RecordDecoder;
@@ -35,6 +38,26 @@ final class Shown {
             json.writeEndObject();
         }
         return text.toString();
+    }
+
+    /// Only where a record stands, and its size.
+    static String tooLarge(Read read) {
+        Received record = read.record();
+        Map<String, Object> json = PlainJson.object("transactional", read.isTransactional() ? true : null,
+                "tooLarge", true, "partition", record.partition(), "offset", Long.toString(record.offset()),
+                "at", record.timestampMs(), "size", read.size(), "headers", List.of());
+        json.put("key", null);
+        json.put("value", null);
+        return PlainJson.write(json);
+    }
+
+    /// The most memory that [#json] takes for the text itself. A control character becomes six.
+    static long bytesNeeded(Received record) {
+        long shown = Math.min(length(record.key()), BYTES_MAX) + Math.min(length(record.value()), BYTES_MAX);
+        for (Header each : record.headers()) {
+            shown += each.key().length() + (each.value() == null ? 0 : Math.min(each.value().remaining(), BYTES_MAX));
+        }
+        return 12 * shown;
     }
 
     static int size(Received record) {

@@ -40,7 +40,7 @@ final class Views {
     Views(CallerClients cluster, NodeMemory memory) {
         this.cluster = cluster;
         this.rollCall = new RollCall(cluster, memory);
-        var writtenAt = new WrittenAt(cluster::consumer);
+        var writtenAt = new WrittenAt(cluster::recordTimes);
         topics = new Kept<>(TopicView.AXIS.stepMs(), before ->
                 TopicView.next(cluster.admin(), cluster.quickAdmin(), outage(), before),
                 TopicView::isWhole).lingers(LINGER_MS);

@@ -29,7 +29,10 @@ function brief(value, key) {
     .flatMap(([name, v]) => [h('span.faint', {}, `${name} `), `${short(v)}  `]);
 }
 
+const TOO_LARGE = "too large for this node's heap: read it with moldau consume";
+
 export function line(record) {
+  if (record.tooLarge) return h('span.faint', {}, TOO_LARGE);
   if (record.value === null) return h('span.faint', {}, 'no value (tombstone)');
   if (isBytes(record.value)) return [h('span.faint', {}, 'bytes '), record.value.hex];
   const json = parsed(record.value);
@@ -83,7 +86,7 @@ export function whole(topic, record, sameKey) {
           : 'JSON';
   const shown =
     record.value === null
-      ? h('span.p', {}, 'null: on a compacted topic this deletes the key')
+      ? h('span.p', {}, record.tooLarge ? TOO_LARGE : 'null: on a compacted topic this deletes the key')
       : json === undefined
         ? text(record.value)
         : pretty(json);
@@ -132,7 +135,7 @@ export function whole(topic, record, sameKey) {
     h(
       'section',
       {},
-      h('div.head', {}, h('h3', {}, 'Headers'), h('span.faint', {}, fmt.int(headers.length))),
+      h('div.head', {}, h('h3', {}, 'Headers'), h('span.faint', {}, record.tooLarge ? 'not read' : fmt.int(headers.length))),
       h(
         'dl.facts.mono',
         {},
@@ -143,7 +146,7 @@ export function whole(topic, record, sameKey) {
       'footer',
       {},
       h('span.faint.wide', {}, 'Copy as'),
-      button('JSON', 'Copied as JSON', copied),
+      !record.tooLarge && button('JSON', 'Copied as JSON', copied),
       button('moldau', 'Command copied', moldau('consume', topic, ...place, '-n', 1, ...decode)),
       button('kcat', 'Command copied', kcat('-C', '-t', topic, ...place, '-c', 1)),
       h('span.grow'),

@@ -31,6 +31,10 @@ export function records(info) {
   let unsent;
   /** Where the search began, and so where its export ends. */
   let before;
+  /** What the list lacks: records that are too large, and new ones that came too fast. */
+  let leftOut = [],
+    leftOutLive = null,
+    skipped = 0;
 
   const slider = life(`${path}/life`, (time) => {
     until = time;
@@ -68,6 +72,7 @@ export function records(info) {
       next = page.next ?? null;
       open = 0;
       waiting = [];
+      [leftOut, leftOutLive, skipped] = [[], null, 0];
       $('newer').hidden = true;
       $('rows').scrollTop = 0;
       told(page);
@@ -125,8 +130,14 @@ export function records(info) {
     setTimeout(refreshOutcomes, OUTCOMES_EVERY_MS);
   }
 
+  const gaps = () =>
+    [...leftOut, leftOutLive, skipped > 0 && `${fmt.int(skipped)} new records came too fast to be listed.`]
+      .filter(Boolean)
+      .join(' ');
+
   function told(page) {
     noteOutcomes(found, page.outcomes);
+    if (page.leftOut) leftOut.push(page.leftOut);
     list.update(found.length);
     show();
     const isSearch = $('where').value.trim() !== '';
@@ -138,6 +149,7 @@ export function records(info) {
       [
         h('span', { id: 'found', role: 'status' }, count),
         isSearch && h('span.faint', {}, `of ${fmt.int(page.read)} read`),
+        h('span', { id: 'gaps', hidden: !gaps() }, gaps()),
         more,
         found.length > 0 && exportLink(),
         ...(isSearch ? [] : fields()),
@@ -232,7 +244,7 @@ export function records(info) {
       h(
         'header.row',
         {},
-        h('h2.mono.cut', {}, record.key === null ? 'no key' : text(record.key)),
+        h('h2.mono.cut', {}, record.tooLarge ? 'key not read' : record.key === null ? 'no key' : text(record.key)),
         h('span.grow'),
         button('Newer record', 'up', () => move(-1)),
         button('Older record', 'down', () => move(1)),
@@ -267,7 +279,11 @@ export function records(info) {
       broken();
     };
     news.addEventListener('records', (event) => {
-      waiting.unshift(...JSON.parse(event.data).records.reverse());
+      const came = JSON.parse(event.data);
+      skipped += came.skipped;
+      leftOutLive = came.leftOut;
+      if ($('gaps')) Object.assign($('gaps'), { textContent: gaps(), hidden: !gaps() });
+      waiting.unshift(...came.records.reverse());
       if (waiting.length > KEPT_MAX) waiting.length = KEPT_MAX;
       if (isLive && !$('rows').matches(':hover')) newer();
       else {

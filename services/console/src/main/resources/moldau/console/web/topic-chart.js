@@ -60,6 +60,7 @@ function notes(chart, field) {
   return [
     chart.backlog > 0 && `Still reading: ${fmt.int(chart.backlog)} records to go.`,
     chart.remarks && `The condition does not apply: ${chart.remarks}.`,
+    chart.leftOut,
     chart.unknownSteps > 0 && 'This span has too many records, so the shaded part was not read. Use moldau sql for it.',
     chart.withoutNumber > 0 && `${fmt.int(chart.withoutNumber)} records have no number in “${field}”.`,
     chart.outsideWindow > 0 && `${fmt.int(chart.outsideWindow)} records have a timestamp outside this span.`,

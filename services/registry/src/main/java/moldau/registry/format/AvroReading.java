@@ -11,6 +11,8 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.registry.json.MemoryMeter;
+import moldau.registry.json.PlainJson;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
@@ -31,18 +33,21 @@ final class AvroReading {
 
     private final BinaryDecoder in;
     private final int size;
+    private final MemoryMeter meter;
     private int values;
     private int comparisons;
     /// Of the names of fields and symbols, which take no room in the record.
     private long chars;
 
-    private AvroReading(ByteBuffer payload) {
+    private AvroReading(ByteBuffer payload, MemoryMeter meter) {
+        this.meter = meter;
         size = payload.remaining();
         in = DecoderFactory.get().binaryDecoder(payload.array(), payload.arrayOffset() + payload.position(), size,
                 null);
     }
 
-    static Object read(Schema schema, ByteBuffer payload) {
+    static Object read(Schema schema, ByteBuffer payload, MemoryMeter meter) {
+        meter.need((long) payload.remaining() * DecodingLimits.CHAR_BYTES);
         // Confluent's serializers write a value that consists only of bytes as it is, without Avro's length.
         if (schema.getType() == Schema.Type.BYTES) {
             byte[] bytes = new byte[payload.remaining()];
@@ -50,7 +55,7 @@ final class AvroReading {
             return binary(schema, bytes);
         }
         try {
-            var reading = new AvroReading(payload);
+            var reading = new AvroReading(payload, meter);
             Object value = reading.value(schema, 0);
             if (!reading.in.isEnd()) throw new IllegalArgumentException(
                     "the data has extra bytes after the end of the value");
@@ -66,6 +71,7 @@ final class AvroReading {
         DecodingLimits.check(depth, chars);
         if (++values > VALUES_MAX) throw new IllegalArgumentException(
                 "the data has more than " + VALUES_MAX + " values");
+        meter.need(2 * PlainJson.VALUE_BYTES + (isContainer(schema) ? PlainJson.CONTAINER_BYTES : 0));
         return switch (schema.getType()) {
             case NULL -> null;
             case BOOLEAN -> in.readBoolean();
@@ -88,6 +94,11 @@ final class AvroReading {
                 yield fields;
             }
         };
+    }
+
+    private static boolean isContainer(Schema schema) {
+        Schema.Type type = schema.getType();
+        return type == Schema.Type.RECORD || type == Schema.Type.MAP || type == Schema.Type.ARRAY;
     }
 
     private Object union(Schema union, int depth) throws IOException {
@@ -114,6 +125,7 @@ final class AvroReading {
 
     private String counted(String name) {
         chars += name.length();
+        meter.need((long) name.length() * DecodingLimits.CHAR_BYTES);
         return name;
     }
 

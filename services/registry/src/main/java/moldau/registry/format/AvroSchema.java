@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.LogicalTypes;
@@ -146,8 +147,8 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public Object decode(ByteBuffer payload) {
-        return AvroReading.read(schema, payload);
+    public Object decode(ByteBuffer payload, MemoryMeter meter) {
+        return AvroReading.read(schema, payload, meter);
     }
 
     @Override

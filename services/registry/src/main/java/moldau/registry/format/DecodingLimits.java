@@ -2,6 +2,9 @@ package moldau.registry.format;
 
 /// How much JSON a record may become. Its own size says little of that, since names come from the schema.
 final class DecodingLimits {
+    /// A character of JSON stands in a buffer that doubles, in a string, and in the bytes that are made of that.
+    static final int CHAR_BYTES = 5;
+
     private static final int DEPTH_MAX = 200;
     private static final int CHARS_MAX = 16 << 20;
 

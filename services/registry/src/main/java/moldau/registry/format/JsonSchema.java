@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 
 /// A schema of JSON Schema, in the draft that it names, else in draft 7.
@@ -178,8 +179,11 @@ final class JsonSchema implements ParsedSchema {
     }
 
     @Override
-    public Object decode(ByteBuffer payload) {
-        return PlainJson.read(StandardCharsets.UTF_8.decode(payload).toString());
+    public Object decode(ByteBuffer payload, MemoryMeter meter) {
+        byte[] json = new byte[payload.remaining()];
+        payload.get(json);
+        meter.need(PlainJson.treeBytes(json) + (long) json.length * DecodingLimits.CHAR_BYTES);
+        return PlainJson.read(new String(json, StandardCharsets.UTF_8));
     }
 
     @Override

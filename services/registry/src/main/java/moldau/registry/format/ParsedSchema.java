@@ -3,6 +3,7 @@ package moldau.registry.format;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import moldau.registry.json.MemoryMeter;
 
 /// A schema that its format's library has understood, with all that it refers to. For any thread.
 ///
@@ -70,7 +71,12 @@ public interface ParsedSchema {
     }
 
     /// What follows the id in a key or a value, as [moldau.registry.json.PlainJson] writes it.
-    Object decode(ByteBuffer payload);
+    default Object decode(ByteBuffer payload) {
+        return decode(payload, MemoryMeter.UNLIMITED);
+    }
+
+    /// @param meter is told what the value takes, and its JSON as text
+    Object decode(ByteBuffer payload, MemoryMeter meter);
 
     /// The way back.
     ///

@@ -6,20 +6,38 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
 import moldau.base.Printable;
+import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 
 /// Protobuf's own mapping to JSON, less the cases in which its library would give another value without a word.
 final class ProtoJson {
+    /// What the library's objects take for one message within a message.
+    private static final int MESSAGE_BYTES = 160;
+    /// What they take for each byte of a message with long fields.
+    private static final int BYTES_PER_BYTE = 8;
+    private static final int SHORT_LENGTH_MAX = 8;
+
     private ProtoJson() {}
 
-    static Object read(Message message, JsonFormat.TypeRegistry types) throws IOException {
+    /// About what the library takes to parse these bytes, which it does in one go. Short messages within them cost most
+    /// for their size, so each byte that could be the length of one counts as one.
+    static long messageBytes(ByteBuffer payload) {
+        long bytes = (long) payload.remaining() * BYTES_PER_BYTE;
+        for (int i = payload.position(); i < payload.limit(); i++) {
+            if (payload.get(i) >= 0 && payload.get(i) <= SHORT_LENGTH_MAX) bytes += MESSAGE_BYTES;
+        }
+        return bytes;
+    }
+
+    static Object read(Message message, JsonFormat.TypeRegistry types, MemoryMeter meter) throws IOException {
         checkTypes(message);
-        var text = new BoundedJson();
+        var text = new BoundedJson(meter);
         // Without the fields that have their default, `value.count = 0` would find nothing.
         JsonFormat.printer().usingTypeRegistry(types).preservingProtoFieldNames().alwaysPrintFieldsWithNoPresence()
                 .omittingInsignificantWhitespace().appendTo(message, text);
@@ -75,6 +93,11 @@ final class ProtoJson {
         private boolean isQuoted;
         private boolean isEscaped;
         private int depth;
+        private final MemoryMeter meter;
+
+        BoundedJson(MemoryMeter meter) {
+            this.meter = meter;
+        }
 
         @Override
         public Appendable append(char next) {
@@ -83,6 +106,8 @@ final class ProtoJson {
             else if (next == '"') isQuoted = !isQuoted;
             else if (!isQuoted) depth += next == '{' ? 1 : next == '}' ? -1 : 0;
             DecodingLimits.check(depth, all.length());
+            boolean beginsValue = !isQuoted && (next == '{' || next == '[' || next == ',' || next == ':');
+            meter.need(DecodingLimits.CHAR_BYTES + (beginsValue ? 2 * PlainJson.VALUE_BYTES : 0));
             all.append(next);
             return this;
         }

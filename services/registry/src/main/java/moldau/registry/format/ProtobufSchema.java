@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import moldau.registry.json.MemoryMeter;
 
 /// A `.proto` file. What it refers to are its imports.
 ///
@@ -129,12 +130,13 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public Object decode(ByteBuffer payload) {
+    public Object decode(ByteBuffer payload, MemoryMeter meter) {
+        meter.need(ProtoJson.messageBytes(payload));
         try {
             Descriptor named = named(payload);
             Descriptor type = named == null ? indexed(payload) : named;
             DynamicMessage message = DynamicMessage.parseFrom(type, CodedInputStream.newInstance(payload));
-            return ProtoJson.read(message, types);
+            return ProtoJson.read(message, types, meter);
         } catch (IOException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

@@ -22,6 +22,11 @@ import tools.jackson.core.json.JsonReadFeature;
 /// JSON as maps in the order of the text, lists, texts, `BigDecimal`, booleans and null. The parser bounds depth and
 /// sizes.
 public final class PlainJson {
+    /// What a number, a string or the entry of a map takes in a tree, beside its characters.
+    public static final int VALUE_BYTES = 56;
+    /// What a map or a list takes beside its entries.
+    public static final int CONTAINER_BYTES = 112;
+
     private static final JsonFactory STRICT = new JsonFactory();
     private static final JsonFactory COMMENTED = JsonFactory.builder().enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
             .build();
@@ -41,6 +46,21 @@ public final class PlainJson {
     /// As [#read], passing over comments as Java has them.
     public static Object readCommented(String text) {
         return read(COMMENTED, text);
+    }
+
+    /// About the most that [#read] takes for this text in UTF-8, found without parsing it. Depending on the number of
+    /// values, that is between two and fifty times the size of the text.
+    public static long treeBytes(byte[] json) {
+        long bytes = 2L * json.length;
+        boolean isInString = false;
+        for (int i = 0; i < json.length; i++) {
+            byte each = json[i];
+            if (each == '"') isInString = !isInString;
+            else if (isInString) i += each == '\\' ? 1 : 0;
+            else if (each == '{' || each == '[') bytes += CONTAINER_BYTES + VALUE_BYTES;
+            else if (each == ',' || each == ':') bytes += VALUE_BYTES;
+        }
+        return bytes;
     }
 
     private static Object read(JsonFactory factory, String text) {

@@ -20,6 +20,7 @@ public final class CsvColumns {
 
     private final Map<String, FieldPath> columns = new LinkedHashMap<>();
     private final boolean isChosen;
+    private long nameChars;
 
     /// Begins with the records' own parts; [#widen] adds the others.
     public CsvColumns() {
@@ -38,9 +39,14 @@ public final class CsvColumns {
         if (isChosen || isInFields(record)) return;
         for (String each : record.names()) {
             if (RESERVED.contains(each) || columns.size() >= COLUMNS_MAX) continue;
-            columns.putIfAbsent(each, FieldPath.ofValue(each));
+            if (columns.putIfAbsent(each, FieldPath.ofValue(each)) == null) nameChars += each.length();
         }
         if (!isInFields(record)) columns.put(VALUE, FieldPath.of(VALUE));
+    }
+
+    /// The length of all names that [#widen] has added.
+    public long nameChars() {
+        return nameChars;
     }
 
     private boolean isInFields(RecordFields record) {

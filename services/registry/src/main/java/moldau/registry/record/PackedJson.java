@@ -12,6 +12,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 import org.msgpack.core.MessageBufferPacker;
 import org.msgpack.core.MessageFormat;
@@ -40,13 +41,15 @@ public final class PackedJson {
     }
 
     /// @return null if it is neither
-    static Decoded recognize(byte[] bytes) {
+    static Decoded recognize(byte[] bytes, MemoryMeter meter) {
         int first = bytes.length < 3 ? 0 : bytes[0] & 0xff;
+        boolean isMsgpack = first > 0x80 && first <= 0x8f || (first == 0xde || first == 0xdf) && bytes[1] >= 0;
+        if (!isMsgpack && (first <= 0xa0 || first > 0xbf)) return null;
+        // One byte can be a whole value, which becomes a few characters, and in MessagePack a part of a tree first.
+        meter.need((long) bytes.length * (isMsgpack ? PlainJson.VALUE_BYTES : PlainJson.VALUE_BYTES / 2));
         try {
-            if (first > 0x80 && first <= 0x8f || (first == 0xde || first == 0xdf) && bytes[1] >= 0) {
-                return new Decoded.Text(PlainJson.write(Msgpack.read(bytes)), "MSGPACK", 0, true);
-            }
-            return first > 0xa0 && first <= 0xbf ? new Decoded.Text(Cbor.read(bytes), "CBOR", 0, true) : null;
+            return isMsgpack ? new Decoded.Text(PlainJson.write(Msgpack.read(bytes)), "MSGPACK", 0, true)
+                    : new Decoded.Text(Cbor.read(bytes), "CBOR", 0, true);
         } catch (IOException | RuntimeException e) {
             // Other bytes fail in whichever way the library has for what it meets.
             return null;

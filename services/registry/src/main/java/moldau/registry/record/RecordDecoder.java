@@ -1,5 +1,7 @@
 package moldau.registry.record;
 
+import java.lang.ref.Reference;
+import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -12,6 +14,7 @@ import java.util.function.Function;
 import moldau.client.Received;
 import moldau.registry.format.NamedBranch;
 import moldau.registry.format.ParsedSchema;
+import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rule.RegistryError;
@@ -34,19 +37,27 @@ public final class RecordDecoder {
         }
     }
 
-    /// @param schema null if it failed
-    private record Found(ParsedSchema schema, String type, Decoded failure, long atNanos) {
-        boolean holds() {
-            return schema != null || System.nanoTime() - atNanos < DOUBT.toNanos();
+    /// @param schema null if it failed. Only the registry's cache keeps it alive when memory is short.
+    private record Found(Reference<ParsedSchema> schema, String type, Decoded failure, long atNanos) {
+        boolean isFailing() {
+            return schema == null && System.nanoTime() - atNanos < DOUBT.toNanos();
         }
     }
 
     private final RegistryClient registry;
+    private final MemoryMeter meter;
     private final SequencedMap<Named, Found> schemas = new LinkedHashMap<>(16, 0.75f, true);
     /// Of a registry that is away: it is not waited for once for each id. Null if it answered.
     private Found silence;
+    private ParsedSchema lastSchema;
 
     public RecordDecoder(RegistryClient registry) {
+        this(registry, MemoryMeter.UNLIMITED);
+    }
+
+    /// @param meter is told what decoding a record and reading its fields take
+    public RecordDecoder(RegistryClient registry, MemoryMeter meter) {
+        this.meter = meter;
         this.registry = registry;
     }
 
@@ -62,12 +73,12 @@ public final class RecordDecoder {
 
     /// The decoded record, for reading its fields.
     public RecordFields fields(Received record) {
-        return new RecordFields(searchable(record, key(record), value(record)));
+        return new RecordFields(searchable(record, key(record), value(record)), meter);
     }
 
     /// The schema of the key or value that was decoded last; null if there is none.
     public ParsedSchema lastSchema() {
-        return schemas.isEmpty() ? null : schemas.lastEntry().getValue().schema;
+        return lastSchema;
     }
 
     /// The record with text in the place of what was decoded.
@@ -96,17 +107,17 @@ public final class RecordDecoder {
         ByteBuffer header = part.inHeader(record.headers());
         UUID guid = header == null ? null : SchemaMark.guid(header);
         int id = guid != null ? SchemaMark.NONE : part.read(header == null ? payload : header, record.headers());
-        if (guid == null && id == SchemaMark.NONE) return PackedJson.recognize(bytes);
+        if (guid == null && id == SchemaMark.NONE) return PackedJson.recognize(bytes, meter);
         // The rest of the header is the beginning of the payload: the indexes of a Protobuf message.
         if (header != null && header.hasRemaining()) {
             payload = ByteBuffer.allocate(header.remaining() + bytes.length).put(header).put(bytes).flip();
         }
         var named = new Named(part.subject(record.topic()), id, guid);
         Found found = find(named);
-        if (found.schema == null) return found.failure;
+        if (lastSchema == null) return found.failure;
         try {
-            Object value = found.schema.decode(payload);
-            String text = found.schema.isString() ? (String) value : PlainJson.write(value);
+            Object value = lastSchema.decode(payload, meter);
+            String text = lastSchema.isString() ? (String) value : PlainJson.write(value);
             return new Decoded.Text(text, found.type, id, value instanceof Map || value instanceof List,
                     NamedBranch.occursIn(value) ? PlainJson.write(NamedBranch.unnamed(value)) : text);
         } catch (IllegalArgumentException e) {
@@ -114,14 +125,17 @@ public final class RecordDecoder {
         }
     }
 
+    /// Also sets [#lastSchema].
     private Found find(Named named) {
         Found found = schemas.get(named);
-        if (found != null && found.holds()) return found;
-        if (silence != null && silence.holds()) return silence;
+        lastSchema = found == null || found.schema == null ? null : found.schema.get();
+        if (lastSchema != null || found != null && found.isFailing()) return found;
+        if (silence != null && silence.isFailing()) return silence;
         try {
             SchemaDefinition definition = named.guid == null ? registry.byId(named.id, named.subject)
                     : registry.byGuid(named.guid);
-            found = new Found(registry.parse(definition, SubjectNames.USUAL_CONTEXT), definition.type(), null, 0);
+            lastSchema = registry.parse(definition, SubjectNames.USUAL_CONTEXT);
+            found = new Found(new SoftReference<>(lastSchema), definition.type(), null, 0);
         } catch (RegistryError e) {
             boolean isOfSchema = e.status() == RegistryError.NO_PATH || e.code() == RegistryError.INVALID_SCHEMA;
             found = new Found(null, null, isOfSchema ? new Decoded.Undecodable(e.getMessage())

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import moldau.client.Received;
+import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 
 /// A decoded record whose key and value are parsed as JSON at most once, however many fields are read.
@@ -14,11 +15,18 @@ public final class RecordFields {
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,40}(\\.\\d{1,40})?");
 
     private final Received record;
+    private final MemoryMeter meter;
     private Object key = UNPARSED;
     private Object value = UNPARSED;
 
     /// @param record as [RecordDecoder#searchable] returns it
     public RecordFields(Received record) {
+        this(record, MemoryMeter.UNLIMITED);
+    }
+
+    /// @param meter is told what parsing takes
+    public RecordFields(Received record, MemoryMeter meter) {
+        this.meter = meter;
         this.record = record;
     }
 
@@ -59,9 +67,10 @@ public final class RecordFields {
         return bytes == null ? null : new String(bytes, StandardCharsets.UTF_8);
     }
 
-    private static Object structure(byte[] bytes) {
+    private Object structure(byte[] bytes) {
         String text = bytes == null ? "" : text(bytes).stripLeading();
         if (!text.startsWith("{") && !text.startsWith("[")) return null;
+        meter.need(PlainJson.treeBytes(bytes));
         try {
             return PlainJson.read(text);
         } catch (IllegalArgumentException e) {

@@ -21,9 +21,14 @@ public final class LocalRegistry implements Registry {
     }
 
     private final SchemaStore store;
-    private final SchemaCache cache = new SchemaCache();
+    private final SchemaCache cache;
 
     public LocalRegistry(SchemaStore store) {
+        this(store, new SchemaCache());
+    }
+
+    public LocalRegistry(SchemaStore store, SchemaCache cache) {
+        this.cache = cache;
         this.store = store;
     }
 

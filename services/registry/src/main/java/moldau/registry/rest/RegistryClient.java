@@ -24,9 +24,14 @@ public final class RegistryClient {
     public static final String LATEST = "latest";
 
     private final Registry registry;
-    private final SchemaCache cache = new SchemaCache();
+    private final SchemaCache cache;
 
     public RegistryClient(Registry registry) {
+        this(registry, new SchemaCache());
+    }
+
+    public RegistryClient(Registry registry, SchemaCache cache) {
+        this.cache = cache;
         this.registry = registry;
     }
 

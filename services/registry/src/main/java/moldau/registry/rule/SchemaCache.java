@@ -15,8 +15,9 @@ import moldau.registry.store.SubjectVersion;
 
 /// Parses schemas with all that they refer to, and keeps those that were used last. For any thread.
 public final class SchemaCache {
-    /// Characters of text; what is parsed of them takes about twenty times as many bytes.
-    private static final int SIZE_MAX = 1 << 20;
+    /// What a parsed schema takes for each character of its text, about.
+    private static final int BYTES_PER_CHAR = 20;
+    private static final int KEPT_BYTES_MAX = 20 << 20;
     private static final int SCHEMAS_MAX = 500;
     private static final int REFERENCES_MAX = 1_000;
     /// Of a schema that a request brings, together with all that it refers to.
@@ -29,11 +30,50 @@ public final class SchemaCache {
         long size() {
             return text.length() + references.values().stream().mapToLong(String::length).sum();
         }
+
+        long parsedBytes() {
+            return size() * BYTES_PER_CHAR;
+        }
     }
 
+    /// Where the memory for parsed schemas comes from.
+    public interface Memory {
+        Memory UNLIMITED = new Memory() {
+            @Override
+            public boolean add(long bytes) {
+                return true;
+            }
+
+            @Override
+            public void remove(long bytes) {}
+        };
+
+        /// It may wait.
+        ///
+        /// @return false if others hold the memory
+        boolean add(long bytes);
+
+        void remove(long bytes);
+    }
+
+    private final long keptBytesMax;
+    private final long schemaBytesMax;
+    private final Memory memory;
     private final SequencedMap<Texts, ParsedSchema> kept = new LinkedHashMap<>(16, 0.75f, true);
     private final Semaphore parsing = new Semaphore(PARSED_AT_ONCE, true);
-    private long size;
+    private long keptBytes;
+
+    public SchemaCache() {
+        this(KEPT_BYTES_MAX, Long.MAX_VALUE, Memory.UNLIMITED);
+    }
+
+    /// @param keptBytesMax for all that are kept together; one that takes more is kept alone
+    /// @param schemaBytesMax a schema that takes more is refused
+    public SchemaCache(long keptBytesMax, long schemaBytesMax, Memory memory) {
+        this.keptBytesMax = Math.min(keptBytesMax, KEPT_BYTES_MAX);
+        this.schemaBytesMax = schemaBytesMax;
+        this.memory = memory;
+    }
 
     /// @param context in which its references are meant
     /// @param versions by subject and number; gives null for one that is not there
@@ -64,13 +104,46 @@ public final class SchemaCache {
             ParsedSchema known = kept.get(texts);
             if (known != null) return known;
         }
+        if (texts.parsedBytes() > schemaBytesMax) {
+            throw new RegistryError(RegistryError.TOO_LARGE, "the schema and its references are too large for this"
+                    + " node's heap, which allows " + schemaBytesMax / BYTES_PER_CHAR + " characters");
+        }
         parsing.acquireUninterruptibly();
         try {
-            return keep(texts, SchemaType.named(definition.type()).parse(definition.text(), texts.references));
+            return parseAndKeep(definition, texts);
+        } finally {
+            parsing.release();
+        }
+    }
+
+    private ParsedSchema parseAndKeep(SchemaDefinition definition, Texts texts) {
+        synchronized (kept) {
+            makeRoom(texts.parsedBytes());
+        }
+        if (!memory.add(texts.parsedBytes())) {
+            throw new RegistryError(RegistryError.STORE_FAILED, "the node has no memory for the schema; try again");
+        }
+        boolean isKept = false;
+        try {
+            ParsedSchema parsed = SchemaType.named(definition.type()).parse(definition.text(), texts.references);
+            synchronized (kept) {
+                makeRoom(texts.parsedBytes());
+                isKept = kept.put(texts, parsed) == null;
+                if (isKept) keptBytes += texts.parsedBytes();
+            }
+            return parsed;
         } catch (IllegalArgumentException e) {
             throw invalid(definition, e);
         } finally {
-            parsing.release();
+            if (!isKept) memory.remove(texts.parsedBytes());
+        }
+    }
+
+    private void makeRoom(long bytes) {
+        while (!kept.isEmpty() && (keptBytes + bytes > keptBytesMax || kept.size() >= SCHEMAS_MAX)) {
+            long freed = kept.pollFirstEntry().getKey().parsedBytes();
+            keptBytes -= freed;
+            memory.remove(freed);
         }
     }
 
@@ -99,15 +172,5 @@ public final class SchemaCache {
         return new RegistryError(RegistryError.INVALID_SCHEMA, "the reference '" + reference.name() + "' points to "
                 + (reference.version() < 0 ? "" : "version " + reference.version() + " of ") + "'" + reference.subject()
                 + "', which does not exist");
-    }
-
-    private ParsedSchema keep(Texts texts, ParsedSchema parsed) {
-        synchronized (kept) {
-            if (kept.put(texts, parsed) == null) size += texts.size();
-            while (kept.size() > 1 && (size > SIZE_MAX || kept.size() > SCHEMAS_MAX)) {
-                size -= kept.pollFirstEntry().getKey().size();
-            }
-        }
-        return parsed;
     }
 }

@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.HexFormat;
 import java.util.List;
+import moldau.registry.json.MemoryMeter;
 import org.junit.jupiter.api.Test;
 
 class PackedJsonTest {
     private static String json(byte[] bytes) {
-        return ((Decoded.Text) PackedJson.recognize(bytes)).text();
+        return ((Decoded.Text) PackedJson.recognize(bytes, MemoryMeter.UNLIMITED)).text();
     }
 
     @Test

@@ -16,10 +16,9 @@ import moldau.console.Console;
 import moldau.console.api.Apis;
 import moldau.console.api.NodeMemory;
 import moldau.console.api.Pulse;
-import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Callers;
 import moldau.http.HttpListener;
+import moldau.http.Logins;
 import moldau.proxy.BrowserOrigins;
 import moldau.proxy.ProxyDialect;
 import moldau.proxy.RestProxy;
@@ -50,21 +49,6 @@ class HttpUnderFaultsTest {
     private static ProxyUser reader;
     private static ProxyUser writer;
 
-    private static final class OneAddress implements Callers {
-        @Override
-        public String address(Call call) {
-            return THIS_MACHINE;
-        }
-
-        @Override
-        public boolean addressesMatter() {
-            return false;
-        }
-
-        @Override
-        public void checkBrokers(Call call) {}
-    }
-
     @BeforeAll
     static void start() throws IOException {
         broker = Moldau.start();
@@ -74,7 +58,7 @@ class HttpUnderFaultsTest {
         console = Console.start("127.0.0.1", reader.port(), false,
                 Apis.of(cluster, "test", List.of(), new Pulse(null, 0), NodeMemory.NONE));
         proxy = new RestProxy(new HttpListener.Place("127.0.0.1", writer.port(), false, null),
-                new RestProxy.Access(new OneAddress(), null, _ -> cluster("delivery.timeout.ms", "200")),
+                new Logins.Access(new OneAddress(), null, _ -> cluster("delivery.timeout.ms", "200")),
                 new RestProxy.Setup(new BrowserOrigins(List.of(), false), ProxyDialect.CONFLUENT, () -> "c", false));
     }
 

@@ -16,6 +16,7 @@ import moldau.wire.batch.Batches;
 import moldau.wire.batch.Codec;
 import moldau.wire.batch.ControlType;
 import moldau.wire.batch.Records;
+import moldau.wire.batch.TooLargeToUnpack;
 import moldau.wire.message.FetchResponse.AbortedTxn;
 
 /// Batches of one partition that were fetched, opened one at a time as records are asked for. They have the
@@ -37,6 +38,8 @@ public final class FetchedBatches<R> {
     private final HandedOut<R> handedOut;
     /// Null if whole batches are handed out.
     private final Shape<R> shape;
+    /// The same shape if it limits memory; else null.
+    private final BoundedShape<R> bounded;
     /// What the batch that is open has from `startOffset` on, and where each lies; `next` is handed out next.
     private final ArrayList<R> opened = new ArrayList<>();
     private long[] offsets = new long[16];
@@ -46,6 +49,8 @@ public final class FetchedBatches<R> {
     /// Of that batch: the least offset that the next record may have, and how many are to come.
     private long least;
     private int unread;
+    /// Whether the rest of that batch cannot be unpacked within the limit of a [BoundedShape].
+    private boolean isTooLarge;
     /// Why the record after those has no shape; null if there is none such.
     private Throwable shapeless;
     private long shapelessOffset;
@@ -69,6 +74,7 @@ public final class FetchedBatches<R> {
             boolean checkCrcs, HandedOut<R> handedOut) {
         this.handedOut = handedOut;
         this.shape = handedOut instanceof HandedOut.AsRecords<R> records ? records.shape() : null;
+        this.bounded = shape instanceof BoundedShape<R> it ? it : null;
         this.partition = partition;
         this.startOffset = startOffset;
         this.checkCrcs = checkCrcs;
@@ -130,6 +136,10 @@ public final class FetchedBatches<R> {
         isToShapeAgain = true;
     }
 
+    boolean isInBatch() {
+        return unfinished != null;
+    }
+
     /// Where to fetch on.
     long endOffset() {
         return endOffset;
@@ -156,7 +166,8 @@ public final class FetchedBatches<R> {
                 continue;
             }
             if (unfinished != null) {
-                readOn(batches.batch(), position, unfinished, true);
+                if (bounded != null) readOne(batches.batch(), position, unfinished);
+                else readOn(batches.batch(), position, unfinished, true);
                 continue;
             }
             position = positionAfterOpened;
@@ -223,8 +234,10 @@ public final class FetchedBatches<R> {
         boolean isInPieces = batch.recordCount() > OPENED_MAX && batch.codec() == Codec.NONE;
         least = batch.baseOffset();
         unread = batch.recordCount();
+        isTooLarge = false;
         try {
-            readOn(batch, from, (isInPieces ? new Records() : records).over(batch), isInPieces);
+            if (bounded != null) readOne(batch, from, records.over(batch));
+            else readOn(batch, from, (isInPieces ? new Records() : records).over(batch), isInPieces);
         } catch (Malformed e) {
             throw corrupt(batch, e.getMessage());
         }
@@ -234,11 +247,7 @@ public final class FetchedBatches<R> {
         unfinished = null;
         try {
             while (records.next()) {
-                long offset = records.offset();
-                if (offset < least || offset > batch.lastOffset()) {
-                    throw corrupt(batch, "a record of it at offset " + offset);
-                }
-                least = offset + 1;
+                long offset = checkedOffset(batch, records);
                 if (offset >= from && !open(batch, offset, records)) return;
                 if (--unread > 0 && isInPieces && opened.size() == OPENED_MAX) {
                     unfinished = records;
@@ -248,6 +257,60 @@ public final class FetchedBatches<R> {
         } catch (Malformed e) {
             throw corrupt(batch, e.getMessage());
         }
+    }
+
+    /// Gives the next record its shape, and unpacks it only if there is memory for it.
+    private void readOne(Batch batch, long from, Records records) {
+        unfinished = null;
+        if (isTooLarge) {
+            passOffset(batch, from, records);
+            return;
+        }
+        try {
+            for (int size = records.nextSize(); size >= 0; size = records.nextSize()) {
+                boolean fits = admits(batch, size, Math.max(from, least));
+                if (shapeless != null) return;
+                if (fits) records.next();
+                else records.pass();
+                long offset = checkedOffset(batch, records);
+                unread--;
+                if (offset < from) continue;
+                if (!fits) add(bounded.passedOver(partition, batch, records), offset, size);
+                else if (!open(batch, offset, records)) return;
+                if (unread > 0) unfinished = records;
+                return;
+            }
+        } catch (TooLargeToUnpack _) {
+            isTooLarge = true;
+            passOffset(batch, from, records);
+        } catch (Malformed e) {
+            throw corrupt(batch, e.getMessage());
+        }
+    }
+
+    private void passOffset(Batch batch, long from, Records records) {
+        long offset = Math.max(from, least);
+        if (offset > batch.lastOffset()) return;
+        add(bounded.ofLargeBatch(partition, offset, batch.size()), offset, 0);
+        least = offset + 1;
+        if (offset < batch.lastOffset()) unfinished = records;
+    }
+
+    private boolean admits(Batch batch, int size, long offset) {
+        try {
+            return bounded.admits(batch, size);
+        } catch (RuntimeException e) {
+            shapeless = e;
+            shapelessOffset = offset;
+            return false;
+        }
+    }
+
+    private long checkedOffset(Batch batch, Records at) {
+        long offset = at.offset();
+        if (offset < least || offset > batch.lastOffset()) throw corrupt(batch, "a record of it at offset " + offset);
+        least = offset + 1;
+        return offset;
     }
 
     private Refused corrupt(Batch batch, String why) {
@@ -289,11 +352,15 @@ public final class FetchedBatches<R> {
             shapelessOffset = offset;
             return false;
         }
+        add(record, offset, at.size());
+        return true;
+    }
+
+    private void add(R record, long offset, int size) {
         int index = opened.size();
         if (index == offsets.length) offsets = Arrays.copyOf(offsets, index * 2);
         offsets[index] = offset;
         opened.add(record);
-        bytesOpened += at.size();
-        return true;
+        bytesOpened += size;
     }
 }

@@ -41,6 +41,10 @@ public final class ReadPosition {
     TruncationCheck.Doubt doubt;
     /// How often in a row what came was damaged.
     int damagedTimes;
+    /// Whether its next batch may be the one that was too large for a [BoundedShape].
+    boolean isFetchedAlone;
+    /// What is handed out for the offset at the position, whose batch is too large to fetch; else null.
+    private Object standIn;
     private long position = NOWHERE;
     /// The epoch that a leader told with a position that was looked up. It is checked but, as in Kafka, not committed.
     private int foundEpoch = NO_EPOCH;
@@ -125,7 +129,7 @@ public final class ReadPosition {
         doubt = null;
         beginAt = null;
         wantsCommitted = false;
-        chunks.clear();
+        discard();
     }
 
     /// Looks for a position by time or end.
@@ -190,7 +194,7 @@ public final class ReadPosition {
     /// @return whether that leader has to be asked about the position before it is fetched from
     boolean isInDoubtUnder(int currentEpoch) {
         if (currentEpoch == checkedEpoch) return false;
-        chunks.clear();
+        discard();
         checkedEpoch = UNCHECKED;
         if (currentEpoch != NO_EPOCH && epochToCheck() != NO_EPOCH) return true;
         checked(currentEpoch);
@@ -250,14 +254,31 @@ public final class ReadPosition {
     /// What came is fetched again, from where the reading is.
     void discard() {
         chunks.clear();
+        standIn = null;
     }
 
     boolean hasChunk() {
-        return !chunks.isEmpty();
+        return !chunks.isEmpty() || standIn != null;
+    }
+
+    /// Whether some records of a batch have been unpacked, and others not yet.
+    boolean isInBatch() {
+        return !chunks.isEmpty() && chunks.peekFirst().isInBatch();
+    }
+
+    void standIn(Object forRecord) {
+        assert chunks.isEmpty() : partition + " has records before it";
+        standIn = forRecord;
     }
 
     /// @return null if there is nothing here now
     Object next(Records records) {
+        if (standIn != null) {
+            Object next = standIn;
+            standIn = null;
+            position++;
+            return next;
+        }
         while (!chunks.isEmpty()) {
             FetchedBatches<?> first = chunks.peekFirst();
             Object next = first.next(records);

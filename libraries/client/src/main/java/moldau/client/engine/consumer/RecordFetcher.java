@@ -14,7 +14,6 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import moldau.base.Endpoint;
 import moldau.base.settings.Settings;
 import moldau.client.Admin;
 import moldau.client.Refused;
@@ -29,6 +28,7 @@ import moldau.client.consumer.OffsetOutOfRangeException;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.ConsumerInbox;
 import moldau.client.engine.ConsumerObserver;
+import moldau.client.engine.consumer.StartLookup.LookUp;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
@@ -37,9 +37,6 @@ import moldau.wire.batch.Records;
 import moldau.wire.conversation.FetchSession;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
-import moldau.wire.message.ListOffsetsRequest;
-import moldau.wire.message.ListOffsetsResponse;
-import moldau.wire.message.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,12 +62,15 @@ public final class RecordFetcher {
     private final long backoffMs;
     private final String reset;
     private final TruncationCheck truncation;
+    private final StartLookup starts;
     private final TreeMap<TopicPartition, ReadPosition> readings = new TreeMap<>();
     /// A copy for other threads.
     private volatile Map<TopicPartition, ReadPosition> assigned = Map.of();
     private final Map<Integer, FetchSession<WantedOffset>> sessions = new HashMap<>();
     private final Set<Integer> underWay = new HashSet<>();
     private final Records records = new Records();
+    /// Null unless the shape limits memory.
+    private final BoundedFetching bounded;
     /// Why partitions cannot be read now. Any thread may look.
     private final ConcurrentSkipListMap<TopicPartition, String> troubles = new ConcurrentSkipListMap<>();
     private TopicPartition lastRead = new TopicPartition("", 0);
@@ -91,6 +91,9 @@ public final class RecordFetcher {
         this.backoffMs = settings.get(ConnectionSettings.RETRY_BACKOFF_MS);
         this.reset = settings.get(ConsumerSettings.AUTO_OFFSET_RESET);
         this.truncation = new TruncationCheck(context, this, !reset.equals("none"));
+        this.starts = new StartLookup(context, this);
+        this.bounded = handedOut instanceof HandedOut.AsRecords<?>(BoundedShape<?> shape)
+                ? new BoundedFetching(shape, readings.values(), links.random()) : null;
     }
 
     public byte isolation() {
@@ -224,7 +227,7 @@ public final class RecordFetcher {
             while (taken < countMax && each.hasChunk() && obstacle == null) {
                 Object next = null;
                 try {
-                    next = each.next(records);
+                    next = each.next(bounded == null ? records : bounded.records());
                 } catch (RuntimeException | Error e) {
                     obstacle = obstacle(each, e, taken == 0);
                 }
@@ -270,6 +273,8 @@ public final class RecordFetcher {
 
     /// From the one after that which was read last.
     private List<ReadPosition> inTurn() {
+        ReadPosition inBatch = bounded == null ? null : bounded.inBatch();
+        if (inBatch != null) return List.of(inBatch);
         if (readings.size() == 1) return List.of(readings.firstEntry().getValue());
         var order = new ArrayList<ReadPosition>(readings.tailMap(lastRead, false).values());
         order.addAll(readings.headMap(lastRead, true).values());
@@ -322,9 +327,9 @@ public final class RecordFetcher {
             }
         }
         if (!unknown.isEmpty()) askPicture(unknown);
-        lookUps.forEach(this::lookUp);
+        lookUps.forEach(starts::ask);
         doubts.forEach(truncation::ask);
-        fetches.forEach(this::fetch);
+        if (bounded == null || bounded.drain()) fetches.forEach(this::fetch);
     }
 
     /// Whether a partition is to be read from another replica than its leader, which is asked again in
@@ -388,7 +393,8 @@ public final class RecordFetcher {
         }
     }
 
-    private void fetch(int broker, List<WantedOffset> wanted) {
+    private void fetch(int broker, List<WantedOffset> ready) {
+        List<WantedOffset> wanted = bounded == null ? ready : bounded.choose(ready);
         FetchSession<WantedOffset> session = sessions.computeIfAbsent(broker, _ -> new FetchSession<>());
         boolean haveIds = true;
         for (var each : wanted) haveIds &= !each.topicId().isZero();
@@ -400,12 +406,31 @@ public final class RecordFetcher {
                 .withIsolationLevel(isolation)
                 .withRackId(settings.get(ConsumerSettings.CLIENT_RACK));
         request = session.request(request, wanted, settings.get(ConsumerSettings.MAX_PARTITION_FETCH_BYTES));
+        short versionMax = haveIds ? Short.MAX_VALUE : WITHOUT_IDS_MAX;
+        if (bounded != null) {
+            fetchBounded(broker, wanted, bounded.limited(request, wanted), versionMax);
+            return;
+        }
         long sentMs = links.nowMs();
-        links.ask(leaders.endpoint(broker), request, haveIds ? Short.MAX_VALUE : WITHOUT_IDS_MAX)
+        links.ask(leaders.endpoint(broker), request, versionMax)
                 .whenComplete((answer, failure) -> {
                     long tookMs = links.nowMs() - sentMs;
                     inbox.addForPoll(() -> fetched(broker, wanted, (FetchResponse) answer, failure, tookMs));
                 });
+    }
+
+    private void fetchBounded(int broker, List<WantedOffset> wanted, FetchRequest request, short versionMax) {
+        FetchClaims.Claim claim = bounded.claim();
+        int timeoutMs = settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS);
+        links.ask(leaders.endpoint(broker), request, versionMax, timeoutMs, claim).whenComplete((answer, failure) -> {
+            claim.keep((FetchResponse) answer);
+            inbox.addForPoll(() -> {
+                FetchResponse kept = claim.open();
+                bounded.ended(wanted, claim.tooLargeBytes());
+                if (kept == null && (failure == null || claim.tooLargeBytes() > 0)) underWay.remove(broker);
+                else fetched(broker, wanted, kept, failure, 0);
+            });
+        });
     }
 
     private void fetched(
@@ -440,7 +465,7 @@ public final class RecordFetcher {
                 WantedOffset of = session.member(topic, row.partitionIndex());
                 FetchedBatches<?> batches = of == null ? null : arrived(of, row);
                 if (batches == null) continue;
-                batches.liesIn(array, row.records());
+                if (bounded == null) batches.liesIn(array, row.records());
                 name = of.topic();
                 bytes += batches.size();
                 count += batches.recordCount();
@@ -524,58 +549,8 @@ public final class RecordFetcher {
         return null;
     }
 
-    /// Where a reading is to begin, asked of the leader of that epoch.
-    private record LookUp(ReadPosition reading, Long beginAt, int currentEpoch) {}
-
-    private void lookUp(int broker, List<LookUp> missing) {
-        var rows = new ArrayList<ListOffsetsRequest.Topic>();
-        for (LookUp each : missing) {
-            each.reading.asking = true;
-            TopicPartition partition = each.reading.partition;
-            rows.add(new ListOffsetsRequest.Topic(partition.topic(), List.of(
-                    new ListOffsetsRequest.Partition(partition.partition(), each.currentEpoch, each.beginAt))));
-        }
-        Endpoint at = leaders.endpoint(broker);
-        var request = ListOffsetsRequest.DEFAULT.withReplicaId(-1).withIsolationLevel(isolation)
-                .withTopics(rows).withTimeoutMs((int) links.timeoutMs());
-        links.ask(at, request).whenComplete((answer, failure) ->
-                inbox.add(() -> lookedUp(missing, answer, failure)));
-    }
-
-    private void lookedUp(List<LookUp> missing, Response answer, Throwable failure) {
-        var found = new HashMap<TopicPartition, ListOffsetsResponse.Partition>();
-        if (failure == null) {
-            for (var topic : ((ListOffsetsResponse) answer).topics()) {
-                for (var row : topic.partitions()) {
-                    found.put(new TopicPartition(topic.name(), row.partitionIndex()), row);
-                }
-            }
-        }
-        var again = new ArrayList<String>();
-        for (LookUp each : missing) each.reading.asking = false;
-        if (failure instanceof Refused refused) throw refused;
-        for (LookUp asked : missing) {
-            ReadPosition each = asked.reading;
-            if (!asked.beginAt.equals(each.beginAt)) continue;
-            var row = found.get(each.partition);
-            if (row != null && row.errorCode() == Errors.NONE) {
-                recovered(each);
-                // Nothing as late as the time asked for: what comes next is.
-                if (row.offset() >= 0) each.found(row.offset(), row.leaderEpoch(), asked.currentEpoch);
-                else each.begin(Admin.LATEST);
-            } else if (row == null || Errors.retriable(row.errorCode())
-                    || row.errorCode() == Errors.FENCED_LEADER_EPOCH) {
-                holdBack(each, row != null ? Errors.message(row.errorCode())
-                        : failure == null ? "its leader did not answer for it" : failure.getMessage());
-                if (!again.contains(each.partition.topic())) again.add(each.partition.topic());
-            } else {
-                throw new Refused(row.errorCode(), each.partition.toString(), null);
-            }
-        }
-        if (!again.isEmpty()) askPicture(again);
-    }
-
     public void close() {
         records.close();
+        if (bounded != null) bounded.close();
     }
 }

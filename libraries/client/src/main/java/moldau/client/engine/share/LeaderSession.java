@@ -45,6 +45,7 @@ final class LeaderSession<R> {
     /// Grows when the session is lost, so that the failures of later requests do not end the next one too.
     private int life;
     private boolean isFetching;
+    private long fetchesAnswered;
     private long notBeforeMs = Long.MIN_VALUE;
 
     /// Hears on the program's thread what came of requests.
@@ -56,6 +57,9 @@ final class LeaderSession<R> {
         void fetched(TopicIdPartition partition, int broker, ShareFetchResponse.Partition row);
 
         void lockedFor(int ms);
+
+        /// Whether there is memory for a response of this size. This alone is asked on the event loop.
+        boolean admits(int responseBytes);
 
         /// A whole request has failed.
         void failed(Throwable why);
@@ -75,12 +79,19 @@ final class LeaderSession<R> {
         return isFetching;
     }
 
+    /// How many fetches the broker has answered.
+    long fetchesAnswered() {
+        return fetchesAnswered;
+    }
+
     boolean mayFetch() {
         return !isFetching && context.links().nowMs() >= notBeforeMs;
     }
 
+    /// @param waitMs how long the broker may wait for records, if that is below `fetch.max.wait.ms`
     /// @param verdicts go along; none that renews
-    void fetch(Endpoint at, Set<TopicIdPartition> wanted, int recordsMax, List<Handout.Verdicts<R>> verdicts) {
+    void fetch(Endpoint at, Set<TopicIdPartition> wanted, int recordsMax, long waitMs,
+            List<Handout.Verdicts<R>> verdicts) {
         if (!at.equals(endpoint)) lose();
         endpoint = at;
         List<Handout.Verdicts<R>> sent = sendable(verdicts, Errors.SHARE_SESSION_NOT_FOUND);
@@ -94,7 +105,7 @@ final class LeaderSession<R> {
         known = wanted;
         isFetching = true;
         int during = life;
-        ask(fetchRequest(named, forgotten, recordsMax), (answer, failure) -> {
+        ask(fetchRequest(named, forgotten, recordsMax, waitMs), (answer, failure) -> {
             isFetching = false;
             fetched(during, (ShareFetchResponse) answer, failure, wanted, sent);
         });
@@ -102,10 +113,13 @@ final class LeaderSession<R> {
 
     private ShareFetchRequest fetchRequest(
             Map<TopicIdPartition, List<Handout.Range>> named, Map<TopicIdPartition, List<Handout.Range>> forgotten,
-            int recordsMax) {
+            int recordsMax, long waitMs) {
         Settings settings = context.settings();
+        // The broker may have to load the partitions of a new session before it knows whether they have records.
+        int waitMsMax = Math.clamp(epoch == OPENS ? Long.MAX_VALUE : waitMs, 0,
+                settings.get(ConsumerSettings.FETCH_MAX_WAIT_MS));
         return new ShareFetchRequest(context.groupId(), member, nextEpoch(),
-                settings.get(ConsumerSettings.FETCH_MAX_WAIT_MS), settings.get(ConsumerSettings.FETCH_MIN_BYTES),
+                waitMsMax, settings.get(ConsumerSettings.FETCH_MIN_BYTES),
                 Math.max(1, settings.get(ConsumerSettings.FETCH_MAX_BYTES)), recordsMax, recordsMax,
                 (byte) (ShareWorker.isExact(settings) ? 1 : 0), false,
                 rows(named, ShareFetchRequest.Topic::new, (index, ranges) -> new ShareFetchRequest.Partition(index,
@@ -144,6 +158,7 @@ final class LeaderSession<R> {
         }
         // Errors are answered at once, and would be again.
         if (hasErrors && !hasRecords) pause();
+        else fetchesAnswered++;
     }
 
     /// @param closes whether the session ends with this, and the broker is to give others what the member still holds
@@ -230,7 +245,7 @@ final class LeaderSession<R> {
         // It may have to wait for a fetch that the broker holds back.
         long timeoutMs = (long) context.settings().get(ConnectionSettings.REQUEST_TIMEOUT_MS)
                 + context.settings().get(ConsumerSettings.FETCH_MAX_WAIT_MS);
-        context.links().ask(endpoint, request, Short.MAX_VALUE, timeoutMs)
+        context.links().ask(endpoint, request, Short.MAX_VALUE, timeoutMs, listener::admits)
                 .whenComplete((answer, failure) -> context.inbox().add(() -> heard.accept(answer, failure)));
     }
 

@@ -208,7 +208,7 @@ public final class ShareWorker<R> {
                 if (!holdsBack && !isRenewing()) {
                     Map<TopicPartition, List<R>> taken = take();
                     if (!taken.isEmpty()) return taken;
-                    fetch();
+                    fetch(Long.MAX_VALUE);
                 }
                 sendUnsent();
                 long leftMs = deadlineMs - links.nowMs();
@@ -220,6 +220,40 @@ public final class ShareWorker<R> {
             polledLockMs = lockMs;
             sendUnsent();
         }
+    }
+
+    /// As [#poll], for a caller who may never poll again: no fetch is under way when it returns, because what that
+    /// brought would be locked for nobody and lose one of its deliveries. It needs `share.acquire.mode=record_limit`.
+    ///
+    /// @param patience how long it may take, whatever the timeout, to join the group and to ask each broker once
+    public Map<TopicPartition, List<R>> pollOnce(Duration timeout, Duration patience) {
+        assert isDecided() && isExact(context.settings());
+        long deadlineMs = links.nowMs() + timeout.toMillis();
+        long patienceMs = links.nowMs() + patience.toMillis();
+        var answeredBefore = new HashMap<Integer, Long>();
+        sessions.forEach((broker, each) -> answeredBefore.put(broker, each.fetchesAnswered()));
+        commitLater();
+        held.clear();
+        while (true) {
+            member.polled();
+            context.inbox().runAll();
+            polledLockMs = lockMs;
+            Map<TopicPartition, List<R>> taken = take();
+            sendUnsent();
+            if (!taken.isEmpty()) return taken;
+            long nowMs = links.nowMs();
+            boolean isOver = nowMs >= deadlineMs && (nowMs >= patienceMs || haveAllAnswered(answeredBefore));
+            if (!isOver) fetch(deadlineMs - nowMs);
+            else if (sessions.values().stream().noneMatch(LeaderSession::isFetching)) return Map.of();
+            beforeWait.run();
+            context.inbox().await(LOOK_MS);
+        }
+    }
+
+    private boolean haveAllAnswered(Map<Integer, Long> before) {
+        Set<Integer> brokers = leaders.of(member.assignment()).keySet();
+        return !brokers.isEmpty() && brokers.stream().allMatch(each ->
+                sessions.containsKey(each) && sessions.get(each).fetchesAnswered() > before.getOrDefault(each, 0L));
     }
 
     private boolean isRenewing() {
@@ -263,7 +297,7 @@ public final class ShareWorker<R> {
         return !unpacked.isEmpty();
     }
 
-    private void fetch() {
+    private void fetch(long waitMs) {
         SortedMap<Integer, Set<TopicIdPartition>> wanted = leaders.of(member.assignment());
         boolean isExact = isExact(context.settings());
         // Where the number of records is a limit, brokers are asked one at a time and in turns.
@@ -279,7 +313,7 @@ public final class ShareWorker<R> {
             counts.fetches.incrementAndGet();
             lastAsked = broker;
             int recordsMax = Math.clamp(wantedMax, 1, context.settings().get(ConsumerSettings.MAX_POLL_RECORDS));
-            session.fetch(at, wanted.get(broker), recordsMax, takeUnsent(broker));
+            session.fetch(at, wanted.get(broker), recordsMax, waitMs, takeUnsent(broker));
             if (isExact) return;
         }
     }
@@ -418,6 +452,11 @@ public final class ShareWorker<R> {
         @Override
         public void lockedFor(int ms) {
             lockMs = ms;
+        }
+
+        @Override
+        public boolean admits(int responseBytes) {
+            return shape.admits(responseBytes);
         }
 
         @Override

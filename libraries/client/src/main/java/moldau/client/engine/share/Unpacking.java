@@ -12,6 +12,7 @@ import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.Records;
+import moldau.wire.batch.TooLargeToUnpack;
 import moldau.wire.message.ShareFetchResponse;
 import moldau.wire.message.ShareFetchResponse.Acquired;
 
@@ -51,7 +52,7 @@ final class Unpacking<R> {
     }
 
     private void unpack(ByteBuffer bytes) {
-        try (var records = new Records()) {
+        try (var records = shape.needsContent() ? new Records() : Records.withinHeap()) {
             for (var batches = new Batches().over(bytes); batches.next(); ) unpack(batches.batch(), records);
             sayUpTo(Long.MAX_VALUE - 1, Handout.GAP);
         } catch (Malformed malformed) {
@@ -68,7 +69,11 @@ final class Unpacking<R> {
         if (!batch.isLegacy()) sayUpTo(batch.baseOffset() - 1, Handout.GAP);
         try {
             if (checksCrcs && !batch.isIntact()) throw new Malformed("its checksum is wrong");
-            for (records.over(batch); records.next(); ) take(batch, records);
+            records.over(batch);
+            while (shape.needsContent() ? records.next() : records.pass()) take(batch, records);
+        } catch (TooLargeToUnpack large) {
+            fail(batch.lastOffset(), Handout.RELEASE,
+                    new Refused(Errors.MESSAGE_TOO_LARGE, partition.topicPartition().toString(), large.getMessage()));
         } catch (Malformed malformed) {
             fail(batch.lastOffset(), Handout.REJECT, damaged(malformed.getMessage()));
         }

@@ -1,0 +1,77 @@
+package moldau.client.engine.consumer;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import moldau.base.Endpoint;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.engine.ConsumerContext;
+import moldau.wire.Errors;
+import moldau.wire.message.ListOffsetsRequest;
+import moldau.wire.message.ListOffsetsResponse;
+import moldau.wire.message.Response;
+
+/// Asks leaders for the offsets at which readings begin: the first, the last, or that of a time. One thread: the
+/// consumer's.
+final class StartLookup {
+    /// Where a reading is to begin, asked of the leader of that epoch.
+    record LookUp(ReadPosition reading, Long beginAt, int currentEpoch) {}
+
+    private final ConsumerContext context;
+    private final RecordFetcher fetcher;
+
+    StartLookup(ConsumerContext context, RecordFetcher fetcher) {
+        this.context = context;
+        this.fetcher = fetcher;
+    }
+
+    void ask(int broker, List<LookUp> missing) {
+        var rows = new ArrayList<ListOffsetsRequest.Topic>();
+        for (LookUp each : missing) {
+            each.reading.asking = true;
+            TopicPartition partition = each.reading.partition;
+            rows.add(new ListOffsetsRequest.Topic(partition.topic(), List.of(
+                    new ListOffsetsRequest.Partition(partition.partition(), each.currentEpoch, each.beginAt))));
+        }
+        Endpoint at = context.leaders().endpoint(broker);
+        var request = ListOffsetsRequest.DEFAULT.withReplicaId(-1).withIsolationLevel(fetcher.isolation())
+                .withTopics(rows).withTimeoutMs((int) context.links().timeoutMs());
+        context.links().ask(at, request).whenComplete((answer, failure) ->
+                context.inbox().add(() -> lookedUp(missing, answer, failure)));
+    }
+
+    private void lookedUp(List<LookUp> missing, Response answer, Throwable failure) {
+        var found = new HashMap<TopicPartition, ListOffsetsResponse.Partition>();
+        if (failure == null) {
+            for (var topic : ((ListOffsetsResponse) answer).topics()) {
+                for (var row : topic.partitions()) {
+                    found.put(new TopicPartition(topic.name(), row.partitionIndex()), row);
+                }
+            }
+        }
+        var again = new ArrayList<String>();
+        for (LookUp each : missing) each.reading.asking = false;
+        if (failure instanceof Refused refused) throw refused;
+        for (LookUp asked : missing) {
+            ReadPosition each = asked.reading;
+            if (!asked.beginAt.equals(each.beginAt)) continue;
+            var row = found.get(each.partition);
+            if (row != null && row.errorCode() == Errors.NONE) {
+                fetcher.recovered(each);
+                // Nothing as late as the time asked for: what comes next is.
+                if (row.offset() >= 0) each.found(row.offset(), row.leaderEpoch(), asked.currentEpoch);
+                else each.begin(Admin.LATEST);
+            } else if (row == null || Errors.retriable(row.errorCode())
+                    || row.errorCode() == Errors.FENCED_LEADER_EPOCH) {
+                fetcher.holdBack(each, row != null ? Errors.message(row.errorCode())
+                        : failure == null ? "its leader did not answer for it" : failure.getMessage());
+                if (!again.contains(each.partition.topic())) again.add(each.partition.topic());
+            } else {
+                throw new Refused(row.errorCode(), each.partition.toString(), null);
+            }
+        }
+        if (!again.isEmpty()) fetcher.askPicture(again);
+    }
+}

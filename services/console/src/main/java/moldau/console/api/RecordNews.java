@@ -1,0 +1,52 @@
+package moldau.console.api;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import moldau.http.Events;
+import moldau.http.RecordReader.Read;
+import moldau.http.ServiceMemory.Charge;
+import moldau.registry.json.PlainJson;
+
+/// The new records of one second, for a page that follows a topic. Those that find no room are counted.
+final class RecordNews {
+    private static final int RECORDS_MAX = 200;
+    /// Characters of JSON.
+    private static final int SIZE_MAX = 1 << 20;
+    /// A character is held in its record, in the event's text and in its bytes.
+    private static final int CHAR_BYTES = 8;
+
+    private final RecordSearch search;
+    private final Charge charge;
+    private final List<String> records = new ArrayList<>();
+    private int came;
+    private int skipped;
+    private long size;
+
+    RecordNews(RecordSearch search, Charge charge) {
+        this.search = search;
+        this.charge = charge;
+    }
+
+    void add(Read read) {
+        came++;
+        if (skipped > 0 || records.size() >= RECORDS_MAX || size >= SIZE_MAX) {
+            skipped++;
+        } else if (search.wants(read)) {
+            String json = search.shown(read);
+            size += json.length();
+            if (charge.tryAdd((long) json.length() * CHAR_BYTES)) records.add(json);
+            else skipped++;
+        }
+    }
+
+    void sendTo(Events events) throws IOException {
+        if (came == 0) {
+            events.beat();
+            return;
+        }
+        events.send("records", "{\"came\":" + came + ",\"skipped\":" + skipped + ",\"leftOut\":"
+                + PlainJson.write(search.leftOut()) + ",\"records\":[" + String.join(",", records) + "]}");
+        charge.shrinkTo(0);
+    }
+}

@@ -1,0 +1,310 @@
+package moldau.http;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import moldau.base.os.Periodic;
+import moldau.http.PasswordCheck.Credentials;
+import moldau.http.ServiceMemory.Charge;
+
+/// The callers of one listener, and their clients. A browser comes with a cookie, a program with HTTP's Basic
+/// authentication, and an anonymous caller with only an address. Brokers decide whether a password is right.
+///
+/// A login is small and its clients are not, so the clients of idle callers are closed while their logins stay. Each
+/// method that returns clients keeps them open until its request ends.
+///
+/// @param <T> the clients, and whatever else a service keeps for a caller
+public final class Logins<T extends Logins.Clients> implements AutoCloseable {
+    /// A request's stack and its buffers.
+    private static final int REQUEST_BYTES = 16 << 10;
+    /// The event loops and connections of a caller's admin clients and producer.
+    private static final int CLIENTS_BYTES = 256 << 10;
+    private static final int LOGINS_MAX = 1_000;
+    private static final int REQUESTS_OF_USER_MAX = 256;
+    private static final Duration CLIENTS_IDLE = Duration.ofMinutes(5);
+    private static final Duration COOKIE_IDLE = Duration.ofHours(1);
+    private static final Duration COOKIE_LIFE = Duration.ofHours(12);
+    /// A password that a program keeps sending is shown to a broker again after this time.
+    private static final Duration TRUST = Duration.ofMinutes(1);
+    private static final long SWEEP_MS = 10_000;
+
+    /// The cluster as one user asks it.
+    public interface Users {
+        /// Asks nobody yet.
+        ///
+        /// @param address of the caller, as [Callers] gives it
+        /// @return one for each mechanism that the password may be meant for
+        List<CallerClients> of(String user, String password, String address);
+    }
+
+    /// How callers reach the cluster.
+    ///
+    /// @param users null if the listener accepts no passwords
+    /// @param anybody gives the cluster for an anonymous caller at an address; null if there may be none
+    public record Access(Callers addresses, Users users, Function<String, CallerClients> anybody) {}
+
+    /// Who a caller is.
+    ///
+    /// @param user empty for an anonymous caller
+    /// @param address for which brokers authorize the caller's connections
+    /// @param at gives the cluster as this user sees it from an address
+    public record Identity(String user, String address, Function<String, CallerClients> at) {}
+
+    /// What a service keeps for a caller.
+    public interface Clients {
+        void close();
+    }
+
+    /// The lock of its [Logins] guards the fields.
+    private final class Login {
+        final Identity identity;
+        final boolean hasCookie;
+        long provenNanos = System.nanoTime();
+        long usedNanos = provenNanos;
+        int requests;
+        /// Both are null while the clients are closed.
+        T clients;
+        Charge charge;
+
+        Login(Identity identity, boolean hasCookie) {
+            this.identity = identity;
+            this.hasCookie = hasCookie;
+        }
+
+        boolean isIdleFor(Duration time) {
+            return requests == 0 && System.nanoTime() - usedNanos >= time.toNanos();
+        }
+
+        boolean isTrusted() {
+            long age = System.nanoTime() - provenNanos;
+            if (hasCookie) return age < COOKIE_LIFE.toNanos() && !isIdleFor(COOKIE_IDLE);
+            return identity.user.isEmpty() || age < TRUST.toNanos();
+        }
+    }
+
+    private final Access access;
+    private final ServiceMemory memory;
+    private final Function<Identity, T> opener;
+    private final PasswordCheck passwords;
+    private final Periodic sweeper;
+    private final int openMax;
+    /// Makes a key of a password that nobody can make who guesses it.
+    private final String salt = HttpListener.random();
+    /// The least recently used first.
+    private final LinkedHashMap<String, Login> known = new LinkedHashMap<>(16, 0.75f, true);
+    /// Clients that are to be closed, which may block and so happens without the lock.
+    private final List<Runnable> closing = new ArrayList<>();
+    private boolean isClosed;
+
+    /// @param opener must not connect yet
+    public Logins(Access access, ServiceContext context, Function<Identity, T> opener) {
+        this.access = access;
+        this.memory = context.memory();
+        this.opener = opener;
+        this.passwords = new PasswordCheck(access.users);
+        this.openMax = Math.clamp(memory.totalBytes() / 8 / CLIENTS_BYTES, 8, 256);
+        this.sweeper = new Periodic(context.guard("logins"), () -> SWEEP_MS, this::closeIdle).start();
+    }
+
+    public T ofAnybody(Call call) {
+        if (access.anybody == null) throw unauthenticated();
+        String address = access.addresses.sharedAddress(call);
+        return enter(call, "at " + address, new Identity("", address, access.anybody), false);
+    }
+
+    /// The caller that the request's header `Authorization` names.
+    ///
+    /// @throws Refusal with 401 if it is nobody
+    public T ofProgram(Call call) throws InterruptedException {
+        String header = call.header("Authorization");
+        Credentials given = Credentials.inHeader(header);
+        if (given == null) throw unauthenticated();
+        String address = access.addresses.sharedAddress(call);
+        String key = "basic " + digest(salt + address + " " + header);
+        Identity identity = trusted(key);
+        if (identity == null) {
+            identity = passwords.check(given, address, () -> trusted(key));
+            if (identity == null) throw unauthenticated();
+            prove(key, identity, false);
+        }
+        return enter(call, key, identity, false);
+    }
+
+    /// @return null if the request has no cookie of a login
+    public T ofBrowser(Call call) {
+        Identity identity = byCookie(call);
+        return identity == null ? null : enter(call, cookieKey(call), identity, true);
+    }
+
+    public boolean isLoggedIn(Call call) {
+        return byCookie(call) != null;
+    }
+
+    /// A cookie does not carry the permissions of one host to another host: the user has to log in again there.
+    private Identity byCookie(Call call) {
+        Identity identity = trusted(cookieKey(call));
+        boolean hasMoved = identity != null && access.addresses.addressesMatter()
+                && !identity.address.equals(access.addresses.address(call));
+        return hasMoved ? null : identity;
+    }
+
+    /// Gives the browser a cookie.
+    ///
+    /// @return false if the password is wrong
+    public boolean logIn(Call call, String user, String password) throws InterruptedException {
+        Identity identity =
+                passwords.check(new Credentials(user, password), access.addresses.address(call), () -> null);
+        if (identity == null) return false;
+        forget(cookieKey(call));
+        String cookie = HttpListener.random();
+        prove("cookie " + cookie, identity, true);
+        call.keep(cookieName(call), cookie);
+        return true;
+    }
+
+    public void logOut(Call call) {
+        forget(cookieKey(call));
+        call.keep(cookieName(call), "");
+    }
+
+    /// Browsers keep cookies by host, whatever the port.
+    private static String cookieName(Call call) {
+        return "moldau-" + call.port();
+    }
+
+    private static String cookieKey(Call call) {
+        return "cookie " + call.cookie(cookieName(call));
+    }
+
+    public static Refusal unauthenticated() {
+        return new Refusal(401, "a valid user name and password are required");
+    }
+
+    private static String digest(String text) {
+        try {
+            return HexFormat.of().formatHex(
+                    MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+
+    /// @return null if the caller has to authenticate
+    private synchronized Identity trusted(String key) {
+        Login login = known.get(key);
+        return login != null && login.isTrusted() ? login.identity : null;
+    }
+
+    private synchronized void prove(String key, Identity identity, boolean hasCookie) {
+        login(key, identity, hasCookie).provenNanos = System.nanoTime();
+    }
+
+    /// An earlier login with the same key stays, because requests may be using its clients.
+    private Login login(String key, Identity identity, boolean hasCookie) {
+        if (isClosed) throw new Refusal(503, "the node is shutting down");
+        if (known.containsKey(key)) return known.get(key);
+        // A program authenticates again by itself, so its login ends before a person's does.
+        removeIdle(each -> known.size() >= LOGINS_MAX && !each.hasCookie);
+        removeIdle(_ -> known.size() >= LOGINS_MAX);
+        known.put(key, new Login(identity, hasCookie));
+        return known.get(key);
+    }
+
+    private T enter(Call call, String key, Identity identity, boolean hasCookie) {
+        if (!call.charge().tryAdd(REQUEST_BYTES)) throw ServiceMemory.busy();
+        try {
+            synchronized (this) {
+                // The browser may have logged out since its cookie was checked.
+                if (hasCookie && !known.containsKey(key)) throw unauthenticated();
+                Login login = login(key, identity, hasCookie);
+                if (login.requests >= REQUESTS_OF_USER_MAX && !identity.user.isEmpty()) {
+                    throw new Refusal(429, "you have " + REQUESTS_OF_USER_MAX + " requests in progress, which is the"
+                            + " limit for one user");
+                }
+                if (login.clients == null) openClients(login);
+                login.requests++;
+                call.onEnd(() -> leave(login));
+                return login.clients;
+            }
+        } finally {
+            finishClosing();
+        }
+    }
+
+    private void openClients(Login login) {
+        if (known.values().stream().filter(each -> each.clients != null).count() >= openMax) {
+            closeClients(known.values().stream().filter(each -> each.clients != null && each.requests == 0).findFirst()
+                    .orElseThrow(() -> new Refusal(503, openMax + " callers have requests in progress, which is this"
+                            + " node's limit; try again")));
+        }
+        T clients = opener.apply(login.identity);
+        Charge charge = memory.open(ServiceMemory.Use.WORK);
+        if (!charge.tryAdd(CLIENTS_BYTES)) throw ServiceMemory.busy();
+        login.clients = clients;
+        login.charge = charge;
+    }
+
+    private synchronized void leave(Login login) {
+        login.requests--;
+        login.usedNanos = System.nanoTime();
+    }
+
+    private void forget(String key) {
+        synchronized (this) {
+            Login login = known.remove(key);
+            if (login != null) closeClients(login);
+        }
+        finishClosing();
+    }
+
+    private void removeIdle(Predicate<Login> isDue) {
+        for (var all = known.values().iterator(); all.hasNext(); ) {
+            Login each = all.next();
+            if (each.requests > 0 || !isDue.test(each)) continue;
+            all.remove();
+            closeClients(each);
+        }
+    }
+
+    private void closeClients(Login login) {
+        if (login.clients == null) return;
+        closing.add(login.clients::close);
+        login.charge.close();
+        login.clients = null;
+        login.charge = null;
+    }
+
+    private void finishClosing() {
+        for (Runnable next = nextToClose(); next != null; next = nextToClose()) next.run();
+    }
+
+    private synchronized Runnable nextToClose() {
+        return closing.isEmpty() ? null : closing.removeLast();
+    }
+
+    private void closeIdle() {
+        synchronized (this) {
+            removeIdle(each -> each.hasCookie ? !each.isTrusted() : each.isIdleFor(CLIENTS_IDLE));
+            for (Login each : known.values()) if (each.isIdleFor(CLIENTS_IDLE)) closeClients(each);
+        }
+        finishClosing();
+    }
+
+    @Override
+    public void close() {
+        sweeper.close();
+        synchronized (this) {
+            isClosed = true;
+            known.values().forEach(this::closeClients);
+            known.clear();
+        }
+        finishClosing();
+    }
+}

@@ -1,0 +1,168 @@
+package moldau.http;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.client.Consumer;
+import moldau.client.Received;
+import moldau.client.TopicPartition;
+import moldau.client.engine.consumer.BoundedShape;
+import moldau.client.engine.consumer.FetchClaims;
+import moldau.client.engine.consumer.RecordTimes;
+import moldau.http.ServiceMemory.Charge;
+import moldau.http.ServiceMemory.Use;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.Records;
+
+/// A consumer inside a node, whose memory is charged to [ServiceMemory]: itself, what it has fetched, and the one
+/// record that its owner is working on. A paused partition keeps nothing. For one thread at a time.
+public final class RecordReader implements AutoCloseable {
+    /// A consumer's event loop, connections and window to unpack through, and a record of ordinary size.
+    public static final int CONSUMER_BYTES = (192 << 10) + RecordMemory.PREPAID_BYTES;
+
+    private static final Map<String, String> SETTINGS = Map.of("fetch.max.bytes", "1048576",
+            "max.partition.fetch.bytes", "524288", "max.poll.records", "64", "enable.auto.commit", "false",
+            "allow.auto.create.topics", "false");
+    private static final Duration STARVING_MAX = Duration.ofSeconds(5);
+
+    /// A record as it is in the log, whatever became of its transaction.
+    ///
+    /// @param record without key, value and headers unless its content is `WHOLE`
+    /// @param size in bytes, unpacked; of an offset in a batch that is too large, the size of that batch
+    public record Read(Received record, boolean isTransactional, Content content, int size) {
+        /// @throws RecordTooLarge if its content was not read
+        public Received whole() {
+            if (content == Content.WHOLE) return record;
+            throw new RecordTooLarge(record.topic(), record.partition(), record.offset());
+        }
+    }
+
+    /// How much is known of a record.
+    public enum Content { WHOLE, PASSED_OVER, IN_LARGE_BATCH }
+
+    private final Charge own;
+    private final Charge fetched;
+    private final FetchClaims claims;
+    private final RecordMemory memory;
+    private final Consumer consumer;
+    private boolean needsContent = true;
+    /// When the consumer last had the memory for a response.
+    private long fedNanos = System.nanoTime();
+
+    /// @param settings of the consumer; they overrule those by which it fetches little at a time
+    /// @throws Refusal at once if there is no memory for another consumer
+    public RecordReader(ServiceMemory budget, Map<String, String> settings) {
+        own = budget.open(Use.CONSUMERS);
+        if (!own.tryAdd(CONSUMER_BYTES)) throw ServiceMemory.busy();
+        fetched = budget.open(Use.FETCHED);
+        claims = new FetchClaims(fetched);
+        memory = new RecordMemory(budget);
+        var all = new HashMap<>(SETTINGS);
+        all.putAll(settings);
+        try {
+            consumer = Consumer.open(null, all, new Charged(), List.of());
+        } catch (RuntimeException | Error e) {
+            own.close();
+            throw e;
+        }
+    }
+
+    /// Passes over all records from now on, for an owner who only wants their offsets and times.
+    public RecordReader withoutContent() {
+        needsContent = false;
+        return this;
+    }
+
+    /// For everything but reading, which goes through [#poll].
+    public Consumer consumer() {
+        return consumer;
+    }
+
+    /// See [RecordMemory#need].
+    public void need(long bytes) {
+        memory.need(bytes);
+    }
+
+    /// @param taker must be done with each record when it returns, or charge what it keeps
+    /// @return how many records there were
+    /// @throws Refusal if others hold the memory for long
+    public int poll(Duration timeout, java.util.function.Consumer<Read> taker) {
+        int count = consumer.poll(timeout, (_, each) -> taker.accept((Read) each));
+        if (count > 0 || !claims.isStarved()) fedNanos = System.nanoTime();
+        if (System.nanoTime() - fedNanos <= STARVING_MAX.toNanos()) return count;
+        fedNanos = System.nanoTime();
+        throw ServiceMemory.busy();
+    }
+
+    /// For a consumer with `max.poll.records=1`.
+    ///
+    /// @return null if no record comes in time
+    public Read next(Duration timeout) {
+        var taken = new ArrayList<Read>(1);
+        poll(timeout, taken::add);
+        assert taken.size() <= 1 : taken.size();
+        return taken.isEmpty() ? null : taken.getFirst();
+    }
+
+    /// Gives back the memory of all that was fetched and not handed out. The next poll fetches it again.
+    public void rest() {
+        claims.dropRecords();
+        memory.release();
+    }
+
+    /// Whether a bug, or a full heap, has ended the consumer's event loop.
+    public boolean hasFailed() {
+        return consumer.admin().links().failure().hasHappened();
+    }
+
+    /// Does not tell a group. Close the consumer first for that.
+    @Override
+    public void close() {
+        try (own; fetched; memory) {
+            consumer.closeInGroup();
+        }
+    }
+
+    private final class Charged implements BoundedShape<Read> {
+        @Override
+        public FetchClaims claims() {
+            return claims;
+        }
+
+        @Override
+        public int pieceBytesMax() {
+            return memory.pieceBytesMax();
+        }
+
+        @Override
+        public boolean admits(Batch batch, int recordBytes) {
+            return memory.admits(batch, needsContent ? recordBytes : 0) && needsContent;
+        }
+
+        @Override
+        public Read of(TopicPartition partition, Batch batch, Records at) {
+            Received record = memory.copy(partition, batch, at);
+            return record == null ? passedOver(partition, batch, at)
+                    : new Read(record, batch.isTransactional(), Content.WHOLE, at.size());
+        }
+
+        @Override
+        public Read passedOver(TopicPartition partition, Batch batch, Records at) {
+            return new Read(RecordTimes.withoutContent(partition, at.offset(), at.timestamp()), batch.isTransactional(),
+                    Content.PASSED_OVER, at.size());
+        }
+
+        @Override
+        public Read ofLargeBatch(TopicPartition partition, long offset, int batchBytes) {
+            return new Read(RecordTimes.withoutContent(partition, offset, Batch.NO_TIMESTAMP), false,
+                    Content.IN_LARGE_BATCH, batchBytes);
+        }
+
+        @Override
+        public void drained() {
+            memory.release();
+        }
+    }
+}

@@ -1,0 +1,14 @@
+package moldau.http;
+
+/// One record needs more memory than this node has for it, however little others hold.
+public final class RecordTooLarge extends RuntimeException {
+    /// HTTP's status for a server that lacks the room to handle a request.
+    public static final int STATUS = 507;
+
+    private static final long serialVersionUID = 1;
+
+    public RecordTooLarge(String topic, int partition, long offset) {
+        super("the record at offset " + offset + " of " + topic + "-" + partition + " is too large for this node's"
+                + " heap; read it with moldau consume or a Kafka client, or raise the heap", null, false, false);
+    }
+}

@@ -1,0 +1,22 @@
+package moldau.http;
+
+import java.util.function.BiConsumer;
+import moldau.base.os.JobGuard;
+import moldau.base.os.JvmMemory;
+import org.slf4j.LoggerFactory;
+
+/// What a node gives all its HTTP services: one share of its heap, and the place to report their bugs.
+///
+/// @param bugs is given what has failed, such as a request, and why
+public record ServiceContext(ServiceMemory memory, BiConsumer<String, Throwable> bugs) {
+    /// For a listener in a process without a node, whose bugs are only logged.
+    public static ServiceContext standalone() {
+        return new ServiceContext(new ServiceMemory(JvmMemory.budget().serviceBytes()),
+                (subject, bug) -> LoggerFactory.getLogger(ServiceContext.class).error("{} failed", subject, bug));
+    }
+
+    /// For a job of a service that runs beside its requests.
+    public JobGuard guard(String name) {
+        return new JobGuard(name, bug -> bugs.accept(name, bug));
+    }
+}
