@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import moldau.base.fault.Planted;
+import moldau.base.fault.Uncontainable;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 
@@ -52,10 +53,18 @@ public final class Containment {
         this.unplanted = unplanted;
     }
 
-    /// Reports a bug that the caller has caught.
+    /// For a part that runs outside a node: it throws every bug on.
+    public static Containment none(Clock clock) {
+        return new Containment(clock, (_, _) -> {}, bug -> {
+            throw new Uncontainable("there is no node", bug);
+        });
+    }
+
+    /// Reports a bug that the caller has caught. One that is [Uncontainable] is thrown on.
     ///
     /// @param subject which one of its kind has failed, such as `orders-3` or `compaction of orders-3`
     public void report(Part part, String subject, Throwable bug) {
+        if (bug instanceof Uncontainable fatal) throw fatal;
         if (note(part, subject, bug)) {
             log.accept("Internal error in " + part.word() + " '" + Printable.escape(subject)
                     + "'. The rest of the node keeps running", bug);

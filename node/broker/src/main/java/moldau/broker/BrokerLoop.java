@@ -210,7 +210,7 @@ final class BrokerLoop {
         var missed = new MissedMarkers(node.nodeId(), shard, needs.controller(), needs.brokerEpoch());
         components.add(missed);
         var transactions = new TransactionCoordinators(shard, TransactionSettings.limits(settings), producerIds,
-                common.markers().teller(shard.loop(), brokers), missed,
+                common.markers().teller(brokers), missed,
                 (partition, why) -> LOG.error("Cannot load the transactions of {}", partition, why));
         var participation = new Participation(shard, common.shards(), common.locals(), brokers,
                 Participation.Patience.of(settings, () -> configs.layers(shard.image()).effective()),
@@ -296,6 +296,7 @@ final class BrokerLoop {
     void answer(Map<Api, Handler> table, Admission admission, Bill.Source bills) {
         connections = new ClientConnections(shard.loop(), world.clock(), Limits.of(node.settings(), world.memory()),
                 admission, bills, front.apply(new Dispatch(table, shard)), Refusals::log);
+        connections.containment(shard.containment());
     }
 
     /// Adds a component that the broker has only once. Before the start.

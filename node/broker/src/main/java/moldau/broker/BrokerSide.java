@@ -7,12 +7,14 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import moldau.base.Containment;
 import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.Network;
 import moldau.base.OpenFiles;
 import moldau.base.Task;
 import moldau.base.World;
+import moldau.base.fault.DiskFault;
 import moldau.base.settings.Settings;
 import moldau.broker.api.BrokerApis;
 import moldau.broker.api.FeatureView;
@@ -113,7 +115,7 @@ final class BrokerSide {
     record Needs(
             Network network, String clusterId, ControllerChannel controller, FeatureView features,
             LongSupplier brokerEpoch, BooleanSupplier isInTouch, UnaryOperator<Apis> front,
-            ClientQuotas quotas, NodePlugins plugins) {}
+            ClientQuotas quotas, NodePlugins plugins, Containment containment) {}
 
     BrokerSide(
             World world, NodeSettings node, List<DataDirectory> directories, Needs needs, Failures failures) {
@@ -137,6 +139,7 @@ final class BrokerSide {
         for (int i = 0; i < shards.length; i++) {
             shards[i] = new Shard(world.loops().data(i), world.clock(), world.work(), world.witness(), throttles,
                     this::broken);
+            shards[i].containment(needs.containment());
         }
         this.shards = new Shards(shards);
         this.opener = new LogOpener(dirs, keptFilesMax(), failures::directoryFailed);
@@ -148,7 +151,10 @@ final class BrokerSide {
         this.shareSessions =
                 new ShareSessions(settings.get(ShareGroupSettings.GROUP_SHARE_MAX_SHARE_SESSIONS), world.random());
         var common = new BrokerLoop.Common(world, node, needs, directories, this.shards, opener,
-                new CheckpointWriter(dirs, world.work(), shards[0].loop(), failures::directoryFailed),
+                new CheckpointWriter(dirs, world.work(), shards[0].loop(), (directory, why) -> {
+                    if (why instanceof DiskFault) failures.directoryFailed(directory, why);
+                    else needs.containment().report(Containment.Part.JOB, "checkpoint in " + directory, why);
+                }),
                 new CleanerSlots(), tier, locals, markers, shareSessions,
                 queueRoom, refusedTopics, mirrors);
         for (int i = 0; i < shards.length; i++) {

@@ -2,6 +2,7 @@ package moldau.broker;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -116,6 +117,13 @@ record BrokerVitals(
                     "The node's log has the cause. Remove the cause and restart the node."));
         }
         return found;
+    }
+
+    /// The replicas that stay offline because bugs have ended them too often.
+    List<String> offlineAfterBugs() {
+        var asked = new ArrayList<Asked<List<String>>>();
+        for (BrokerLoop loop : loops) asked.add(ask(loop, loop.assigned()::offlineAfterBugs));
+        return asked.stream().map(Asked::await).filter(Objects::nonNull).flatMap(List::stream).sorted().toList();
     }
 
     /// Tells only what is counted of records and requests.

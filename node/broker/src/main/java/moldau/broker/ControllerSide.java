@@ -1,6 +1,7 @@
 package moldau.broker;
 
 import java.util.Map;
+import moldau.base.Containment;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.OpenFiles;
@@ -46,7 +47,7 @@ final class ControllerSide {
     /// @param active wherever it is
     record Needs(ReplicaKey self, String clusterId, MetadataLog log, LocalChannel controller,
             ControllerChannel active, ClusterFeed feed, FeatureTable features, ClientQuotas quotas,
-            NodePlugins plugins) {}
+            NodePlugins plugins, Containment containment) {}
 
     ControllerSide(World world, NodeSettings node, Needs needs) {
         this.world = world;
@@ -65,6 +66,7 @@ final class ControllerSide {
                 new HostLimits(world, loop), null);
         connections = new ClientConnections(loop, world.clock(), Limits.of(settings, world.memory()), admission,
                 needs.quotas(), new Dispatch(table, null), Refusals::log);
+        connections.containment(needs.containment());
         Uuid incarnation = Uuid.random(world.random().bits(), world.random().bits());
         enrolment = new ControllerEnrolment(
                 Advertised.controllerRegistration(node, incarnation), needs.active(),

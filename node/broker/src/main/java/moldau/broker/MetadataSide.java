@@ -3,6 +3,7 @@ package moldau.broker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import moldau.base.Containment;
 import moldau.base.Loop;
 import moldau.base.World;
 import moldau.broker.controller.ActiveController;
@@ -35,6 +36,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     private final Elsewhere elsewhere;
     private final Vettings vettings;
     private final Consumer<ClusterImage> authentications;
+    private final Containment containment;
     private MetadataLog log;
     private Controller controller;
     private ActiveController active;
@@ -54,7 +56,8 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     MetadataSide(
             World world, ControllerLimits limits, ConfigRules rules, ClusterFeed feed,
             LocalChannel channel, FeatureTable features, Elsewhere elsewhere, Vettings vettings,
-            Consumer<ClusterImage> authentications) {
+            Consumer<ClusterImage> authentications, Containment containment) {
+        this.containment = containment;
         this.world = world;
         this.loop = world.loops().controller();
         this.limits = limits;
@@ -137,7 +140,8 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
         // All that earlier leaders committed is in the image, and more is not in the log.
         var runtime = new Runtime<MetadataRecord>(controller, log, Integer.MAX_VALUE);
         active = new ActiveController(loop, world.clock(), controller, runtime,
-                new QuorumView(log, world.clock()), elsewhere.voterRequests(), vettings, log::endOffset);
+                new QuorumView(log, world.clock()), elsewhere.voterRequests(), vettings, log::endOffset,
+                containment);
         active.start();
         channel.active(active);
         elsewhere.leaderMoved();

@@ -115,7 +115,7 @@ public final class Node {
                 : new ClusterFeed(loop, broker.shards(), broker.assigned());
         channel.feed(feed);
         this.metadata = new MetadataSide(world, controllerLimits(), rules(), feed, channel, features,
-                elsewhere, new Vettings(world, quotas, plugins.policy()), this::heard);
+                elsewhere, new Vettings(world, quotas, plugins.policy()), this::heard, containment);
         this.controller = settings.isController() ? newController(features) : null;
         this.probes = new NodeProbes(this, world.loops(), metadataLog, home.replica(settings), broker);
     }
@@ -132,7 +132,8 @@ public final class Node {
     private BrokerSide newBroker(FeatureTable features, UnaryOperator<Apis> front) {
         return new BrokerSide(world, settings, home.directories(),
                 new BrokerSide.Needs(guards.networks().toBrokers(), home.clusterId(), elsewhere.controller(), features,
-                        this::brokerEpoch, () -> membership != null && membership.isInTouch(), front, quotas, plugins),
+                        this::brokerEpoch, () -> membership != null && membership.isInTouch(), front, quotas, plugins,
+                        containment),
                 new BrokerSide.Failures() {
                     @Override
                     public void directoryFailed(DataDirectory directory, RuntimeException why) {
@@ -151,7 +152,7 @@ public final class Node {
     private ControllerSide newController(FeatureTable features) {
         return new ControllerSide(world, settings, new ControllerSide.Needs(
                 home.replica(settings), home.clusterId(), metadataLog, channel,
-                elsewhere.controller(), feed, features, quotas, plugins));
+                elsewhere.controller(), feed, features, quotas, plugins, containment));
     }
 
     /// Starts a node and waits until clients can use it.

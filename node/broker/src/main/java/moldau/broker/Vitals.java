@@ -199,7 +199,14 @@ public final class Vitals {
                     "Topic " + each.topic() + " cannot be created", each.advice()));
         }
         if (broker != null) found.addAll(broker.backgroundFailures(node));
-        if (containment.latestWithin(INCIDENT_WARNING_MS) instanceof Containment.Incident latest) {
+        List<String> offline = broker == null || containment.count() == 0 ? List.of() : broker.offlineAfterBugs();
+        if (!offline.isEmpty()) {
+            found.add(new LastingFailure(LastingFailure.Kind.INTERNAL_ERROR, "",
+                    "Node " + node + " has taken its replica of " + offline.getFirst()
+                    + (offline.size() > 1 ? " and " + (offline.size() - 1) + " more" : "") + " offline",
+                    "It failed again and again with an internal error. Restart the node to try again, and please"
+                    + " report the stack trace in its log as a bug."));
+        } else if (containment.latestWithin(INCIDENT_WARNING_MS) instanceof Containment.Incident latest) {
             found.add(new LastingFailure(LastingFailure.Kind.INTERNAL_ERROR, "",
                     "Node " + node + " had an internal error", "The latest of " + containment.count() + " was in "
                     + latest.part().word() + " '" + latest.subject() + "': " + latest.cause() + ". The node keeps"

@@ -1,6 +1,5 @@
 package moldau.log;
 
-import moldau.base.fault.DiskFault;
 
 /// What a log knows of its producers: all; or that there are none; or that a snapshot tells, which
 /// nobody asked for yet, so that a start after a clean stop reads none of them.
@@ -53,9 +52,9 @@ final class KnownProducers {
     private void readSnapshot() {
         try {
             reload();
-        } catch (DiskFault fault) {
+        } catch (RuntimeException | Error failure) {
             areInSnapshot();
-            throw fault;
+            throw failure;
         }
     }
 

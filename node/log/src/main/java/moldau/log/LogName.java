@@ -87,7 +87,7 @@ public record LogName(TopicPartition partition, Kind kind) {
 
     /// The decorated directory of `partition` by the first number from `unique` on that nobody has: a log
     /// may leave, come back and leave again before the first is deleted.
-    static Path unused(Disk disk, TopicPartition partition, Kind kind, Uuid unique) {
+    public static Path unused(Disk disk, TopicPartition partition, Kind kind, Uuid unique) {
         long low = unique.low();
         Path path = path(partition, kind, unique);
         while (disk.exists(path)) path = path(partition, kind, new Uuid(unique.high(), ++low));

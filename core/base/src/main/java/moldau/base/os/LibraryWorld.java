@@ -27,7 +27,7 @@ public final class LibraryWorld extends OsWorld {
         this.failure = failure;
     }
 
-    /// Lets a program that cannot work without its clients, as a node cannot, decide what follows when one fails.
+    /// Lets a program hear of every client of its process that fails, as a node does for its warnings.
     public static void reportFailuresTo(Bugs program) {
         host = program;
     }
@@ -73,7 +73,11 @@ public final class LibraryWorld extends OsWorld {
                 if (cause == null) cause = what;
             }
             ((OsLoop) where).stop();
-            host.found(where, what);
+            try {
+                host.found(where, what);
+            } catch (OutOfMemoryError _) {
+                // The threads that wait for this world still have to be released.
+            }
         }
 
         /// Another part of the program may hold all memory for a while. Threads that wait are released when it is back.

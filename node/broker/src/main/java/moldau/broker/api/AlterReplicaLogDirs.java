@@ -39,7 +39,7 @@ final class AlterReplicaLogDirs implements Handler {
     @Override
     public void handle(Request request, Responder responder) {
         AlterReplicaLogDirsRequest body = Bodies.read(request, AlterReplicaLogDirsRequest::read);
-        var gather = new Gather<Moved>(request.loop(), all -> {
+        var gather = new Gather<Moved>(request, all -> {
             var topics = new LinkedHashMap<String, ArrayList<AlterReplicaLogDirsResponse.Partition>>();
             for (Moved each : all) {
                 topics.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(
@@ -55,7 +55,8 @@ final class AlterReplicaLogDirs implements Handler {
                 for (int index : topic.partitions()) {
                     Shard shard = shards.of(Uuid.ZERO, topic.name(), index, request.loop());
                     var slot = gather.slot();
-                    shard.run(() -> slot.put(new Moved(topic.name(), index, move(shard, topic.name(), index, path))),
+                    shard.run(request.task(() -> slot.put(
+                                    new Moved(topic.name(), index, move(shard, topic.name(), index, path)))),
                             () -> slot.put(new Moved(topic.name(), index, Errors.REQUEST_TIMED_OUT)));
                 }
             }
@@ -79,7 +80,7 @@ final class AlterReplicaLogDirs implements Handler {
             return exists ? Errors.REPLICA_NOT_AVAILABLE : Errors.UNKNOWN_TOPIC_OR_PARTITION;
         }
         if (partition.isGone()) return Errors.KAFKA_STORAGE_ERROR;
-        locals.get(shard.loop().index()).moves().begin(partition, dirs.find(dir));
-        return Errors.NONE;
+        shard.guard(partition).run(() -> locals.get(shard.loop().index()).moves().begin(partition, dirs.find(dir)));
+        return partition.isGone() ? Errors.KAFKA_STORAGE_ERROR : Errors.NONE;
     }
 }

@@ -2,7 +2,6 @@ package moldau.broker.api;
 
 import java.nio.ByteBuffer;
 import moldau.base.Buffers;
-import moldau.base.fault.DiskFault;
 import moldau.broker.logging.Refused;
 import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
@@ -110,17 +109,21 @@ final class Appends {
         var writer = new Participation.Writer(
                 part.transactionalId(), head.producerId(), head.epoch(), part.version() >= JOINS_SINCE);
         participation.ask(partition, writer, verdict -> {
-            if (verdict != Errors.NONE) {
-                refuse(part, partition, TransactionErrors.ofProduce(verdict, part.version()),
-                        "the partition is not part of the transaction: " + Errors.message(verdict));
-            } else if (!partition.isLeader()) {
-                part.refuse(LeaderCheck.check(partition, LeaderCheck.ANY_EPOCH, false), null);
-            } else {
-                admitted(part, partition, copy.bytes());
-                shard.writeGathered();
-            }
+            part.guard().run(() -> judged(part, partition, copy.bytes(), verdict));
+            shard.writeGathered();
             copy.release();
         });
+    }
+
+    private void judged(Producing.Part part, Partition partition, ByteBuffer records, short verdict) {
+        if (verdict != Errors.NONE) {
+            refuse(part, partition, TransactionErrors.ofProduce(verdict, part.version()),
+                    "the partition is not part of the transaction: " + Errors.message(verdict));
+        } else if (!partition.isLeader()) {
+            part.refuse(LeaderCheck.check(partition, LeaderCheck.ANY_EPOCH, false), null);
+        } else {
+            admitted(part, partition, records);
+        }
     }
 
     private void refuse(Producing.Part part, Partition partition, short code, String why) {
@@ -150,9 +153,9 @@ final class Appends {
                             ? new Appended.OutOfOrder(0, part.stamp().sequence())
                             : partition.append(batch, Origin.CLIENT);
                     outcome(part, partition, appended, bytes);
-                } catch (DiskFault fault) {
-                    shard.broken(partition, fault);
-                    part.refuse(Errors.KAFKA_STORAGE_ERROR, fault.getMessage());
+                } catch (RuntimeException | Error failure) {
+                    shard.broken(partition, failure);
+                    part.refuse(Errors.KAFKA_STORAGE_ERROR, failure.getMessage());
                 }
                 // A rebuilt batch lies in the validation's own buffer, which the next one will use.
                 if (yes.rebuilt()) shard.writeGathered();

@@ -52,7 +52,7 @@ final class ConsumerGroups {
             responder.send(GroupErrors.describeConsumerGroups(body, Errors.UNSUPPORTED_VERSION)::write);
             return;
         }
-        var gather = new Gather<ConsumerGroupDescribeResponse.Group>(request.loop(),
+        var gather = new Gather<ConsumerGroupDescribeResponse.Group>(request,
                 groups -> responder.send(ConsumerGroupDescribeResponse.DEFAULT
                         .withGroups(List.copyOf(groups))::write));
         for (String group : body.groupIds()) {

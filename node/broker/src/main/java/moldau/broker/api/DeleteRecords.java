@@ -35,7 +35,7 @@ public final class DeleteRecords implements Handler {
     @Override
     public void handle(Request request, Responder responder) {
         DeleteRecordsRequest body = Bodies.read(request, DeleteRecordsRequest::read);
-        var gather = new Gather<DeleteRecordsResponse.Partition>(request.loop(), done -> {
+        var gather = new Gather<DeleteRecordsResponse.Partition>(request, done -> {
             var topics = new ArrayList<DeleteRecordsResponse.Topic>(body.topics().size());
             int next = 0;
             for (DeleteRecordsRequest.Topic topic : body.topics()) {
@@ -50,7 +50,7 @@ public final class DeleteRecords implements Handler {
                 Shard shard = shards.of(Uuid.ZERO, topic.name(), row.partitionIndex(), request.loop());
                 var slot = gather.slot();
                 shard.run(
-                        () -> delete(shard, topic.name(), row, body.timeoutMs(), slot::put),
+                        request.task(() -> delete(shard, topic.name(), row, body.timeoutMs(), slot::put)),
                         () -> slot.put(answer(row, -1, Errors.REQUEST_TIMED_OUT)));
             }
         }
@@ -78,8 +78,8 @@ public final class DeleteRecords implements Handler {
         long highWatermark = partition.log().highWatermark();
         long to = row.offset() == HIGH_WATERMARK ? highWatermark : row.offset();
         if (to < 0 || to > highWatermark) return Errors.OFFSET_OUT_OF_RANGE;
-        if (to > partition.log().earliestOffset()) partition.raiseStart(to);
-        return Errors.NONE;
+        if (to > partition.log().earliestOffset()) shard.guard(partition).run(() -> partition.raiseStart(to));
+        return partition.goneError();
     }
 
     /// Waits until the new start is on the leader's disk, and the followers have raised the start of their logs too.
@@ -111,7 +111,7 @@ public final class DeleteRecords implements Handler {
 
         private void after(int delayMs, Task task) {
             Shard shard = partition.shard();
-            timer = shard.loop().at(shard.clock().nanosIn(delayMs), task);
+            timer = shard.loop().at(shard.clock().nanosIn(delayMs), shard.guard(partition).task(task));
         }
 
         private void timeOut() {

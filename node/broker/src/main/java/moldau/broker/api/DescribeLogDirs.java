@@ -50,7 +50,7 @@ final class DescribeLogDirs implements Handler {
     public void handle(Request request, Responder responder) {
         DescribeLogDirsRequest body = Bodies.read(request, DescribeLogDirsRequest::read);
         Map<String, Set<Integer>> wanted = wanted(body);
-        var gather = new Gather<Found>(request.loop(), all -> {
+        var gather = new Gather<Found>(request, all -> {
             var results = new ArrayList<DescribeLogDirsResponse.LogDir>(dirs.all().size());
             for (LogDir each : dirs.all()) results.add(result(each, all, request.version()));
             responder.send(DescribeLogDirsResponse.DEFAULT.withResults(results)::write);
@@ -58,7 +58,8 @@ final class DescribeLogDirs implements Handler {
         for (int i = 0; i < shards.count(); i++) {
             Shard shard = shards.at(i);
             var slot = gather.slot();
-            shard.run(() -> slot.put(new Found(sizes(shard, wanted))), () -> slot.put(new Found(Map.of())));
+            shard.run(request.task(() -> slot.put(new Found(sizes(shard, wanted)))),
+                    () -> slot.put(new Found(Map.of())));
         }
         gather.allAsked();
     }

@@ -26,7 +26,7 @@ public final class DescribeProducers implements Handler {
     @Override
     public void handle(Request request, Responder responder) {
         DescribeProducersRequest body = Bodies.read(request, DescribeProducersRequest::read);
-        var gather = new Gather<DescribeProducersResponse.Partition>(request.loop(), found -> {
+        var gather = new Gather<DescribeProducersResponse.Partition>(request, found -> {
             var topics = new ArrayList<DescribeProducersResponse.Topic>(body.topics().size());
             int next = 0;
             for (DescribeProducersRequest.Topic topic : body.topics()) {
@@ -47,7 +47,7 @@ public final class DescribeProducers implements Handler {
                 Shard shard = shards.of(Uuid.ZERO, topic.name(), index, request.loop());
                 var slot = gather.slot();
                 shard.run(
-                        () -> slot.put(find(shard, topic.name(), index)),
+                        request.task(() -> slot.put(find(shard, topic.name(), index))),
                         () -> slot.put(refused(Errors.REQUEST_TIMED_OUT, null, index)));
             }
         }

@@ -7,13 +7,10 @@ import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.partition.Shard;
 import moldau.wire.message.Api;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Hands requests to their handlers. What a client sends wrong closes its connection; so does a bug
-/// of ours, which is logged whole: answering as if nothing had happened would hide it.
+/// of ours, which is reported: answering as if nothing had happened would hide it.
 public final class Dispatch implements Apis {
-    private static final Logger LOG = LoggerFactory.getLogger(Dispatch.class);
 
     private final Handler[] handlers = new Handler[Byte.MAX_VALUE + 1];
     private final Shard shard;
@@ -36,10 +33,8 @@ public final class Dispatch implements Apis {
         } catch (Malformed malformed) {
             throw new Malformed(request.api().apiName() + " v" + request.version() + ": "
                     + malformed.getMessage());
-        } catch (RuntimeException | AssertionError bug) {
-            LOG.error("{} v{} failed, closing the connection", request.api().apiName(), request.version(), bug);
-            if (shard != null) shard.witness().saw("bug", bug, request.api().key(), request.version());
-            throw new Malformed("internal error in " + request.api().apiName());
+        } catch (RuntimeException | Error bug) {
+            request.failed(bug);
         }
     }
 

@@ -22,8 +22,8 @@ public final class Forwarded implements Handler {
     @Override
     public void handle(Request request, Responder responder) {
         var body = Bodies.read(request, request.api()::readRequest);
-        controller.ask(request.asker(), body, request.version(), request.loop(), answer ->
-                responder.send(fit(answer, request.version())::write));
+        controller.ask(request.asker(), body, request.version(), request.loop(),
+                request.callback(answer -> responder.send(fit(answer, request.version())::write)));
     }
 
     /// Without what older versions have no words for.

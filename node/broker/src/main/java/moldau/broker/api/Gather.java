@@ -3,24 +3,25 @@ package moldau.broker.api;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import moldau.base.Loop;
+import moldau.base.Guard;
+import moldau.broker.connection.Requester;
 
 /// Waits for the parts of an answer that come from several owners, in any order, and hands them on
 /// in the order in which they were asked for. Slots may be filled on any loop.
 final class Gather<T> {
-    private final Loop home;
+    private final Requester requester;
     private final Consumer<List<T>> whole;
     private final ArrayList<T> parts = new ArrayList<>();
     private int missing;
     private boolean allAsked;
 
-    /// @param whole gets all parts, on `home`
-    Gather(Loop home, Consumer<List<T>> whole) {
-        this.home = home;
+    /// @param whole gets all parts, on the requester's loop
+    Gather(Requester requester, Consumer<List<T>> whole) {
+        this.requester = requester;
         this.whole = whole;
     }
 
-    /// The place of the next part. Called on the home loop.
+    /// The place of the next part. Called on the requester's loop.
     Slot slot() {
         missing++;
         parts.add(null);
@@ -40,9 +41,13 @@ final class Gather<T> {
             this.index = index;
         }
 
+        /// For the code that works on this part.
+        Guard guard() {
+            return requester;
+        }
+
         void put(T part) {
-            if (home.isCurrent()) here(part);
-            else home.insist(() -> here(part));
+            requester.back(() -> here(part));
         }
 
         private void here(T part) {

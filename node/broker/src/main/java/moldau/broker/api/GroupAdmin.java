@@ -27,7 +27,7 @@ final class GroupAdmin {
 
     void describe(Request request, Responder responder) {
         DescribeGroupsRequest body = Bodies.read(request, DescribeGroupsRequest::read);
-        var gather = new Gather<DescribeGroupsResponse.Group>(request.loop(), groups -> responder.send(
+        var gather = new Gather<DescribeGroupsResponse.Group>(request, groups -> responder.send(
                 DescribeGroupsResponse.DEFAULT.withGroups(List.copyOf(groups))::write));
         for (String group : body.groups()) {
             var slot = gather.slot();
@@ -49,7 +49,7 @@ final class GroupAdmin {
 
     void delete(Request request, Responder responder) {
         DeleteGroupsRequest body = Bodies.read(request, DeleteGroupsRequest::read);
-        var gather = new Gather<DeleteGroupsResponse.Group>(request.loop(), results -> responder.send(
+        var gather = new Gather<DeleteGroupsResponse.Group>(request, results -> responder.send(
                 DeleteGroupsResponse.DEFAULT.withResults(List.copyOf(results))::write));
         for (String group : new LinkedHashSet<>(body.groupsNames())) {
             var slot = gather.slot();
@@ -70,7 +70,7 @@ final class GroupAdmin {
     /// The groups of all partitions we lead; one that cannot answer spoils the answer.
     void list(Request request, Responder responder) {
         ListGroupsRequest body = Bodies.read(request, ListGroupsRequest::read);
-        var gather = new Gather<ListGroupsResponse>(request.loop(), all -> {
+        var gather = new Gather<ListGroupsResponse>(request, all -> {
             short error = Errors.NONE;
             var groups = new ArrayList<ListGroupsResponse.Group>();
             for (ListGroupsResponse each : all) {

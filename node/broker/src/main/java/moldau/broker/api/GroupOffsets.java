@@ -52,7 +52,7 @@ final class GroupOffsets {
         routing.<OffsetCommitResponse>ask(request, body.groupId(),
                 (shard, _, next) -> {
                     if (MirrorCommits.isCurrent(body, shard.image())) next.run();
-                    else Routing.home(request.loop(), () -> refuse.accept(Errors.COORDINATOR_NOT_AVAILABLE));
+                    else request.back(() -> refuse.accept(Errors.COORDINATOR_NOT_AVAILABLE));
                 },
                 (coordinator, caller, _) -> coordinator.commitOffsets(caller, body.withMemberId("")),
                 answer -> responder.send(answer::write), why -> refuse.accept(GroupErrors.commitCode(why)));
@@ -61,7 +61,7 @@ final class GroupOffsets {
     /// Commits that count when the producer's transaction does.
     void commitInTransaction(Request request, Responder responder) {
         TxnOffsetCommitRequest body = Bodies.read(request, TxnOffsetCommitRequest::read);
-        Consumer<Short> refuse = code -> Routing.home(request.loop(),
+        Consumer<Short> refuse = code -> request.back(
                 () -> responder.send(GroupErrors.commitOffsets(body, code)::write));
         if (body.groupId().isEmpty()) {
             refuse.accept(Errors.INVALID_GROUP_ID);
@@ -76,13 +76,13 @@ final class GroupOffsets {
                         refuse.accept(Errors.NOT_COORDINATOR);
                         return;
                     }
-                    participations[shard.loop().index()].ask(partition, writer, verdict -> {
+                    participations[shard.loop().index()].ask(partition, writer, verdict -> request.run(() -> {
                         if (verdict != Errors.NONE) refuse.accept(TransactionErrors.ofOffsets(verdict,
                                 request.version()));
                         else if (partition.log().producers().epoch(body.producerId()) > body.producerEpoch()) {
                             refuse.accept(Errors.INVALID_PRODUCER_EPOCH);
                         } else next.run();
-                    });
+                    }));
                 },
                 (coordinator, caller, _) -> coordinator.commitOffsets(caller, body),
                 answer -> responder.send(answer::write),
@@ -107,7 +107,7 @@ final class GroupOffsets {
             fetchOne(request, responder, body);
             return;
         }
-        var gather = new Gather<OffsetFetchResponse.Group>(request.loop(), groups -> responder.send(
+        var gather = new Gather<OffsetFetchResponse.Group>(request, groups -> responder.send(
                 OffsetFetchResponse.DEFAULT.withGroups(List.copyOf(groups))::write));
         for (OffsetFetchRequest.Group group : body.groups()) {
             var slot = gather.slot();

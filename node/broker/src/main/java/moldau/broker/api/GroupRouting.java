@@ -26,7 +26,7 @@ final class GroupRouting {
     <A> void ask(
             Request request, String group, Question<A> question, Consumer<A> answer,
             Consumer<Refusal> refused) {
-        routing.to(request.loop(), group, there(request, question, answer, refused), refused);
+        routing.to(request, group, there(request, question, answer, refused), refused);
     }
 
     /// As [#ask], with something to be done first where the coordinator is.
@@ -36,7 +36,7 @@ final class GroupRouting {
             Request request, String group, Before before, Question<A> question, Consumer<A> answer,
             Consumer<Refusal> refused) {
         Routing.There there = there(request, question, answer, refused);
-        routing.to(request.loop(), group,
+        routing.to(request, group,
                 (shard, partition) -> before.at(shard, partition, () -> there.at(shard, partition)), refused);
     }
 
@@ -49,14 +49,14 @@ final class GroupRouting {
     <A> void askPartition(
             Request request, int partition, Question<A> question, Consumer<A> answer,
             Consumer<Refusal> refused) {
-        routing.to(request.loop(), partition, there(request, question, answer, refused), refused);
+        routing.to(request, partition, there(request, question, answer, refused), refused);
     }
 
     private <A> Routing.There there(
             Request request, Question<A> question, Consumer<A> answer, Consumer<Refusal> refused) {
         Client client = client(request);
         return (shard, partition) -> coordinators[shard.loop().index()].ask(
-                partition, client, Routing.onLoop(request.loop(), answer, refused), question);
+                partition, client, Routing.backTo(request, answer, refused), question);
     }
 
     /// Something that comes before the question.

@@ -102,7 +102,11 @@ final class Handover {
         boolean isBilled = false;
         for (Batch each : parcel) {
             long beganNanos = each.bill == null ? 0 : shard.clock().nowNanos();
-            appends.append(each.part, each.part.topic(), each.records);
+            try {
+                appends.append(each.part, each.part.topic(), each.records);
+            } catch (RuntimeException | Error bug) {
+                each.part.failed(bug);
+            }
             if (each.bill != null) each.bill.worked(shard.clock().nowNanos() - beganNanos);
             isBilled |= each.bill != null;
         }

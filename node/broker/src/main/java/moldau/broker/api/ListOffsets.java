@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
+import moldau.base.fault.Malformed;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.partition.LeaderCheck;
@@ -50,7 +51,7 @@ public final class ListOffsets implements Handler {
     @Override
     public void handle(Request request, Responder responder) {
         ListOffsetsRequest body = Bodies.read(request, ListOffsetsRequest::read);
-        var gather = new Gather<ListOffsetsResponse.Partition>(request.loop(), found -> {
+        var gather = new Gather<ListOffsetsResponse.Partition>(request, found -> {
             var topics = new ArrayList<ListOffsetsResponse.Topic>(body.topics().size());
             int next = 0;
             for (ListOffsetsRequest.Topic topic : body.topics()) {
@@ -65,7 +66,7 @@ public final class ListOffsets implements Handler {
                 var asked = new Asked(row, request.version(), body.isolationLevel(), body.replicaId());
                 Shard shard = shards.of(Uuid.ZERO, topic.name(), row.partitionIndex(), request.loop());
                 var slot = gather.slot();
-                shard.run(() -> find(shard, topic.name(), asked, slot), () -> slot.put(
+                shard.run(request.task(() -> find(shard, topic.name(), asked, slot)), () -> slot.put(
                         error(row, Errors.REQUEST_TIMED_OUT)));
             }
         }
@@ -158,11 +159,11 @@ public final class ListOffsets implements Handler {
                     return;
                 }
                 if (searchedEnd < start && partition.isRemote(start - 1)) {
-                    partition.tier().search(row.timestamp(), found -> {
+                    partition.tier().search(row.timestamp(), slot.guard().callback(found -> {
                         if (found == null) slot.put(error(row, Errors.REQUEST_TIMED_OUT));
                         else if (found.offset() < 0) find(shard, topic, asked, slot, start);
                         else slot.put(answer(asked, found.offset() < visible ? found : Found.NONE));
-                    });
+                    }));
                     return;
                 }
                 search = log.searchTime(row.timestamp(), visible);
@@ -170,14 +171,15 @@ public final class ListOffsets implements Handler {
         }
         var found = new Found[1];
         Path directory = log.directory();
-        shard.work().run(null, () -> found[0] = search.run(), shard.loop(), failure -> {
+        shard.work().run(null, () -> found[0] = search.run(), shard.loop(), slot.guard().done(failure -> {
+            if (failure != null && !(failure instanceof DiskFault || failure instanceof Malformed)) throw failure;
             // It moved to another log directory, or partly to the tier, and the search found nothing where it was.
             if (!partition.isGone() && (!partition.log().directory().equals(directory) || partition.isRemote(start))) {
                 find(shard, topic, asked, slot);
             } else if (failure != null) slot.put(error(row, Errors.KAFKA_STORAGE_ERROR));
             else if (unsure && found[0].offset() < 0) slot.put(error(row, notAvailable(asked)));
             else slot.put(answer(asked, found[0]));
-        });
+        }));
     }
 
     /// The last offset in the tier (KIP-1005), or the first that is not there yet (KIP-1023).

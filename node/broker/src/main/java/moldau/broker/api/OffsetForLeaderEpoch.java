@@ -26,7 +26,7 @@ public final class OffsetForLeaderEpoch implements Handler {
     @Override
     public void handle(Request request, Responder responder) {
         OffsetForLeaderEpochRequest body = Bodies.read(request, OffsetForLeaderEpochRequest::read);
-        var gather = new Gather<OffsetForLeaderEpochResponse.Partition>(request.loop(), found -> {
+        var gather = new Gather<OffsetForLeaderEpochResponse.Partition>(request, found -> {
             var topics = new ArrayList<OffsetForLeaderEpochResponse.Topic>(body.topics().size());
             int next = 0;
             for (OffsetForLeaderEpochRequest.Topic topic : body.topics()) {
@@ -42,7 +42,7 @@ public final class OffsetForLeaderEpoch implements Handler {
                 Shard shard = shards.of(Uuid.ZERO, topic.topic(), row.partition(), request.loop());
                 var slot = gather.slot();
                 shard.run(
-                        () -> slot.put(find(shard, topic.topic(), row)),
+                        request.task(() -> slot.put(find(shard, topic.topic(), row))),
                         () -> slot.put(answer(Errors.REQUEST_TIMED_OUT, row, EpochEnd.UNKNOWN)));
             }
         }

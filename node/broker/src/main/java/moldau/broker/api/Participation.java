@@ -1,15 +1,19 @@
 package moldau.broker.api;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import moldau.base.Containment;
+import moldau.base.Loop;
 import moldau.base.metrics.Counter;
 import moldau.base.metrics.Histogram;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.base.settings.Settings;
 import moldau.broker.config.TransactionSettings;
+import moldau.broker.connection.Requester;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.partition.Partition;
@@ -33,6 +37,7 @@ public final class Participation {
     private static final Metric TIMES = Metric.times("kafka.server", "AddPartitionsToTxnManager",
             "VerificationTimeMs", "Time for which the first write of a transaction waited for its coordinator");
 
+    private static final long LOST_NANOS = 60_000_000_000L;
     private final Counter failures = new Counter();
     private final Histogram times = new Histogram();
     private final Shard shard;
@@ -66,11 +71,12 @@ public final class Participation {
         void is(short error);
     }
 
-    private static final class Asking {
+    /// It is the guard of its own question, whose writers retry if that fails.
+    private final class Asking implements Requester {
         final Partition partition;
         final Writer writer;
         /// What the same producer wants to write meanwhile waits as well, and keeps its order.
-        final ArrayList<Verdict> verdicts = new ArrayList<>(1);
+        final ArrayDeque<Verdict> verdicts = new ArrayDeque<>(1);
         final long beganNanos;
         final long deadlineNanos;
         long pauseNanos = 1_000_000;
@@ -82,6 +88,17 @@ public final class Participation {
             this.partition = partition;
             this.writer = writer;
             this.deadlineNanos = deadlineNanos;
+        }
+
+        @Override
+        public Loop loop() {
+            return shard.loop();
+        }
+
+        @Override
+        public void failed(Throwable bug) {
+            shard.containment().report(Containment.Part.REQUEST, "transactional write to " + partition, bug);
+            loop().insist(() -> conclude(this, Errors.COORDINATOR_NOT_AVAILABLE));
         }
     }
 
@@ -117,6 +134,10 @@ public final class Participation {
             return;
         }
         for (Asking each : asking) {
+            // The answer to an old question was lost with a coordinator that a bug has ended.
+            if (shard.clock().nowNanos() - each.deadlineNanos > LOST_NANOS) {
+                shard.loop().atTurnEnd(each.task(() -> conclude(each, Errors.COORDINATOR_NOT_AVAILABLE)));
+            }
             if (each.partition != partition || !each.writer.equals(writer)) continue;
             each.verdicts.add(verdict);
             return;
@@ -125,7 +146,7 @@ public final class Participation {
         var asked = new Asking(partition, writer, now, now + patience.wholeMsMax() * 1_000_000L);
         asked.verdicts.add(verdict);
         asking.add(asked);
-        ask(asked);
+        asked.run(() -> ask(asked));
     }
 
     /// A producer's transaction ended in a partition: what of it was not written yet comes too late.
@@ -155,13 +176,13 @@ public final class Participation {
                         asked.partition.knownEpoch())));
         if (brokers.isSelf(leader)) {
             Shard there = shards.of(topic.id(), index);
-            there.run(() -> locals.get(there.loop().index()).transactions().addPartitions(index, question, true,
-                    Routing.onLoop(shard.loop(), answer -> heard(asked, error(answer)),
-                            why -> heard(asked, TransactionErrors.code(why)))),
+            there.run(asked.task(() -> locals.get(there.loop().index()).transactions().addPartitions(index, question,
+                    true, Routing.backTo(asked, answer -> heard(asked, error(answer)),
+                            why -> heard(asked, TransactionErrors.code(why))))),
                     () -> heard(asked, TransactionErrors.code(Refusal.TIMED_OUT)));
         } else {
             brokers.ask(leader, AddPartitionsToTxnRequest.DEFAULT.withTransactions(List.of(question)),
-                    answer -> heard(asked, error(answer)));
+                    asked.callback(answer -> heard(asked, error(answer))));
         }
     }
 
@@ -178,18 +199,20 @@ public final class Participation {
     private void heard(Asking asked, short error) {
         long now = shard.clock().nowNanos();
         if (error == Errors.CONCURRENT_TRANSACTIONS && now + asked.pauseNanos < asked.deadlineNanos) {
-            shard.loop().at(now + asked.pauseNanos, () -> ask(asked));
+            shard.loop().at(now + asked.pauseNanos, asked.task(() -> ask(asked)));
             asked.pauseNanos = Math.min(2 * asked.pauseNanos, patience.pauseMsMax() * 1_000_000L);
             return;
         }
         // The answer may come from within an append, and what waits for it appends.
-        shard.loop().atTurnEnd(() -> {
-            asking.remove(asked);
-            short verdict = error == Errors.NONE && asked.ended ? Errors.TRANSACTION_ABORTABLE : error;
-            times.add(now - asked.beganNanos);
-            if (verdict != Errors.NONE) failures.one();
-            for (Verdict each : asked.verdicts) each.is(verdict);
-        });
+        shard.loop().atTurnEnd(asked.task(() -> conclude(asked, error)));
+    }
+
+    private void conclude(Asking asked, short error) {
+        asking.remove(asked);
+        short verdict = error == Errors.NONE && asked.ended ? Errors.TRANSACTION_ABORTABLE : error;
+        times.add(shard.clock().nowNanos() - asked.beganNanos);
+        if (verdict != Errors.NONE) failures.one();
+        while (!asked.verdicts.isEmpty()) asked.verdicts.poll().is(verdict);
     }
 
     /// On any thread.

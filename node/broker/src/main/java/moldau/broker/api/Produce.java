@@ -55,7 +55,7 @@ public final class Produce implements Handler {
             }
         }
         request.client().uses(owners);
-        home.whenWritten(producing::allHanded);
+        home.whenWritten(producing);
     }
 
     private static short check(Request request, ProduceRequest.Topic topic, TopicImage image) {

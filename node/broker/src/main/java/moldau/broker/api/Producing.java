@@ -2,6 +2,7 @@ package moldau.broker.api;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.broker.connection.Request;
@@ -23,7 +24,7 @@ import moldau.wire.message.ProduceRequest;
 ///   handed ──► gathered ──► written ──► acks=1: said ──► acks=all: said when committed,
 ///      `── refused: said                                 or `timeoutMs` later as timed out
 /// ```
-final class Producing {
+final class Producing implements Shard.Written {
     private static final short ALL = -1;
     private static final short NONE = 0;
     /// A request's timeout is for its replicas only, and may be 0. A batch that is still on its way into the log gets
@@ -72,20 +73,29 @@ final class Producing {
     }
 
     /// All parts have been handed to their owners, and those of this loop are written.
-    void allHanded() {
+    @Override
+    public void written() {
+        try {
+            allHanded();
+        } catch (RuntimeException | Error bug) {
+            request.failed(bug);
+        }
+    }
+
+    private void allHanded() {
         allHanded = true;
         if (missing == 0) {
             answer();
         } else if (body.acks() == ALL) {
             long timeoutNanos = Math.max(0, body.timeoutMs()) * 1_000_000L;
             home.waits().writeBegins();
-            timer = home.loop().at(home.clock().nowNanos() + timeoutNanos, this::timeUp);
+            timer = home.loop().at(home.clock().nowNanos() + timeoutNanos, request.task(this::timeUp));
         }
     }
 
     private void timeUp() {
         if (!answered && graces++ < GRACES_MAX && parts.stream().anyMatch(part -> !part.done && !part.awaitsReplicas)) {
-            timer = home.loop().at(home.clock().nowNanos() + GRACE_NANOS, this::timeUp);
+            timer = home.loop().at(home.clock().nowNanos() + GRACE_NANOS, request.task(this::timeUp));
             return;
         }
         for (Part part : parts) if (!part.done) part.error = Errors.REQUEST_TIMED_OUT;
@@ -118,7 +128,11 @@ final class Producing {
     private void doneHere(Part part) {
         if (part.done) return;
         part.done = true;
-        if (--missing == 0 && allHanded && !answered) answer();
+        try {
+            if (--missing == 0 && allHanded && !answered) answer();
+        } catch (RuntimeException | Error bug) {
+            request.failed(bug);
+        }
     }
 
     /// One partition's share. Filled on the partition's loop, read on the connection's.
@@ -221,7 +235,25 @@ final class Producing {
             partition.shard().whenWritten(() -> written(refused));
         }
 
+        Guard guard() {
+            return this::failed;
+        }
+
+        /// A bug has struck outside the partition. Its producer sends the batch again.
+        void failed(Throwable bug) {
+            firstBatches.refused(asked, index, stamp);
+            request.failed(bug);
+        }
+
         private void written(Refused refused) {
+            try {
+                awaitReplicas(refused);
+            } catch (RuntimeException | Error bug) {
+                failed(bug);
+            }
+        }
+
+        private void awaitReplicas(Refused refused) {
             if (partition.isGone() || lastOffset >= partition.log().endOffset()) {
                 baseOffset = -1;
                 // A directory that failed was told of when it did.

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import moldau.base.Loop;
-import moldau.base.fault.DiskFault;
+import moldau.base.fault.Malformed;
+import moldau.broker.connection.Request;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
@@ -15,6 +15,7 @@ import moldau.log.Appended;
 import moldau.log.Origin;
 import moldau.log.Producers;
 import moldau.wire.Errors;
+import moldau.wire.batch.Batches;
 import moldau.wire.batch.EndMarker;
 import moldau.wire.message.WriteTxnMarkersRequest.Restore;
 import moldau.wire.message.WriteTxnMarkersResponse.Restored;
@@ -27,13 +28,14 @@ import moldau.wire.message.WriteTxnMarkersResponse.Restored;
 final class RestoredBatches {
     private RestoredBatches() {}
 
-    /// @param answer gets the results on `home` when the batches are committed
-    static void append(Shards shards, List<Restore> restores, Loop home, Consumer<List<Restored>> answer) {
-        var gather = new Gather<Restored>(home, answer::accept);
+    /// @param answer gets the results on the request's loop when the batches are committed
+    static void append(Shards shards, List<Restore> restores, Request request, Consumer<List<Restored>> answer) {
+        var gather = new Gather<Restored>(request, answer::accept);
         for (Restore each : restores) {
             Gather<Restored>.Slot slot = gather.slot();
             Shard shard = shards.of(each.topicId(), each.partitionIndex());
-            shard.run(() -> append(shard, each, slot::put), () -> slot.put(error(Errors.REQUEST_TIMED_OUT, null)));
+            shard.run(request.task(() -> append(shard, each, slot::put)),
+                    () -> slot.put(error(Errors.REQUEST_TIMED_OUT, null)));
         }
         gather.allAsked();
     }
@@ -42,7 +44,7 @@ final class RestoredBatches {
         Partition partition = shard.partition(restore.topicId(), restore.partitionIndex());
         Restored refusal = check(shard, partition, restore);
         try {
-            if (refusal == null) refusal = write(partition, () -> partition.appendRestored(restore.batches()));
+            if (refusal == null) refusal = write(partition, () -> append(partition, restore.batches()));
             List<Producers.State> open = refusal == null && restore.isLast() ? openTransactions(partition) : List.of();
             for (Producers.State each : open) {
                 ByteBuffer abort = new EndMarker(false, Math.max(0, each.coordinatorEpoch()))
@@ -51,9 +53,10 @@ final class RestoredBatches {
             }
             if (refusal == null) whenCommitted(partition, restore.startOffset(), open.size(), answer);
             else answer.accept(refusal);
-        } catch (DiskFault fault) {
-            shard.broken(partition, fault);
-            answer.accept(error(Errors.KAFKA_STORAGE_ERROR, fault.getMessage()));
+        } catch (RuntimeException | Error failure) {
+            if (partition == null) throw failure;
+            shard.broken(partition, failure);
+            answer.accept(error(Errors.KAFKA_STORAGE_ERROR, failure.getMessage()));
         }
     }
 
@@ -67,6 +70,18 @@ final class RestoredBatches {
         if (!shard.loadProducers(partition)) return error(Errors.KAFKA_STORAGE_ERROR, null);
         if (partition.log().endOffset() >= restore.confirmedEnd()) return null;
         return error(Errors.OFFSET_OUT_OF_RANGE, "The partition has lost restored records. Run the restore again.");
+    }
+
+    private static Appended append(Partition partition, byte[] bytes) {
+        ByteBuffer buffer = ByteBuffer.wrap(bytes);
+        try {
+            for (Batches batches = new Batches().over(buffer); batches.next();) {
+                if (!batches.batch().isLegacy()) batches.batch().patchLeaderEpoch(partition.leaderEpoch());
+            }
+        } catch (Malformed bad) {
+            return new Appended.Invalid(Appended.Invalid.Kind.CORRUPT, bad.getMessage());
+        }
+        return partition.appendRestored(buffer);
     }
 
     /// @return null if the batches are in the log

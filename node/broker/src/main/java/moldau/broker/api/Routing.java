@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import moldau.base.Loop;
+import moldau.broker.connection.Requester;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
@@ -29,21 +30,17 @@ final class Routing {
         this.topic = topic;
     }
 
-    /// @param refused on the loop of the caller, `home`
-    void to(Loop home, String key, There there, Consumer<Refusal> refused) {
-        TopicImage image = shards.on(home).image().topic(topic);
+    /// @param refused on the requester's loop
+    void to(Requester requester, String key, There there, Consumer<Refusal> refused) {
+        TopicImage image = shards.on(requester.loop()).image().topic(topic);
         if (image == null) refused.accept(Refusal.NOT_LEADER);
-        else to(image, CoordinatorTopics.partitionOf(key, image.partitionCount()), there, refused);
+        else to(requester, CoordinatorTopics.partitionOf(key, image.partitionCount()), there, refused);
     }
 
     /// As the other, to one of [#ownPartitions].
-    void to(Loop home, int partition, There there, Consumer<Refusal> refused) {
-        to(shards.on(home).image().topic(topic), partition, there, refused);
-    }
-
-    private void to(TopicImage image, int partition, There there, Consumer<Refusal> refused) {
-        Shard shard = shards.of(image.id(), partition);
-        shard.run(() -> there.at(shard, partition), () -> refused.accept(Refusal.TIMED_OUT));
+    void to(Requester requester, int partition, There there, Consumer<Refusal> refused) {
+        Shard shard = shards.of(shards.on(requester.loop()).image().topic(topic).id(), partition);
+        shard.run(requester.task(() -> there.at(shard, partition)), () -> refused.accept(Refusal.TIMED_OUT));
     }
 
     /// Partitions of the topic that this node leads.
@@ -56,23 +53,18 @@ final class Routing {
         return own;
     }
 
-    /// Both come on `loop`.
-    static <A> Reply<A> onLoop(Loop loop, Consumer<A> answer, Consumer<Refusal> refused) {
+    /// Both come on the requester's loop.
+    static <A> Reply<A> backTo(Requester requester, Consumer<A> answer, Consumer<Refusal> refused) {
         return new Reply<>() {
             @Override
             public void answer(A it) {
-                home(loop, () -> answer.accept(it));
+                requester.back(() -> answer.accept(it));
             }
 
             @Override
             public void refused(Refusal why) {
-                home(loop, () -> refused.accept(why));
+                requester.back(() -> refused.accept(why));
             }
         };
-    }
-
-    static void home(Loop loop, Runnable task) {
-        if (loop.isCurrent()) task.run();
-        else loop.insist(task::run);
     }
 }

@@ -74,14 +74,21 @@ final class SchemaGate {
     private void release(Partition partition, int earlier, Throwable failure) {
         ArrayDeque<Held> queue = held.get(partition);
         for (int i = 0; !queue.isEmpty(); i++) {
-            Validated.Rejected no = refusal(partition, queue.peek().copy.bytes());
+            Validated.Rejected no;
+            try {
+                no = refusal(partition, queue.peek().copy.bytes());
+            } catch (RuntimeException | Error bug) {
+                queue.peek().part.failed(bug);
+                queue.poll().copy.release();
+                continue;
+            }
             if (no != null && i >= earlier) {
                 catchUp(partition);
                 return;
             }
             Held next = queue.poll();
             if (no == null) {
-                next.append.accept(next.copy.bytes());
+                next.part.guard().run(() -> next.append.accept(next.copy.bytes()));
                 shard.writeGathered();
             } else if (failure != null) {
                 next.part.refuse(Errors.REQUEST_TIMED_OUT,

@@ -8,6 +8,7 @@ import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.broker.connection.ClientConnection;
 import moldau.broker.connection.Request;
+import moldau.broker.connection.Requester;
 import moldau.broker.connection.Responder;
 import moldau.broker.partition.Shards;
 import moldau.broker.share.ShareLoop;
@@ -87,13 +88,15 @@ final class ShareFetches {
             responder.whenGone(timer::cancel);
             return;
         }
-        if (opens) connection.whenClosed(member, () -> release(member, sessions.disconnected(member, connection)));
+        if (opens) {
+            connection.whenClosed(member, () -> release(request, member, sessions.disconnected(member, connection)));
+        }
         if (step.error() != Errors.NONE) {
             responder.send(ShareFetchResponse.DEFAULT.withErrorCode(step.error())::write);
             return;
         }
         var answer = new ShareFetchAnswer(image(request), request.listener().name());
-        var both = new Gather<Boolean>(request.loop(),
+        var both = new Gather<Boolean>(request,
                 _ -> responder.send(answer.fetched(lockMs(request, member))::write));
         var acknowledged = both.slot();
         acknowledge(request, member, acks, step, answer, () -> acknowledged.put(true));
@@ -119,7 +122,7 @@ final class ShareFetches {
             if (denial == null) rows.add(new ShareReading.Row(key, step.added().contains(key)));
             else answer.refused(key, denial);
         }
-        var reading = new ShareReading(wish, rows, request.loop(), shards, index -> loops[index], () -> {
+        var reading = new ShareReading(wish, rows, request, shards, index -> loops[index], () -> {
             answer.asOf(image(request));
             sessions.hadTurn(member, rows.stream().filter(row -> row == rows.getFirst() || !row.acquired().isEmpty())
                     .map(ShareReading.Row::key).toList());
@@ -162,10 +165,10 @@ final class ShareFetches {
     private void acknowledge(
             Request request, ShareSessions.Member member, List<ShareAcknowledgements> acks, ShareSessions.Step step,
             ShareFetchAnswer answer, Task done) {
-        var gather = new Gather<Objection>(request.loop(), outcomes -> {
+        var gather = new Gather<Objection>(request, outcomes -> {
             answer.asOf(image(request));
             for (int i = 0; i < acks.size(); i++) answer.acknowledged(acks.get(i).key(), outcomes.get(i));
-            release(member, step.released());
+            release(request, member, step.released());
             done.run();
         });
         if (!step.released().isEmpty()) request.client().whenClosed(member, null);
@@ -174,20 +177,20 @@ final class ShareFetches {
             Objection denial = denial(request, each.key());
             if (denial != null) slot.put(denial);
             else if (each.objection() != null) slot.put(each.objection());
-            else at(each.key(), partitions -> partitions.acknowledge(
+            else at(request, each.key(), partitions -> partitions.acknowledge(
                     each.key(), member.id(), each.said(),
                             objection -> slot.put(objection == null ? TAKEN : objection)));
         }
         gather.allAsked();
     }
 
-    private void release(ShareSessions.Member member, Set<SharePartitionKey> keys) {
-        for (SharePartitionKey key : keys) at(key, partitions -> partitions.release(key, member.id()));
+    private void release(Request request, ShareSessions.Member member, Set<SharePartitionKey> keys) {
+        for (SharePartitionKey key : keys) at(request, key, partitions -> partitions.release(key, member.id()));
     }
 
-    private void at(SharePartitionKey key, Consumer<SharePartitions> task) {
+    private void at(Request request, SharePartitionKey key, Consumer<SharePartitions> task) {
         Loop loop = shards.of(key.topicId(), key.partition()).loop();
-        Routing.home(loop, () -> task.accept(loops[loop.index()].partitions()));
+        Requester.on(loop, request).back(() -> task.accept(loops[loop.index()].partitions()));
     }
 
     private Objection check(Request request, String group, String member) {

@@ -78,7 +78,7 @@ final class ShareGroupApis {
 
     void describe(Request request, Responder responder) {
         ShareGroupDescribeRequest body = Bodies.read(request, ShareGroupDescribeRequest::read);
-        var gather = new Gather<ShareGroupDescribeResponse.Group>(request.loop(),
+        var gather = new Gather<ShareGroupDescribeResponse.Group>(request,
                 groups -> responder.send(new ShareGroupDescribeResponse(0, List.copyOf(groups))::write));
         for (String id : body.groupIds()) {
             var slot = gather.slot();
@@ -124,11 +124,13 @@ final class ShareGroupApis {
     }
 
     private void run(Request request, String group, List<StateQuestion> questions, Consumer<Outcome> done) {
-        var gather = new Gather<StateAnswer>(request.loop(), answers -> routing.<Leave>ask(request, group,
+        var gather = new Gather<StateAnswer>(request, answers -> routing.<Leave>ask(request, group,
                 (coordinator, _, _) -> coordinator.shareOffsets().errandsDone(group, questions, answers),
                 leave -> done.accept(new Outcome(leave, questions, answers)),
                 why -> done.accept(Outcome.refused(GroupErrors.code(why), null))));
-        for (StateQuestion each : questions) loops[request.loop().index()].states().ask(each, gather.slot()::put);
+        for (StateQuestion each : questions) {
+            loops[request.loop().index()].states().ask(each, request, gather.slot()::put);
+        }
         gather.allAsked();
     }
 
@@ -136,9 +138,11 @@ final class ShareGroupApis {
     void state(Request request, Responder responder) {
         var body = Bodies.read(request, request.api()::readRequest);
         List<StateQuestion> questions = ShareStateMessages.questions(body);
-        var gather = new Gather<StateAnswer>(request.loop(),
+        var gather = new Gather<StateAnswer>(request,
                 answers -> responder.send(ShareStateMessages.response(body, answers.iterator())::write));
-        for (StateQuestion each : questions) loops[request.loop().index()].states().askHere(each, gather.slot()::put);
+        for (StateQuestion each : questions) {
+            loops[request.loop().index()].states().askHere(each, request, gather.slot()::put);
+        }
         gather.allAsked();
     }
 }

@@ -45,7 +45,7 @@ final class ShareGroupOffsets {
 
     void describe(Request request, Responder responder) {
         DescribeShareGroupOffsetsRequest body = Bodies.read(request, DescribeShareGroupOffsetsRequest::read);
-        var gather = new Gather<DescribeShareGroupOffsetsResponse.Group>(request.loop(),
+        var gather = new Gather<DescribeShareGroupOffsetsResponse.Group>(request,
                 all -> responder.send(new DescribeShareGroupOffsetsResponse(0, List.copyOf(all))::write));
         for (DescribeShareGroupOffsetsRequest.Group asked : body.groups()) {
             var slot = gather.slot();
@@ -83,16 +83,16 @@ final class ShareGroupOffsets {
             for (var each : asked.topics()) wanted.computeIfAbsent(each.topicName(),
                     _ -> new ArrayList<>()).addAll(each.partitions());
         }
-        var topics = new Gather<DescribeShareGroupOffsetsResponse.Topic>(request.loop(), all -> answer.accept(
+        var topics = new Gather<DescribeShareGroupOffsetsResponse.Topic>(request, all -> answer.accept(
                 new DescribeShareGroupOffsetsResponse.Group(asked.groupId(), List.copyOf(all), Errors.NONE, null)));
         wanted.forEach((name, indexes) -> {
             Uuid id = id(image, name);
             var slot = topics.slot();
-            var rows = new Gather<DescribeShareGroupOffsetsResponse.Partition>(request.loop(),
+            var rows = new Gather<DescribeShareGroupOffsetsResponse.Partition>(request,
                     all -> slot.put(new DescribeShareGroupOffsetsResponse.Topic(name, id, List.copyOf(all))));
             for (int index : indexes) {
                 var key = new SharePartitionKey(asked.groupId(), id, index);
-                if (begun.contains(key)) summarize(loops[request.loop().index()], key, rows.slot()::put);
+                if (begun.contains(key)) summarize(request, key, rows.slot()::put);
                 else rows.slot().put(row(key, StateAnswer.DONE, ShareProgress.UNKNOWN));
             }
             rows.allAsked();
@@ -100,9 +100,10 @@ final class ShareGroupOffsets {
         topics.allAsked();
     }
 
-    private static void summarize(
-            ShareLoop loop, SharePartitionKey key, Consumer<DescribeShareGroupOffsetsResponse.Partition> answer) {
-        loop.states().ask(new StateQuestion.Summarize(key), summary -> {
+    private void summarize(
+            Request request, SharePartitionKey key, Consumer<DescribeShareGroupOffsetsResponse.Partition> answer) {
+        ShareLoop loop = loops[request.loop().index()];
+        loop.states().ask(new StateQuestion.Summarize(key), request, summary -> {
             if (summary.progress().start() < 0) answer.accept(row(key, summary, ShareProgress.UNKNOWN));
             else loop.ends().ask(key.topicId(), key.partition(), end -> answer.accept(row(key, summary, end)));
         });

@@ -86,7 +86,7 @@ final class StreamsGroupApis {
 
     void describe(Request request, Responder responder) {
         StreamsGroupDescribeRequest body = Bodies.read(request, StreamsGroupDescribeRequest::read);
-        var gather = new Gather<StreamsGroupDescribeResponse.Group>(request.loop(),
+        var gather = new Gather<StreamsGroupDescribeResponse.Group>(request,
                 groups -> responder.send(new StreamsGroupDescribeResponse(0, List.copyOf(groups))::write));
         for (String id : body.groupIds()) {
             var slot = gather.slot();

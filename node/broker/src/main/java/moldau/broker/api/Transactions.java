@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import moldau.base.Loop;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.coordinator.CoordinatorTopics;
@@ -45,24 +44,23 @@ final class Transactions {
         this.autoCreation = autoCreation;
     }
 
-    /// Asks the coordinator of a transactional id; the answer comes on `home`.
+    /// Asks the coordinator of a transactional id; the answer comes on the request's loop.
     ///
     /// @param refused gets an error code instead
     private <A> void ask(
-            Loop home, String id, TransactionCoordinators.Question<A> question, Consumer<A> answer,
+            Request request, String id, TransactionCoordinators.Question<A> question, Consumer<A> answer,
             Consumer<Short> refused) {
-        routing.to(home, id, (shard, partition) -> coordinators[shard.loop().index()].ask(partition,
-                        Routing.onLoop(home, answer, why -> refused.accept(TransactionErrors.code(why))), question),
+        routing.to(request, id, (shard, partition) -> coordinators[shard.loop().index()].ask(partition,
+                        Routing.backTo(request, answer, why -> refused.accept(TransactionErrors.code(why))), question),
                 why -> refused.accept(TransactionErrors.code(why)));
     }
 
     void init(Request request, InitProducerIdRequest body, Responder responder) {
         String id = body.transactionalId();
-        Loop home = request.loop();
         Consumer<Short> refused = code -> responder.send(InitProducerIdResponse.DEFAULT
                 .withErrorCode(code).withProducerId(-1).withProducerEpoch((short) -1)::write);
-        routing.to(home, id, (shard, partition) -> coordinators[shard.loop().index()]
-                        .<InitProducerIdResponse>ask(partition, Routing.onLoop(home,
+        routing.to(request, id, (shard, partition) -> coordinators[shard.loop().index()]
+                        .<InitProducerIdResponse>ask(partition, Routing.backTo(request,
                                 answer -> responder.send(answer::write),
                                 why -> refused.accept(TransactionErrors.code(why))),
                                 coordinator -> coordinator.needsProducerId(id),
@@ -74,10 +72,9 @@ final class Transactions {
     void end(Request request, Responder responder) {
         EndTxnRequest body = Bodies.read(request, EndTxnRequest::read);
         String id = body.transactionalId();
-        Loop home = request.loop();
         Consumer<Short> refused = code -> responder.send(EndTxnResponse.DEFAULT.withErrorCode(code)::write);
-        routing.to(home, id, (shard, partition) -> coordinators[shard.loop().index()]
-                        .<EndTxnResponse>ask(partition, Routing.onLoop(home,
+        routing.to(request, id, (shard, partition) -> coordinators[shard.loop().index()]
+                        .<EndTxnResponse>ask(partition, Routing.backTo(request,
                                 answer -> responder.send(answer::write),
                                 why -> refused.accept(TransactionErrors.code(why))),
                                 coordinator -> coordinator.needsNextProducerId(id),
@@ -91,29 +88,30 @@ final class Transactions {
             var asked = new AddPartitionsToTxnRequest.Transaction(
                     body.v3AndBelowTransactionalId(), body.v3AndBelowProducerId(),
                     body.v3AndBelowProducerEpoch(), false, body.v3AndBelowTopics());
-            add(request.loop(), asked, false, answer -> responder.send(AddPartitionsToTxnResponse.DEFAULT
+            add(request, asked, false, answer -> responder.send(AddPartitionsToTxnResponse.DEFAULT
                     .withResultsByTopicV3AndBelow(renamed(answer, request.version()))::write));
             return;
         }
-        var gather = new Gather<AddPartitionsToTxnResponse.Transaction>(request.loop(), all -> responder.send(
+        var gather = new Gather<AddPartitionsToTxnResponse.Transaction>(request, all -> responder.send(
                 AddPartitionsToTxnResponse.DEFAULT.withResultsByTransaction(List.copyOf(all))::write));
         for (AddPartitionsToTxnRequest.Transaction each : body.transactions()) {
-            add(request.loop(), each, true, gather.slot()::put);
+            add(request, each, true, gather.slot()::put);
         }
         gather.allAsked();
     }
 
     private void add(
-            Loop home, AddPartitionsToTxnRequest.Transaction asked, boolean byLeader,
+            Request request, AddPartitionsToTxnRequest.Transaction asked, boolean byLeader,
             Consumer<AddPartitionsToTxnResponse.Transaction> answer) {
         // Topics are looked at first: a client told to look for another coordinator would ask for ever.
-        AddPartitionsToTxnResponse.Transaction unknown = coordinators[home.index()].refusalOfUnknown(asked);
+        AddPartitionsToTxnResponse.Transaction unknown =
+                coordinators[request.loop().index()].refusalOfUnknown(asked);
         if (unknown != null) {
             answer.accept(unknown);
             return;
         }
-        routing.to(home, asked.transactionalId(), (shard, partition) -> coordinators[shard.loop().index()]
-                        .addPartitions(partition, asked, byLeader, Routing.onLoop(home, answer,
+        routing.to(request, asked.transactionalId(), (shard, partition) -> coordinators[shard.loop().index()]
+                        .addPartitions(partition, asked, byLeader, Routing.backTo(request, answer,
                                 why -> answer.accept(all(asked, TransactionErrors.code(why))))),
                 why -> answer.accept(all(asked, TransactionErrors.code(why))));
     }
@@ -157,17 +155,17 @@ final class Transactions {
                 body.transactionalId(), body.producerId(), body.producerEpoch(), false,
                 List.of(AddPartitionsToTxnRequest.Topic.DEFAULT.withName(CoordinatorTopics.OFFSETS)
                         .withPartitions(List.of(partition))));
-        add(request.loop(), asked, false, it -> answer.accept(
+        add(request, asked, false, it -> answer.accept(
                 it.topicResults().getFirst().resultsByPartition().getFirst().partitionErrorCode()));
     }
 
     void describe(Request request, Responder responder) {
         DescribeTransactionsRequest body = Bodies.read(request, DescribeTransactionsRequest::read);
-        var gather = new Gather<DescribeTransactionsResponse.Transaction>(request.loop(), all -> responder.send(
+        var gather = new Gather<DescribeTransactionsResponse.Transaction>(request, all -> responder.send(
                 DescribeTransactionsResponse.DEFAULT.withTransactionStates(List.copyOf(all))::write));
         for (String id : body.transactionalIds()) {
             var slot = gather.slot();
-            this.<DescribeTransactionsResponse.Transaction>ask(request.loop(), id,
+            this.<DescribeTransactionsResponse.Transaction>ask(request, id,
                     (coordinator, _) -> coordinator.describe(id), slot::put,
                     code -> slot.put(DescribeTransactionsResponse.Transaction.DEFAULT
                             .withTransactionalId(id).withErrorCode(code)));
@@ -177,13 +175,12 @@ final class Transactions {
 
     void list(Request request, Responder responder) {
         ListTransactionsRequest body = Bodies.read(request, ListTransactionsRequest::read);
-        Loop home = request.loop();
-        var gather = new Gather<ListTransactionsResponse>(home, all -> responder.send(together(all)::write));
-        for (int partition : routing.ownPartitions(home)) {
+        var gather = new Gather<ListTransactionsResponse>(request, all -> responder.send(together(all)::write));
+        for (int partition : routing.ownPartitions(request.loop())) {
             var slot = gather.slot();
             Consumer<Short> refused = code -> slot.put(ListTransactionsResponse.DEFAULT.withErrorCode(code));
-            routing.to(home, partition, (shard, index) -> coordinators[shard.loop().index()]
-                            .<ListTransactionsResponse>ask(index, Routing.onLoop(home, slot::put,
+            routing.to(request, partition, (shard, index) -> coordinators[shard.loop().index()]
+                            .<ListTransactionsResponse>ask(index, Routing.backTo(request, slot::put,
                                     why -> refused.accept(TransactionErrors.code(why))),
                                     (coordinator, _) -> coordinator.list(body)),
                     why -> refused.accept(TransactionErrors.code(why)));

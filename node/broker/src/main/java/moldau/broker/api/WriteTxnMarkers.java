@@ -5,9 +5,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Consumer;
+import moldau.base.Guard;
 import moldau.base.Loop;
-import moldau.base.fault.DiskFault;
 import moldau.broker.connection.Request;
+import moldau.broker.connection.Requester;
 import moldau.broker.connection.Responder;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.coordinator.CoordinatorTopics;
@@ -47,24 +48,25 @@ public final class WriteTxnMarkers implements Handler {
     public void handle(Request request, Responder responder) {
         WriteTxnMarkersRequest body = Bodies.read(request, WriteTxnMarkersRequest::read);
         if (body.restores().isEmpty()) {
-            write(body, request.loop(), answer -> responder.send(answer::write));
+            write(body, request, answer -> responder.send(answer::write));
         } else {
-            RestoredBatches.append(shards, body.restores(), request.loop(),
+            RestoredBatches.append(shards, body.restores(), request,
                     restored -> responder.send(WriteTxnMarkersResponse.DEFAULT.withRestored(restored)::write));
         }
     }
 
-    /// How coordinators on `home` bring their markers to brokers.
-    public MarkerSender.Teller teller(Loop home, Brokers brokers) {
-        return (broker, markers, answer) -> {
-            if (brokers.isSelf(broker)) write(markers, home, answer);
+    /// How coordinators on one loop bring their markers to brokers.
+    public MarkerSender.Teller teller(Brokers brokers) {
+        return (broker, markers, requester, answer) -> {
+            if (brokers.isSelf(broker)) write(markers, requester, answer);
             else brokers.ask(broker, markers, response -> answer.accept((WriteTxnMarkersResponse) response));
         };
     }
 
-    /// @param answer gets it on `home`, where this is called
-    public void write(WriteTxnMarkersRequest body, Loop home, Consumer<WriteTxnMarkersResponse> answer) {
-        var gather = new Gather<Short>(home, errors -> answer.accept(answer(body, errors)));
+    /// @param answer gets it on the requester's loop, where this is called
+    public void write(WriteTxnMarkersRequest body, Requester requester, Consumer<WriteTxnMarkersResponse> answer) {
+        Loop home = requester.loop();
+        var gather = new Gather<Short>(requester, errors -> answer.accept(answer(body, errors)));
         var byShard = new LinkedHashMap<Shard, List<Row>>();
         for (Marker marker : body.markers()) {
             for (WriteTxnMarkersRequest.Topic topic : marker.topics()) {
@@ -74,7 +76,7 @@ public final class WriteTxnMarkers implements Handler {
                 }
             }
         }
-        byShard.forEach((shard, rows) -> shard.run(() -> write(shard, rows),
+        byShard.forEach((shard, rows) -> shard.run(() -> write(shard, rows, requester),
                 () -> rows.forEach(each -> each.slot.put(Errors.REQUEST_TIMED_OUT))));
         gather.allAsked();
     }
@@ -83,8 +85,8 @@ public final class WriteTxnMarkers implements Handler {
     private record Row(Marker marker, WriteTxnMarkersRequest.Topic topic, int index, Gather<Short>.Slot slot) {}
 
     /// The markers are written before the task ends. Timers and other tasks of the turn expect nothing gathered.
-    private void write(Shard shard, List<Row> rows) {
-        for (Row each : rows) write(shard, each.topic, each.index, each.marker, each.slot::put);
+    private void write(Shard shard, List<Row> rows, Requester requester) {
+        for (Row each : rows) requester.run(() -> write(shard, each.topic, each.index, each.marker, each.slot::put));
         shard.writeGathered();
     }
 
@@ -139,11 +141,33 @@ public final class WriteTxnMarkers implements Handler {
             whenCommitted(partition, partition.log().endOffset(), error);
             return;
         }
-        try {
-            append(shard, partition, marker, error);
-        } catch (DiskFault fault) {
-            shard.broken(partition, fault);
-            error.accept(Errors.KAFKA_STORAGE_ERROR);
+        var outcome = new Outcome(partition, error);
+        outcome.run(() -> append(shard, partition, marker, outcome));
+    }
+
+    /// Guards the writing of one marker, and gives its error code once.
+    private static final class Outcome implements Guard, Consumer<Short> {
+        private final Partition partition;
+        private final Consumer<Short> error;
+        private boolean isGiven;
+
+        Outcome(Partition partition, Consumer<Short> error) {
+            this.partition = partition;
+            this.error = error;
+        }
+
+        @Override
+        public void accept(Short code) {
+            if (isGiven) return;
+            isGiven = true;
+            error.accept(code);
+        }
+
+        /// The partition goes even if the marker is written, because its group coordinator may have missed that.
+        @Override
+        public void failed(Throwable failure) {
+            partition.shard().broken(partition, failure);
+            accept(Errors.KAFKA_STORAGE_ERROR);
         }
     }
 
@@ -152,7 +176,7 @@ public final class WriteTxnMarkers implements Handler {
         return producers.hasOpenTransaction(producerId, (short) producers.epoch(producerId));
     }
 
-    private void append(Shard shard, Partition partition, Marker marker, Consumer<Short> error) {
+    private void append(Shard shard, Partition partition, Marker marker, Outcome error) {
         ByteBuffer batch = new EndMarker(marker.transactionResult(), marker.coordinatorEpoch())
                 .batch(marker.producerId(), marker.producerEpoch(), shard.clock().wallMs());
         switch (partition.append(batch, Origin.COORDINATOR)) {
@@ -162,7 +186,7 @@ public final class WriteTxnMarkers implements Handler {
                         partition, marker.producerId(), marker.producerEpoch());
                 // A group coordinator goes on only from what is written.
                 boolean ofOffsets = partition.name().topic().equals(CoordinatorTopics.OFFSETS);
-                shard.whenWritten(() -> written(partition, marker, offset, error));
+                shard.whenWritten(() -> error.run(() -> written(partition, marker, offset, error)));
                 if (ofOffsets) shard.writeGathered();
             }
             case Appended.StaleProducerEpoch _ -> error.accept(Errors.INVALID_PRODUCER_EPOCH);

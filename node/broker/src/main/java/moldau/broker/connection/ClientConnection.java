@@ -9,6 +9,7 @@ import javax.net.ssl.SSLSession;
 import moldau.base.Buffers;
 import moldau.base.Clock;
 import moldau.base.Endpoint;
+import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.Network.Connection;
 import moldau.base.Task;
@@ -24,7 +25,7 @@ import moldau.wire.message.Api;
 ///
 /// A connection can move to another event loop. It then starts no request until all its responses have left, so each
 /// request is read, handled and answered on one loop.
-public final class ClientConnection implements Connection.Events {
+public final class ClientConnection implements Connection.Events, Guard {
     /// Answers that may be owed at once: more than any client pipelines, few enough to bound memory.
     static final int OWED_MAX = 128;
     /// Unsent bytes beyond which no further request is started: a slow reader waits for itself.
@@ -204,7 +205,7 @@ public final class ClientConnection implements Connection.Events {
     private void departSoon() {
         if (destination == null || willDepart) return;
         willDepart = true;
-        loop().atTurnEnd(this::depart);
+        loop().atTurnEnd(task(this::depart));
     }
 
     private void depart() {
@@ -346,6 +347,8 @@ public final class ClientConnection implements Connection.Events {
         } catch (Malformed malformed) {
             all.refused(this, malformed.getMessage());
             close();
+        } catch (RuntimeException | Error bug) {
+            failed(bug);
         } finally {
             isReading = false;
             if (paying != null) payFrom(clock.nowNanos(), null);
@@ -468,6 +471,22 @@ public final class ClientConnection implements Connection.Events {
         if (!closed) connection.close();
     }
 
+    /// @param loop where the connection was last known to be. It may have moved on, once its request was answered.
+    void closeFromAnyLoop(Loop loop) {
+        if (!loop.isCurrent()) {
+            loop.insist(() -> closeFromAnyLoop(loop));
+        } else if (loop() == loop) {
+            closing = true;
+            close();
+        }
+    }
+
+    @Override
+    public void failed(Throwable bug) {
+        all.report("connection of " + peer, bug);
+        closeFromAnyLoop(loop());
+    }
+
     public boolean isClosed() {
         return closed;
     }
@@ -570,6 +589,6 @@ public final class ClientConnection implements Connection.Events {
 
     private void resumeLater() {
         resumePosted = false;
-        resume();
+        run(this::resume);
     }
 }

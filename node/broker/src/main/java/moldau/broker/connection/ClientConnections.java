@@ -8,16 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import moldau.base.Clock;
+import moldau.base.Containment;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Network.Connection;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// All connections of one loop: what they share, and the broom that closes the silent ones. Connections move between
 /// the loops of a broker as their [Affinity] says, unless that would overload a loop.
 public final class ClientConnections {
-    private static final Logger LOG = LoggerFactory.getLogger(ClientConnections.class);
     private static final long SWEEP_NANOS = 1_000_000_000L;
     private static final long STARVED_RETRY_NANOS = 20_000_000L;
     /// In one sweep, an overloaded loop sends back one in so many of the connections that have moved to it.
@@ -40,6 +38,7 @@ public final class ClientConnections {
     private final Map<String, Long> listenerClosedNanos = new HashMap<>();
     /// The connections of all loops that serve the same listeners, by the loop's index; empty if none can move.
     private List<ClientConnections> neighbours = List.of();
+    private Containment containment;
     private boolean stopped;
 
     /// @param admission where everybody is counted who comes in, and told from here who leaves
@@ -56,6 +55,12 @@ public final class ClientConnections {
         this.refusals = refusals;
         this.responses = new ResponseWriter(loop.buffers(), meters);
         this.load = new LoopLoad(loop, clock.nowNanos());
+        this.containment = Containment.none(clock);
+    }
+
+    /// Who hears of bugs. Called before [#start].
+    public void containment(Containment containment) {
+        this.containment = containment;
     }
 
     /// Lets connections move between these loops. Called before [#start].
@@ -159,10 +164,9 @@ public final class ClientConnections {
         refusals.accept(it, why);
     }
 
-    /// An answer that cannot be written is a bug of ours, and costs only the one who asked.
-    void unsayable(Request request, Throwable bug) {
-        LOG.error("The response to {} v{} cannot be serialized; closing the connection",
-                request.api().apiName(), request.version(), bug);
+    /// On any loop.
+    void report(String request, Throwable bug) {
+        containment.report(Containment.Part.REQUEST, request, bug);
     }
 
     void starved(ClientConnection it) {
@@ -173,7 +177,7 @@ public final class ClientConnections {
     private void feedStarved() {
         var hungry = new ArrayList<>(starved);
         starved.clear();
-        for (ClientConnection each : hungry) each.retryStarved();
+        for (ClientConnection each : hungry) each.run(each::retryStarved);
     }
 
     private void sweep() {

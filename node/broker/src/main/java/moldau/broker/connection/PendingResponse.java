@@ -48,8 +48,8 @@ final class PendingResponse implements Responder {
         long beganNanos = isTimed ? clock.nowNanos() : 0;
         try {
             responses.write(request, body);
-        } catch (RuntimeException | AssertionError bug) {
-            all.unsayable(request, bug);
+        } catch (RuntimeException | Error bug) {
+            all.report(request.toString(), bug);
             close("cannot serialize the response to " + request.api().apiName());
             return;
         }
@@ -141,7 +141,7 @@ final class PendingResponse implements Responder {
     void drop() {
         if (pieces != null) ResponseWriter.release(pieces);
         pieces = null;
-        if (whenGone != null) whenGone.run();
+        if (whenGone != null) request.run(whenGone);
         whenGone = null;
     }
 }

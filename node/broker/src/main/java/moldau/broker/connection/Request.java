@@ -11,7 +11,7 @@ import moldau.wire.message.Api;
 ///
 /// The body lies in the frame, which is borrowed until the handler returns. A handler that needs it
 /// longer decodes it first, or copies it.
-public final class Request {
+public final class Request implements Requester {
     private final ClientConnection client;
     private final Loop loop;
     private final Api api;
@@ -190,8 +190,22 @@ public final class Request {
     }
 
     /// The loop that read the request, where the answer must be given. The connection stays there until then.
+    @Override
     public Loop loop() {
         return loop;
+    }
+
+    /// A bug closes the connection. Nobody knows how far the request has come, and a client that loses its connection
+    /// does not assume anything either: it asks again.
+    @Override
+    public void failed(Throwable bug) {
+        client.first().report(toString(), bug);
+        client.closeFromAnyLoop(loop);
+    }
+
+    @Override
+    public String toString() {
+        return api.apiName() + " v" + version;
     }
 
     public Endpoint peer() {

@@ -32,7 +32,7 @@ final class ResponseWriter {
             if (request.api().responseHeaderVersion(request.version()) == 1) writer.uvarint(0);
             body.write(writer, request.version());
             writer.endFrame(frame);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             writer.begin(); // releases what was spliced
             throw e;
         }

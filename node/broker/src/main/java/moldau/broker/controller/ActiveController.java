@@ -5,7 +5,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import moldau.base.Clock;
+import moldau.base.Containment;
 import moldau.base.Loop;
+import moldau.base.fault.Uncontainable;
 import moldau.broker.connection.Asker;
 import moldau.state.Machine;
 import moldau.state.Refusal;
@@ -35,11 +37,12 @@ public final class ActiveController {
     /// @param nextOffset where the next record will go
     public ActiveController(
             Loop loop, Clock clock, Controller controller, Runtime<MetadataRecord> runtime,
-            QuorumView quorum, VoterRequests voters, Vettings vettings, LongSupplier nextOffset) {
+            QuorumView quorum, VoterRequests voters, Vettings vettings, LongSupplier nextOffset,
+            Containment containment) {
         this.loop = loop;
         this.clock = clock;
         this.runtime = runtime;
-        this.questions = new Questions(runtime, controller, quorum, voters, vettings, clock);
+        this.questions = new Questions(runtime, controller, quorum, voters, vettings, clock, containment);
         this.vettings = vettings;
         this.nextOffset = nextOffset;
     }
@@ -57,11 +60,21 @@ public final class ActiveController {
                 reply.accept(Unanswered.any(question, Errors.NOT_CONTROLLER));
                 return;
             }
-            questions.ask(asker, question, vettings.of(asker, question, version, verdicts), clock.nowMs(),
-                    nextOffset.getAsLong(), reply);
-            setTimer();
+            try {
+                questions.ask(asker, question, vettings.of(asker, question, version, verdicts), clock.nowMs(),
+                        nextOffset.getAsLong(), reply);
+                setTimer();
+            } catch (RuntimeException | Error bug) {
+                throw new Uncontainable("the controller's state may differ from the metadata log", bug);
+            }
         };
-        Set<Vetting.Change> changes = questions.rehearse(asker, question);
+        Set<Vetting.Change> changes;
+        try {
+            changes = questions.rehearse(asker, question);
+        } catch (RuntimeException | Error bug) {
+            reply.accept(questions.failed(question, bug));
+            return;
+        }
         if (changes.isEmpty()) decide.accept(Map.of());
         else vettings.judge(changes, decide);
     }

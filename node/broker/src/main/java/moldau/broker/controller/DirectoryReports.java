@@ -15,6 +15,7 @@ import moldau.broker.storage.DataDirectory;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.Directories;
 import moldau.state.cluster.Features;
 import moldau.state.cluster.PartitionImage;
 import moldau.wire.Errors;
@@ -78,6 +79,14 @@ public final class DirectoryReports implements Component {
         look(partition);
     }
 
+    /// The controller takes a replica in the directory `LOST` out of the ISR, and elects another leader.
+    @Override
+    public void dropped(Uuid topicId, int index) {
+        if (shard.image().metadataVersion() < Features.METADATA_3_7_IV2) return;
+        look(new Replica(topicId, index), null, shard.image().partition(topicId, index));
+        tell();
+    }
+
     /// The partition's [Partition#toldDirectory] may be another one than the metadata names.
     public void look(Partition partition) {
         ClusterImage image = shard.image();
@@ -90,6 +99,7 @@ public final class DirectoryReports implements Component {
     private void look(Replica replica, Partition held, PartitionImage image) {
         Uuid known = image == null ? null : image.directory(nodeId);
         Uuid actual = held == null ? null : directories.get(held.toldDirectory());
+        if (shard.isDropped(replica.topic(), replica.index())) actual = Directories.LOST;
         if (known == null || actual == null || known.equals(actual)) wanted.remove(replica);
         else wanted.put(replica, actual);
     }

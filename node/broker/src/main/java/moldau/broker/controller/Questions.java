@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import moldau.base.Clock;
+import moldau.base.Containment;
 import moldau.broker.connection.Asker;
 import moldau.broker.logging.Seldom;
 import moldau.state.Decision;
@@ -34,9 +35,11 @@ final class Questions {
     private final Vettings vettings;
     private final LongSupplier wallMs;
     private final Seldom logged;
+    private final Containment containment;
 
     Questions(Runtime<MetadataRecord> runtime, Controller controller, QuorumView quorum,
-            VoterRequests voters, Vettings vettings, Clock clock) {
+            VoterRequests voters, Vettings vettings, Clock clock, Containment containment) {
+        this.containment = containment;
         this.vettings = vettings;
         this.wallMs = clock::wallMs;
         this.logged = new Seldom(clock);
@@ -155,7 +158,23 @@ final class Questions {
             public void refused(Refusal why) {
                 reply.accept(Unanswered.any(question, code(why)));
             }
-        }, _ -> decide.decide(controller));
+        }, _ -> decide(question, decide));
+    }
+
+    /// A decision only reads an image that cannot change, so a bug in it fails its request and nothing else.
+    @SuppressWarnings("unchecked")
+    private <A extends Response> Decision<MetadataRecord, A> decide(Request question, Decide<A> decide) {
+        try {
+            return decide.decide(controller);
+        } catch (RuntimeException | Error bug) {
+            return Decision.answer((A) failed(question, bug));
+        }
+    }
+
+    /// Reports a bug that has changed nothing, and returns the response to its request.
+    Response failed(Request question, Throwable bug) {
+        containment.report(Containment.Part.REQUEST, question.api().apiName() + " on the controller", bug);
+        return Unanswered.any(question, Errors.UNKNOWN_SERVER_ERROR);
     }
 
     static short code(Refusal why) {

@@ -3,8 +3,12 @@ package moldau.broker.coordinator;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import moldau.base.Clock;
+import moldau.base.Containment;
+import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.Task;
+import moldau.base.fault.DiskFault;
+import moldau.base.fault.Malformed;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.state.Decision;
@@ -16,8 +20,8 @@ import moldau.state.Runtime;
 import moldau.state.Transaction;
 
 /// One machine on one partition that we lead, in one leader epoch: loading, then answering. On the
-/// partition's loop.
-final class Hosted<R, M extends Machine<R>> {
+/// partition's loop. A bug in the machine drops the partition with it, so that another replica takes over.
+final class Hosted<R, M extends Machine<R>> implements Guard {
     private final Partition partition;
     private final int leaderEpoch;
     private final M machine;
@@ -46,7 +50,7 @@ final class Hosted<R, M extends Machine<R>> {
         this.machine = machine;
         this.complaints = complaints;
         this.runtime = new Runtime<>(machine, new PartitionLog<>(partition, format), commitTimeoutMs);
-        this.loading = new Loading<>(partition, format, runtime, this::loaded);
+        this.loading = new Loading<>(partition, format, runtime, this, this::loaded);
     }
 
     /// Begins to load. What the machine is told without being asked comes before.
@@ -56,7 +60,7 @@ final class Hosted<R, M extends Machine<R>> {
         long startedMs = shard.clock().nowMs();
         afterLoad = () -> loadTimes.accept(shard.clock().nowMs() - startedMs);
         partition.commitListener(this::committed);
-        loading.start();
+        run(loading::start);
     }
 
     int leaderEpoch() {
@@ -95,13 +99,16 @@ final class Hosted<R, M extends Machine<R>> {
     /// A marker was appended to the partition. While the machine is loading it will find it in the log.
     void marker(Transaction transaction, boolean committed, long offset) {
         if (ended || !runtime.isActive()) return;
-        runtime.marker(transaction, committed, offset);
-        setTimer();
+        run(() -> {
+            runtime.marker(transaction, committed, offset);
+            setTimer();
+        });
     }
 
     private void loaded(RuntimeException failure) {
         if (ended) return;
         if (failure != null) {
+            if (!(failure instanceof DiskFault || failure instanceof Malformed)) throw failure;
             hasFailed = true;
             complaints.cannotLoad(partition, failure);
             runtime.fail(Refusal.NOT_LEADER);
@@ -114,15 +121,51 @@ final class Hosted<R, M extends Machine<R>> {
 
     private void committed(long highWatermark) {
         if (ended) return;
-        runtime.committed(highWatermark);
-        if (runtime.isActive()) afterCommit.run();
-        setTimer();
+        run(() -> {
+            runtime.committed(highWatermark);
+            if (runtime.isActive()) afterCommit.run();
+            setTimer();
+        });
     }
 
     /// Asks the machine; the reply comes on this loop.
     <A> void ask(Reply<A> reply, Function<M, Function<PendingReply<A>, Decision<R, A>>> question) {
-        runtime.ask(shard.clock().nowMs(), reply, question.apply(machine));
-        setTimer();
+        var noted = new NotedReply<>(reply);
+        try {
+            runtime.ask(shard.clock().nowMs(), noted, question.apply(machine));
+            setTimer();
+        } catch (RuntimeException | Error bug) {
+            failed(bug);
+            if (!noted.isGiven) noted.refused(Refusal.NOT_LEADER);
+        }
+    }
+
+    /// The runtime does not know the question that was being decided when a bug struck.
+    private static final class NotedReply<A> implements Reply<A> {
+        private final Reply<A> reply;
+        private boolean isGiven;
+
+        NotedReply(Reply<A> reply) {
+            this.reply = reply;
+        }
+
+        @Override
+        public void answer(A answer) {
+            isGiven = true;
+            reply.answer(answer);
+        }
+
+        @Override
+        public void refused(Refusal why) {
+            isGiven = true;
+            reply.refused(why);
+        }
+    }
+
+    @Override
+    public void failed(Throwable bug) {
+        shard.drop(partition, Containment.Part.COORDINATOR, bug);
+        end();
     }
 
     private void setTimer() {
@@ -132,7 +175,7 @@ final class Hosted<R, M extends Machine<R>> {
         timer = null;
         timerMs = wantedMs;
         if (wantedMs == Machine.NEVER) return;
-        timer = shard.loop().at(Clock.nanosPast(wantedMs), this::tick);
+        timer = shard.loop().at(Clock.nanosPast(wantedMs), task(this::tick));
     }
 
     private void tick() {

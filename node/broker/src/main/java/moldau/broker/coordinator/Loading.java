@@ -3,6 +3,7 @@ package moldau.broker.coordinator;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import moldau.base.Disk;
+import moldau.base.Guard;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.broker.partition.Partition;
@@ -22,6 +23,7 @@ final class Loading<R> {
     private final Partition partition;
     private final RecordFormat<R> format;
     private final Runtime<R> runtime;
+    private final Guard guard;
     private final Ended ended;
     private final int leaderEpoch;
     private long next;
@@ -36,10 +38,11 @@ final class Loading<R> {
 
     private record Piece<R>(ArrayList<Step<R>> steps, long nextOffset) {}
 
-    Loading(Partition partition, RecordFormat<R> format, Runtime<R> runtime, Ended ended) {
+    Loading(Partition partition, RecordFormat<R> format, Runtime<R> runtime, Guard guard, Ended ended) {
         this.partition = partition;
         this.format = format;
         this.runtime = runtime;
+        this.guard = guard;
         this.ended = ended;
         this.leaderEpoch = partition.leaderEpoch();
         this.next = partition.log().startOffset();
@@ -70,11 +73,11 @@ final class Loading<R> {
         }
         var piece = new ArrayList<Piece<R>>(1);
         partition.shard().work().run(partition, () -> piece.add(decode(slice)), partition.shard().loop(),
-                failure -> {
+                guard.done(failure -> {
                     slice.release();
                     if (failure != null) failed(failure);
                     else apply(piece.getFirst());
-                });
+                }));
     }
 
     private void failed(RuntimeException why) {

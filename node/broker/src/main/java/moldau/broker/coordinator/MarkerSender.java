@@ -8,6 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import moldau.base.Loop;
+import moldau.broker.connection.Requester;
+import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Shard;
 import moldau.log.TopicPartition;
 import moldau.state.Refusal;
@@ -34,11 +36,15 @@ import moldau.wire.message.WriteTxnMarkersResponse;
 /// ```
 public final class MarkerSender {
     private static final long PAUSE_NANOS = 100_000_000L;
+    /// An answer of this broker is not limited by a connection's timeout, and is lost with a partition that is dropped.
+    private static final long ANSWER_MS_MAX = 60_000;
     private static final int MARKERS_MAX = 1_000;
 
     private final Shard shard;
     private final Teller teller;
     private final MissedMarkers missed;
+    private final GuardedJob job;
+    private final Requester requester;
     private final List<Hosted<TransactionRecord, TransactionCoordinator>> followed = new ArrayList<>();
     /// By transactional id.
     private final Map<String, Telling> open = new LinkedHashMap<>();
@@ -52,7 +58,8 @@ public final class MarkerSender {
     public interface Teller {
         /// @param broker this one, too
         /// @param answer on this loop; null if there is none
-        void tell(int broker, WriteTxnMarkersRequest markers, Consumer<WriteTxnMarkersResponse> answer);
+        void tell(int broker, WriteTxnMarkersRequest markers, Requester requester,
+                Consumer<WriteTxnMarkersResponse> answer);
     }
 
     /// One transaction and the partitions that have not confirmed its end.
@@ -86,7 +93,9 @@ public final class MarkerSender {
     private final class Lane {
         private final int broker;
         private LinkedHashMap<Telling, TreeSet<TopicPartition>> waiting = new LinkedHashMap<>();
-        private boolean underWay;
+        /// Null unless a request is under way.
+        private Map<Telling, TreeSet<TopicPartition>> sent;
+        private Loop.Timer timeout;
 
         Lane(int broker) {
             this.broker = broker;
@@ -98,7 +107,7 @@ public final class MarkerSender {
         }
 
         void flush() {
-            if (underWay || waiting.isEmpty()) return;
+            if (sent != null || waiting.isEmpty()) return;
             var now = new LinkedHashMap<Telling, TreeSet<TopicPartition>>();
             while (!waiting.isEmpty() && now.size() < MARKERS_MAX) {
                 var first = waiting.pollFirstEntry();
@@ -106,14 +115,17 @@ public final class MarkerSender {
             }
             var markers = new ArrayList<Marker>(now.size());
             now.forEach((telling, partitions) -> markers.add(telling.marker(byTopic(partitions, telling))));
-            underWay = true;
+            sent = now;
+            timeout = shard.loop().at(shard.clock().nanosIn(ANSWER_MS_MAX), job.task(() -> answered(now, null)));
             // The answer may come from within a coordinator's own append, and it is to be asked then.
-            teller.tell(broker, new WriteTxnMarkersRequest(markers),
-                    answer -> shard.loop().atTurnEnd(() -> answered(now, answer)));
+            teller.tell(broker, new WriteTxnMarkersRequest(markers), requester,
+                    answer -> shard.loop().atTurnEnd(job.task(() -> answered(now, answer))));
         }
 
         private void answered(Map<Telling, TreeSet<TopicPartition>> asked, WriteTxnMarkersResponse answer) {
-            underWay = false;
+            if (asked != sent) return;
+            sent = null;
+            timeout.cancel();
             if (answer != null) heard(asked, answer);
             asked.forEach((telling, partitions) -> telling.underWay.removeAll(partitions));
             asked.keySet().forEach(MarkerSender.this::goOn);
@@ -140,6 +152,15 @@ public final class MarkerSender {
         this.missed = missed;
         this.shard = shard;
         this.teller = teller;
+        this.job = new GuardedJob(shard, "sending of transaction markers", this::forget, this::look);
+        this.requester = Requester.on(shard.loop(), job);
+    }
+
+    /// The coordinators know which transactions are not complete. Their markers are sent again, as after a timeout.
+    private void forget() {
+        open.clear();
+        for (Lane each : lanes.values()) each.sent = null;
+        lanes.clear();
     }
 
     /// A newer epoch of the producer is in the partition already: what is told is long over there.
@@ -176,11 +197,12 @@ public final class MarkerSender {
         looking = true;
         shard.loop().atTurnEnd(() -> {
             looking = false;
-            look();
+            job.run(this::look);
         });
     }
 
     private void look() {
+        if (job.isPaused()) return;
         followed.removeIf(Hosted::isEnded);
         open.values().removeIf(each -> each.of.isEnded());
         if (all) for (Telling each : List.copyOf(open.values())) send(each);
@@ -233,7 +255,7 @@ public final class MarkerSender {
         again = shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, () -> {
             again = null;
             all = true;
-            look();
+            job.run(this::look);
         });
     }
 

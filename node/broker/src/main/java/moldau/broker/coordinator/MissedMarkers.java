@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import moldau.base.fault.DiskFault;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
@@ -116,8 +115,9 @@ public final class MissedMarkers implements Component {
             for (Producers.State each : open) hasWritten |= end(partition, each);
             // A full disk takes the markers back, so the partition is looked at until nothing is missing.
             if (hasWritten) shard.loop().at(shard.clock().nowNanos() + AGAIN_NANOS, () -> leads(partition));
-        } catch (DiskFault fault) {
-            shard.broken(partition, fault);
+            shard.writeGathered();
+        } catch (RuntimeException | Error failure) {
+            shard.broken(partition, failure);
         }
     }
 

@@ -126,7 +126,7 @@ public final class ShareCoordinators implements Component {
     /// @param neededFrom as of the log's `end`
     private void pruneLater(
             Partition partition, Hosted<ShareStateRecord, ShareCoordinator> hosted, long neededFrom, long end) {
-        shard.loop().at(shard.clock().nanosIn(pruneMs), () -> {
+        shard.loop().at(shard.clock().nanosIn(pruneMs), hosted.task(() -> {
             if (isStopped || hosted.isEnded()) return;
             measure();
             Log log = partition.log();
@@ -135,6 +135,6 @@ public final class ShareCoordinators implements Component {
             long needed = hosted.isActive() ? hosted.machine().neededFrom() : 0;
             if (needed > log.startOffset()) partition.sync();
             pruneLater(partition, hosted, needed, log.endOffset());
-        });
+        }));
     }
 }

@@ -115,7 +115,7 @@ public final class Fetch {
         FetchSession session = answer.session();
         if (session != null && session.waiting != null) session.waiting.giveWay();
         String listener = request.listener().name();
-        var reading = new Reading(terms, home.loop(), asked, shards, () -> {
+        var reading = new Reading(terms, request, asked, shards, () -> {
             if (session != null) session.waiting = null;
             List<Asked> told = told(answer);
             count(told, home, follower >= 0);

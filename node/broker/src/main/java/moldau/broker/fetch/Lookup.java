@@ -72,7 +72,13 @@ final class Lookup {
         if (follower) {
             var replica = new Leading.Follower(
                     terms.follower(), terms.reader().brokerEpoch(), asked.followerStartOffset);
-            partition.fetchedBy(replica, asked.fetchOffset);
+            try {
+                partition.fetchedBy(replica, asked.fetchOffset);
+            } catch (RuntimeException | Error failure) {
+                shard.broken(partition, failure);
+                asked.error = Errors.KAFKA_STORAGE_ERROR;
+                return;
+            }
             asked.isAdded = partition.isAdding(terms.follower());
             // It may have been sent what it cannot take.
             if (partition.leading().asksAgain(terms.follower())) {

@@ -30,14 +30,28 @@ final class Part {
     void read(boolean watch) {
         Loop home = reading.home();
         if (shard.loop() == home) {
-            readHere(watch);
+            readGuarded(watch);
             reading.partRead();
             return;
         }
         shard.loop().insist(() -> {
-            readHere(watch);
-            home.insist(reading::partRead);
+            readGuarded(watch);
+            home.insist(reading.task(reading::partRead));
         });
+    }
+
+    /// A reader changes nothing in a partition, so its bug ends only its request. The response may still be sent before
+    /// the connection closes, and must not have records without their aborted transactions, for example.
+    private void readGuarded(boolean watch) {
+        try {
+            readHere(watch);
+        } catch (RuntimeException | Error bug) {
+            for (Asked each : asked) {
+                each.forgetFindings();
+                each.error = Errors.NOT_LEADER_OR_FOLLOWER;
+            }
+            reading.failed(bug);
+        }
     }
 
     private void readHere(boolean watch) {
@@ -74,7 +88,7 @@ final class Part {
         watches = new ArrayList<>(asked.size());
         for (Asked each : asked) {
             Partition partition = Lookup.partition(shard, each);
-            if (partition != null) watches.add(partition.watch(() -> news(each)));
+            if (partition != null) watches.add(partition.watch(() -> reading.run(() -> news(each))));
         }
         changed = new ArrayList<>(2);
     }
@@ -84,13 +98,13 @@ final class Part {
         if (!changed.contains(one)) changed.add(one);
         if (changed.size() > 1) return; // told already
         if (shard.loop() == reading.home()) reading.news();
-        else reading.home().insist(reading::news);
+        else reading.home().insist(reading.task(reading::news));
     }
 
     /// Nobody is to hear of news any more, nor of what is only about to be read.
     void leave() {
         if (shard.loop() == reading.home()) leaveHere();
-        else if (reading.terms().mayWait()) shard.loop().insist(this::leaveHere);
+        else if (reading.terms().mayWait()) shard.loop().insist(reading.task(this::leaveHere));
     }
 
     private void leaveHere() {

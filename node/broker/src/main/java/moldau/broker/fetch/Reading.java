@@ -2,9 +2,11 @@ package moldau.broker.fetch;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.broker.connection.Request;
+import moldau.broker.connection.Requester;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.broker.partition.Waits;
@@ -14,8 +16,9 @@ import moldau.broker.partition.Waits;
 ///
 /// Partitions of other loops are read over there: each loop's share is a [Part]. With one loop
 /// everything happens in one call.
-final class Reading {
+final class Reading implements Guard {
     private final Terms terms;
+    private final Requester requester;
     private final Loop home;
     private final Waits waits;
     private final Collection<Asked> asked;
@@ -60,9 +63,10 @@ final class Reading {
         void done();
     }
 
-    Reading(Terms terms, Loop home, Collection<Asked> asked, Shards shards, Done done) {
+    Reading(Terms terms, Requester requester, Collection<Asked> asked, Shards shards, Done done) {
         this.terms = terms;
-        this.home = home;
+        this.requester = requester;
+        this.home = requester.loop();
         this.asked = asked;
         this.done = done;
         this.waits = shards.on(home).waits();
@@ -88,7 +92,7 @@ final class Reading {
 
     void start() {
         if (terms.mayWait()) waits.readBegins();
-        if (terms.mayWait()) timer = home.at(terms.deadlineNanos(), this::onDeadline);
+        if (terms.mayWait()) timer = home.at(terms.deadlineNanos(), task(this::onDeadline));
         read();
     }
 
@@ -111,6 +115,12 @@ final class Reading {
         return home;
     }
 
+    /// The connection closes, which abandons the reading. On any loop.
+    @Override
+    public void failed(Throwable bug) {
+        requester.failed(bug);
+    }
+
     /// One part has read. On the home loop.
     void partRead() {
         if (--awaited > 0) return;
@@ -129,7 +139,7 @@ final class Reading {
     /// There is news in one of the parts. On the home loop.
     void news() {
         lookAgain = true;
-        if (parked && !finished) home.atTurnEnd(this::look);
+        if (parked && !finished) home.atTurnEnd(task(this::look));
     }
 
     private void look() {
@@ -159,8 +169,13 @@ final class Reading {
     private void finish() {
         assert !finished;
         end();
-        if (parts.size() > 1) cutToMaxBytes();
-        done.done();
+        try {
+            if (parts.size() > 1) cutToMaxBytes();
+            done.done();
+        } catch (RuntimeException | Error bug) {
+            for (Asked each : asked) each.releaseRecords();
+            throw bug;
+        }
     }
 
     /// Loops read without knowing of each other: what is too much together is left for next time.

@@ -14,6 +14,7 @@ import moldau.base.Task;
 import moldau.base.World;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
+import moldau.base.fault.Uncontainable;
 import moldau.log.Flush;
 import moldau.log.Log;
 import moldau.log.Origin;
@@ -126,7 +127,11 @@ final class QuorumDriver {
             return;
         }
         replies.put(nextReply, reply);
-        tell(new Event.Requested(nextReply++, request));
+        try {
+            tell(new Event.Requested(nextReply++, request));
+        } catch (RuntimeException | Error bug) {
+            throw new Uncontainable("this node's state in the metadata quorum may be wrong", bug);
+        }
     }
 
     /// Whether the machine may be told of nothing at the moment: what it decided is on its way to the

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import moldau.base.Guard;
 import moldau.broker.logging.Seldom;
 import moldau.broker.partition.Shard;
 import moldau.state.cluster.ClusterDelta;
@@ -24,13 +25,15 @@ final class AbandonedTopics {
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedTopics.class);
 
     private final Shard shard;
+    private final Guard guard;
     private final Seldom logged;
     private final Set<String> closing = new TreeSet<>();
     /// Null while no topic is abandoned.
     private TopicRelease release;
     private boolean isBusy;
 
-    AbandonedTopics(Shard shard) {
+    AbandonedTopics(Shard shard, Guard guard) {
+        this.guard = guard;
         this.shard = shard;
         this.logged = new Seldom(shard.clock());
     }
@@ -69,7 +72,7 @@ final class AbandonedTopics {
             var notes = new MirrorNotes();
             var finished = release.finish(MirrorDefinition.standIn(name), byMirror.get(name), notes);
             return Steps.noting(finished, notes::problem).thenRun(() -> notes.of(name).forEach(this::log));
-        }).thenRun(() -> isBusy = false), shard.loop());
+        }).whenComplete((_, _) -> isBusy = false), shard.loop(), guard);
     }
 
     private void log(MirrorReport.Note note) {

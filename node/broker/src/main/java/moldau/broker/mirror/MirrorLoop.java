@@ -13,6 +13,7 @@ import moldau.base.settings.Settings;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.partition.Component;
+import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.storage.AssignedPartitions;
@@ -34,6 +35,7 @@ public final class MirrorLoop implements Component {
     private final Map<Partition, MirroredPartition> led = new LinkedHashMap<>();
     private final Map<String, SourceFetcher> fetchers = new TreeMap<>();
     private final Map<String, MirrorManager> managers = new TreeMap<>();
+    private final GuardedJob job;
     private final AbandonedTopics abandoned;
     /// Why the security settings of a mirror cannot be used.
     private final Map<String, String> unusable = new TreeMap<>();
@@ -55,7 +57,16 @@ public final class MirrorLoop implements Component {
         this.parts = parts;
         this.shard = shard;
         this.assigned = assigned;
-        this.abandoned = new AbandonedTopics(shard);
+        this.job = new GuardedJob(shard, "mirroring", this::forget, () -> tickIn(0));
+        this.abandoned = new AbandonedTopics(shard, job);
+    }
+
+    /// The next tick connects again. Every round and every fetch begins from what the two clusters have.
+    private void forget() {
+        fetchers.values().forEach(SourceFetcher::close);
+        fetchers.clear();
+        managers.values().forEach(MirrorManager::close);
+        managers.clear();
     }
 
     @Override
@@ -76,10 +87,14 @@ public final class MirrorLoop implements Component {
 
     @Override
     public void applied(ClusterDelta delta) {
+        job.run(() -> apply(delta));
+    }
+
+    private void apply(ClusterDelta delta) {
         Sorted<String, String> now = delta.after().config(ConfigResource.ALL_BROKERS);
         if (now != settings) {
-            settings = now;
             mirrors = MirrorDefinition.all(now.toMap());
+            settings = now;
             unusable.clear();
             parts.board().keepThrottles(mirrors.keySet());
             fetchers.entrySet().removeIf(each -> !adopts(each.getValue(), mirrors.get(each.getKey())));
@@ -96,11 +111,14 @@ public final class MirrorLoop implements Component {
     }
 
     private void tickIn(long nanos) {
-        if (timer == null && !isStopped) timer = shard.loop().at(shard.clock().nowNanos() + nanos, this::tick);
+        if (timer != null || isStopped) return;
+        timer = shard.loop().at(shard.clock().nowNanos() + nanos, () -> {
+            timer = null;
+            if (!job.isPaused()) job.run(this::tick);
+        });
     }
 
     private void tick() {
-        timer = null;
         if (target == null) target = new TargetCluster(parts.self(), shard, parts.controller());
         led.values().removeIf(each -> !each.isCurrent());
         var progress = new ArrayList<MirrorProgress>(led.size());
@@ -108,7 +126,8 @@ public final class MirrorLoop implements Component {
             if (!each.isCurrent()) continue;
             MirrorDefinition mirror = mirrors.get(each.partition.mirror().name());
             try {
-                each.close();
+                shard.guard(each.partition).run(each::close);
+                if (each.partition.isGone()) continue;
                 if (mirror != null && mirror.phase().copies()) fetchFor(each, mirror);
                 if (each.isCurrent()) progress.add(each.progress(mirror));
             } catch (DiskFault fault) {
@@ -128,7 +147,7 @@ public final class MirrorLoop implements Component {
                 partition.waits(unusable.get(mirror.name()));
                 return;
             }
-            fetchers.put(mirror.name(), new SourceFetcher(shard, parts.board(), target, source, mirror));
+            fetchers.put(mirror.name(), new SourceFetcher(shard, job, parts.board(), target, source, mirror));
         }
         fetchers.get(mirror.name()).add(partition);
     }
@@ -164,7 +183,7 @@ public final class MirrorLoop implements Component {
         var notes = new ArrayList<MirrorReport.Note>();
         ours.forEach((name, mirror) -> {
             MirrorManager manager = managers.computeIfAbsent(
-                    name, _ -> new MirrorManager(shard, parts.node(), parts.board(), target, this::connect));
+                    name, _ -> new MirrorManager(shard, job, parts.node(), parts.board(), target, this::connect));
             manager.tick(mirror);
             notes.addAll(manager.notes(name));
             if (unusable.containsKey(name)) {

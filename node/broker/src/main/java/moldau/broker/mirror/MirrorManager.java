@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import moldau.base.Guard;
 import moldau.base.settings.Settings;
 import moldau.broker.config.AccessSettings;
 import moldau.broker.config.TierStoreSettings;
@@ -31,6 +32,7 @@ final class MirrorManager {
     private static final String PROMOTION = "promotion";
 
     private final Shard shard;
+    private final Guard guard;
     private final MirrorBoard board;
     private final Function<MirrorDefinition, SourceCluster> connector;
     private final TopicCopier topics;
@@ -49,10 +51,11 @@ final class MirrorManager {
     private boolean isClosed;
 
     /// @param connector gives null if the mirror's settings cannot be used
-    MirrorManager(Shard shard, Settings node, MirrorBoard board, TargetCluster target,
+    MirrorManager(Shard shard, Guard guard, Settings node, MirrorBoard board, TargetCluster target,
             Function<MirrorDefinition, SourceCluster> connector) {
         this.board = board;
         this.shard = shard;
+        this.guard = guard;
         this.connector = connector;
         this.topics = new TopicCopier(target, shard.clock(),
                 TierStoreSettings.place(node) != TierStoreSettings.Place.NOWHERE);
@@ -74,12 +77,16 @@ final class MirrorManager {
         }
         last = mirror;
         isBusy = true;
-        Steps.finish(round(mirror).thenRun(() -> {
+        Steps.finish(Steps.done().thenCompose(_ -> round(mirror)).thenRun(() -> {
             boolean hurries = mirror.phase() == MirrorPhase.PROMOTING || mirror.phase() == MirrorPhase.CLOSING;
             dueMs = shard.clock().nowMs() + (hurries ? PROMOTION_ROUND_MS : ROUND_MS);
             isBusy = false;
             if (isClosed) close();
-        }), shard.loop());
+        }), shard.loop(), bug -> {
+            isBusy = false;
+            if (isClosed) close();
+            guard.failed(bug);
+        });
     }
 
     private CompletableFuture<Void> round(MirrorDefinition mirror) {

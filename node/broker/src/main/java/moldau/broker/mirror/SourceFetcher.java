@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import moldau.base.Guard;
 import moldau.base.Printable;
-import moldau.base.fault.DiskFault;
 import moldau.broker.partition.Shard;
 import moldau.broker.remote.Peers;
 import moldau.broker.remote.Portion;
@@ -51,6 +51,7 @@ final class SourceFetcher {
     private static final int EPOCH_ROOM = 10;
 
     private final Shard shard;
+    private final Guard guard;
     private final MirrorBoard board;
     private final TargetCluster target;
     private final SourceCluster source;
@@ -71,7 +72,9 @@ final class SourceFetcher {
     private boolean willSend;
     private boolean isClosed;
 
-    SourceFetcher(Shard shard, MirrorBoard board, TargetCluster target, SourceCluster source, MirrorDefinition mirror) {
+    SourceFetcher(Shard shard, Guard guard, MirrorBoard board, TargetCluster target, SourceCluster source,
+            MirrorDefinition mirror) {
+        this.guard = guard;
         this.shard = shard;
         this.board = board;
         this.target = target;
@@ -100,7 +103,7 @@ final class SourceFetcher {
             var topics = new TreeSet<String>();
             for (MirroredPartition each : partitions) topics.add(each.topic());
             Steps.finish(Steps.noting(source.refresh(topics).thenRun(this::refreshed), why -> unreachable = why),
-                    shard.loop());
+                    shard.loop(), guard);
         }
         send();
     }
@@ -121,7 +124,7 @@ final class SourceFetcher {
         willSend = true;
         shard.loop().at(shard.clock().nowNanos() + nanos, () -> {
             willSend = false;
-            send();
+            guard.run(this::send);
         });
     }
 
@@ -158,8 +161,8 @@ final class SourceFetcher {
             boolean isHeld = one.isAheadOfFollowers();
             isAnyHeld |= isHeld;
             return !isHeld;
-        } catch (DiskFault fault) {
-            shard.broken(one.partition, fault);
+        } catch (RuntimeException | Error failure) {
+            shard.broken(one.partition, failure);
             return false;
         }
     }
@@ -220,8 +223,10 @@ final class SourceFetcher {
 
         @Override
         public void answered(Response response, int version) {
-            if (isClosed) return;
-            var answer = (FetchResponse) response;
+            if (!isClosed) guard.run(() -> heard((FetchResponse) response, version));
+        }
+
+        private void heard(FetchResponse answer, int version) {
             if (answer.errorCode() != Errors.NONE) {
                 failed(MirrorFailure.text(answer.errorCode(), "the source refuses to fetch", null));
                 return;
@@ -248,7 +253,7 @@ final class SourceFetcher {
         public void unanswered(Silence why) {
             if (isClosed) return;
             portion.missed();
-            failed(Printable.escape(why.why()));
+            guard.run(() -> failed(Printable.escape(why.why())));
         }
 
         private void failed(String why) {
@@ -265,7 +270,7 @@ final class SourceFetcher {
 
         private void next() {
             busy.remove(broker);
-            SourceFetcher.this.send();
+            guard.run(SourceFetcher.this::send);
         }
     }
 
@@ -282,8 +287,8 @@ final class SourceFetcher {
             try {
                 int epoch = of.fetched(row);
                 if (epoch >= 0) raiseEpoch(of, epoch);
-            } catch (DiskFault fault) {
-                shard.broken(of.partition, fault);
+            } catch (RuntimeException | Error failure) {
+                shard.broken(of.partition, failure);
             }
         }
     }
@@ -303,10 +308,10 @@ final class SourceFetcher {
                     try {
                         if (isKnown) of.outOfRange(starts.get(name), ends.get(name));
                         else of.waits(problems.isEmpty() ? "the source did not return offsets" : problems.getFirst());
-                    } catch (DiskFault fault) {
-                        shard.broken(of.partition, fault);
+                    } catch (RuntimeException | Error failure) {
+                        shard.broken(of.partition, failure);
                     }
-                }), shard.loop());
+                }), shard.loop(), guard);
     }
 
     private void raiseEpoch(MirroredPartition of, int sourceEpoch) {
@@ -318,7 +323,7 @@ final class SourceFetcher {
         var raised = target.alter(ConfigResource.topic(of.topic()), Map.of(TopicMirror.EPOCH_MIN, "" + wanted));
         Steps.finish(Steps.noting(raised, why -> {
             if (of.isCurrent()) of.waits(why);
-        }).thenRun(() -> raising.remove(of.topic())), shard.loop());
+        }).thenRun(() -> raising.remove(of.topic())), shard.loop(), guard);
     }
 
     void close() {

@@ -3,8 +3,10 @@ package moldau.broker.mirror;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import moldau.base.Guard;
 import moldau.base.Loop;
 
 /// Combines futures that all complete on one event loop.
@@ -42,13 +44,11 @@ final class Steps {
         });
     }
 
-    /// Ends a chain of steps. A future would keep a bug to itself, so the bug is thrown on the event loop.
-    static void finish(CompletableFuture<?> last, Loop loop) {
+    /// Ends a chain of steps. A future would keep a bug to itself, so the bug goes to the mirror's guard, later.
+    static void finish(CompletableFuture<?> last, Loop loop, Guard guard) {
         last.whenComplete((_, bug) -> {
             if (bug == null) return;
-            loop.insist(() -> {
-                throw new IllegalStateException("a step of a mirror failed", bug);
-            });
+            loop.insist(() -> guard.failed(bug instanceof CompletionException ? bug.getCause() : bug));
         });
     }
 }

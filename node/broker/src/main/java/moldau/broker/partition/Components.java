@@ -3,6 +3,7 @@ package moldau.broker.partition;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.state.cluster.ClusterDelta;
+import moldau.wire.Uuid;
 
 /// The components of one shard, told of everything in the order in which they were added.
 public final class Components implements Component {
@@ -31,6 +32,11 @@ public final class Components implements Component {
     @Override
     public void follows(Partition partition) {
         for (Component each : all) each.follows(partition);
+    }
+
+    @Override
+    public void dropped(Uuid topicId, int index) {
+        for (Component each : all) each.dropped(topicId, index);
     }
 
     @Override

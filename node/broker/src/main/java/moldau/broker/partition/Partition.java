@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.Task;
-import moldau.base.fault.Malformed;
 import moldau.broker.config.TopicTuning;
 import moldau.log.Appended;
 import moldau.log.Log;
@@ -179,12 +178,12 @@ public final class Partition {
     }
 
     public boolean isLeader() {
-        return leading != null;
+        return leading != null && !isGone();
     }
 
     /// @return the epoch we lead in; -1 if we do not
     public int leaderEpoch() {
-        return leading == null ? -1 : leading.epoch();
+        return isLeader() ? leading.epoch() : -1;
     }
 
     /// The leader's view; null if we do not lead.
@@ -269,6 +268,11 @@ public final class Partition {
         watchers.news();
     }
 
+    /// From now on nothing is written, committed or read. Unlike [#leave] it calls nobody, so it is safe anywhere.
+    public void fence(short error) {
+        goneError = error;
+    }
+
     public boolean isGone() {
         return goneError != Errors.NONE;
     }
@@ -310,22 +314,13 @@ public final class Partition {
         return log.appendAsFollower(batches, leading.epoch() - 1, shard.wallMs());
     }
 
-    /// Appends the batches of a backup as leader, at their offsets and in this leader's epoch. Batches below the end of
-    /// the log are passed over.
+    /// Appends the batches of a backup as leader, at their offsets. Batches below the end of the log are passed over.
     ///
-    /// @param bytes are changed, and borrowed until [Shard#writeGathered]
-    public Appended appendRestored(byte[] bytes) {
+    /// @param batches have this leader's epoch, and are borrowed until [Shard#writeGathered]
+    public Appended appendRestored(ByteBuffer batches) {
         assert leading != null && isRestoring : name;
-        ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        try {
-            for (Batches batches = new Batches().over(buffer); batches.next();) {
-                if (!batches.batch().isLegacy()) batches.batch().patchLeaderEpoch(leading.epoch());
-            }
-        } catch (Malformed bad) {
-            return new Appended.Invalid(Appended.Invalid.Kind.CORRUPT, bad.getMessage());
-        }
         gather();
-        return log.appendAsFollower(buffer, leading.epoch(), shard.wallMs());
+        return log.appendAsFollower(batches, leading.epoch(), shard.wallMs());
     }
 
     /// Whether `moldau restore` is filling the topic. It is current only while this broker leads.
@@ -462,6 +457,7 @@ public final class Partition {
     }
 
     private void moved() {
+        if (isGone()) return;
         long before = log.highWatermark();
         long highWatermark = log.highWatermark(leading.highWatermark());
         if (highWatermark > before) {
@@ -473,7 +469,7 @@ public final class Partition {
 
     /// Tells `waiter` when all before `endOffset` is committed; at once if it is.
     public void whenCommitted(long endOffset, Waiter waiter) {
-        if (leading == null) waiter.failed(Errors.NOT_LEADER_OR_FOLLOWER);
+        if (!isLeader()) waiter.failed(Errors.NOT_LEADER_OR_FOLLOWER);
         else if (log.highWatermark() >= endOffset) waiter.committed();
         else waiters.add(endOffset, waiter);
     }

@@ -7,6 +7,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import moldau.base.Clock;
+import moldau.base.Containment;
+import moldau.base.Guard;
 import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.Task;
@@ -16,6 +18,7 @@ import moldau.base.fault.DiskFault;
 import moldau.log.TopicPartition;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.TopicImage;
+import moldau.wire.Errors;
 import moldau.wire.Uuid;
 
 /// What one data loop owns: partitions, and the appends gathered in this turn.
@@ -44,6 +47,19 @@ public final class Shard {
     private Suspicions scrubbing;
     private Consumer<Partition> starts = each -> each.startCheckpointed(each.log().startOffset());
     private Function<Partition, Tier> tiers = _ -> Tier.NONE;
+    private Containment containment;
+    private Drops drops;
+    /// The partition into whose directory a compaction is writing; null if there is none.
+    private Partition compacting;
+
+    /// Looks after the replicas that bugs have ended.
+    public interface Drops {
+        /// @param partition is fenced already
+        void drop(Partition partition, Throwable bug);
+
+        /// Whether the replica is dropped, and not open again yet.
+        boolean has(Uuid topicId, int index);
+    }
 
     /// Hears of followers that have all that is committed and are not counted as in sync.
     public interface Joins {
@@ -81,6 +97,35 @@ public final class Shard {
         this.witness = witness;
         this.throttles = throttles;
         this.brokenDirectories = brokenDirectories;
+        this.containment = Containment.none(clock);
+    }
+
+    public Containment containment() {
+        return containment;
+    }
+
+    /// Who hears of bugs; before the start.
+    public void containment(Containment containment) {
+        this.containment = containment;
+    }
+
+    /// Who opens a replica again after a bug; before the first is added.
+    public void drops(Drops drops) {
+        this.drops = drops;
+    }
+
+    /// As [Drops#has].
+    public boolean isDropped(Uuid topicId, int index) {
+        return drops != null && drops.has(topicId, index);
+    }
+
+    /// @param partition null when the compaction has ended
+    public void compacting(Partition partition) {
+        compacting = partition;
+    }
+
+    public boolean isCompacting(Partition partition) {
+        return compacting == partition;
     }
 
     public Loop loop() {
@@ -265,7 +310,8 @@ public final class Shard {
         });
     }
 
-    /// Told once what was gathered up to now has been written.
+    /// Told once what was gathered up to now has been written. It runs under a guard of its own, or its bug would
+    /// keep the others from being told.
     public void whenWritten(Written who) {
         waiting.add(who);
     }
@@ -292,31 +338,43 @@ public final class Shard {
         if (partition.isGone()) return;
         try {
             partition.write();
-        } catch (DiskFault fault) {
-            broken(partition, fault);
+        } catch (RuntimeException | Error failure) {
+            broken(partition, failure);
         }
     }
 
     /// The partition's directory failed: it goes offline with all that is in it; or its log is rotten, which is
-    /// no fault of others. Anything but a `DiskFault` is a bug, and thrown on.
-    public void broken(Partition partition, RuntimeException failure) {
-        if (failure instanceof DiskFault fault && fault.kind() == DiskFault.Kind.ROTTEN) {
-            scrubbing.noticed(partition, fault);
-            return;
-        }
-        broken(partition.directory(), failure);
+    /// no fault of others. Anything but a `DiskFault` is a bug, and drops the partition.
+    public void broken(Partition partition, Throwable failure) {
+        if (!(failure instanceof DiskFault fault)) drop(partition, Containment.Part.PARTITION, failure);
+        else if (fault.kind() == DiskFault.Kind.ROTTEN) scrubbing.noticed(partition, fault);
+        else broken(partition.directory(), fault);
+    }
+
+    /// The guard of code that changes a partition. What fails under it goes to [#broken(Partition, Throwable)].
+    public Guard guard(Partition partition) {
+        return failure -> broken(partition, failure);
+    }
+
+    /// Drops the state of a partition after a bug in it, or in the coordinator that lives on it. The partition
+    /// [Partition#isGone] when this returns, and what was gathered for it is never written.
+    public void drop(Partition partition, Containment.Part part, Throwable bug) {
+        boolean wasGone = partition.isGone();
+        if (!wasGone) partition.fence(Errors.NOT_LEADER_OR_FOLLOWER);
+        containment.report(part, partition.toString(), bug);
+        if (!wasGone) drops.drop(partition, bug);
     }
 
     /// Makes sure that the producers of a partition are in memory: their first use after a restart reads a snapshot.
     ///
-    /// @return false if the disk failed, which has then been reported
+    /// @return false if that failed, which has then been reported
     public boolean loadProducers(Partition partition) {
         try {
             // This reads the snapshot too, but creates no state for a log without producers.
             partition.log().lastStableOffset();
             return true;
-        } catch (DiskFault fault) {
-            broken(partition, fault);
+        } catch (RuntimeException | Error failure) {
+            broken(partition, failure);
             return false;
         }
     }

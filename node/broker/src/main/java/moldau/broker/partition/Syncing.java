@@ -47,25 +47,32 @@ public final class Syncing {
         else task.run();
     }
 
+    public boolean isIdle() {
+        return !underWay;
+    }
+
     private void start() {
         wanted = false;
+        if (partition.isGone()) return;
         Flush flush = partition.log().flush();
         var twin = Twin.of(partition.move());
         if (flush == null && twin == null) {
             partition.synced(partition.log().endOffset());
             return;
         }
-        underWay = true;
         shard.work().run(partition.log(), () -> {
             long begun = shard.clock().nowNanos();
             if (flush != null) flush.run();
             tookNanos = shard.clock().nowNanos() - begun;
             if (twin != null) twin.run();
-        }, shard.loop(), failure -> done(flush, twin, failure));
+        }, shard.loop(), failure -> {
+            underWay = false;
+            shard.guard(partition).run(() -> done(flush, twin, failure));
+        });
+        underWay = true;
     }
 
     private void done(Flush flush, Twin twin, RuntimeException failure) {
-        underWay = false;
         if (flush != null && failure == null) shard.traffic().flushed(tookNanos);
         if (!partition.isGone()) {
             if (failure != null) shard.broken(partition, failure);

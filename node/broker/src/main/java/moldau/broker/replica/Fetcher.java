@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import moldau.base.Clock;
+import moldau.base.Guard;
 import moldau.base.Loop;
+import moldau.base.Task;
 import moldau.broker.metrics.FollowerFigures;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Throttle;
@@ -34,6 +36,8 @@ final class Fetcher {
     private final int leader;
     private final Loop loop;
     private final Clock clock;
+    private final Guard guard;
+    private final Task send;
     /// The leader cannot be reached, or refuses all.
     private final Hindrance hindrance = new Hindrance();
     private final Lane[] lanes = new Lane[LANES];
@@ -50,11 +54,17 @@ final class Fetcher {
         this.leader = leader;
         this.loop = all.shard().loop();
         this.clock = all.shard().clock();
+        this.guard = all.job(leader);
+        this.send = guard.task(this::send);
         for (int i = 0; i < LANES; i++) lanes[i] = new Lane(all, this);
     }
 
     int leader() {
         return leader;
+    }
+
+    Guard guard() {
+        return guard;
     }
 
     void add(Followed one) {
@@ -72,7 +82,7 @@ final class Fetcher {
     void wake() {
         if (willSend) return;
         willSend = true;
-        loop.atTurnEnd(this::send);
+        loop.atTurnEnd(send);
     }
 
     private void send() {
@@ -110,7 +120,7 @@ final class Fetcher {
         if (lane != null) resumesMs = Math.min(resumesMs, ask(lane, ready, isOneSyncing, nowMs));
         if (mayCopy && !throttled.isEmpty()) resumesMs = Math.min(resumesMs, askThrottled(throttled, nowMs));
         if (resumesMs != Long.MAX_VALUE) {
-            timer = loop.at(Clock.nanosPast(resumesMs), this::wake);
+            timer = loop.at(Clock.nanosPast(resumesMs), guard.task(this::wake));
         }
     }
 

@@ -9,6 +9,7 @@ import moldau.base.Endpoint;
 import moldau.base.Network;
 import moldau.broker.metrics.FollowerFigures;
 import moldau.broker.partition.Component;
+import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.storage.AssignedPartitions;
@@ -26,6 +27,7 @@ public final class Fetchers implements Component {
     private final Link.Way way;
     private final IntSupplier perLeader;
     private final TreeMap<Integer, Fetcher[]> byLeader = new TreeMap<>();
+    private final TreeMap<Integer, GuardedJob> jobs = new TreeMap<>();
     private int count;
     private boolean stopped;
     private BooleanSupplier beginsAtTierEnd = () -> false;
@@ -58,7 +60,21 @@ public final class Fetchers implements Component {
         follow(partition);
     }
 
+    /// The guard of all fetchers from one leader. A bug in one partition's log is that partition's own.
+    GuardedJob job(int leader) {
+        return jobs.computeIfAbsent(leader, _ -> new GuardedJob(shard, "replication from broker " + leader, () -> {
+            // What was gathered borrows the buffer of a connection that is about to close.
+            shard.writeGathered();
+            close(byLeader.remove(leader));
+        }, () -> {
+            for (Partition each : shard.partitions()) {
+                if (each.following() != null && each.following().leader() == leader) follows(each);
+            }
+        }));
+    }
+
     private void follow(Partition partition) {
+        if (job(partition.following().leader()).isPaused()) return;
         Fetcher[] of = byLeader.computeIfAbsent(
                 partition.following().leader(), _ -> new Fetcher[count]);
         int index = Math.floorMod(
@@ -85,10 +101,13 @@ public final class Fetchers implements Component {
     }
 
     private void closeAll() {
-        for (Fetcher[] of : byLeader.values()) {
-            for (Fetcher each : of) if (each != null) each.close();
-        }
+        byLeader.values().forEach(Fetchers::close);
         byLeader.clear();
+    }
+
+    private static void close(Fetcher[] ofLeader) {
+        if (ofLeader == null) return;
+        for (Fetcher each : ofLeader) if (each != null) each.close();
     }
 
     public FollowerFigures figures() {

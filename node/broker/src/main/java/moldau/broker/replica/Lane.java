@@ -3,7 +3,6 @@ package moldau.broker.replica;
 import java.nio.ByteBuffer;
 import java.util.List;
 import moldau.base.Endpoint;
-import moldau.base.fault.DiskFault;
 import moldau.broker.remote.Peers;
 import moldau.broker.remote.Portion;
 import moldau.log.Appended;
@@ -62,12 +61,12 @@ final class Lane {
         underWay = new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
-                if (underWay == this) heard((FetchResponse) response);
+                if (underWay == this) fetcher.guard().run(() -> heard((FetchResponse) response));
             }
 
             @Override
             public void unanswered(Silence why) {
-                if (underWay == this) lost(why.why());
+                if (underWay == this) fetcher.guard().run(() -> lost(why.why()));
             }
         };
         peers.at(at).ask(session.request(request, ready, rules.partitionBytes()), underWay);
@@ -140,8 +139,8 @@ final class Lane {
                 case Errors.UNKNOWN_LEADER_EPOCH -> cameEarly(of);
                 default -> failed(of, Errors.name(row.errorCode()));
             }
-        } catch (DiskFault fault) {
-            all.shard().broken(of.partition, fault);
+        } catch (RuntimeException | Error failure) {
+            all.shard().broken(of.partition, failure);
         }
     }
 
@@ -204,8 +203,8 @@ final class Lane {
         try {
             of.partition.told(row.highWatermark(),
                     isTiered ? of.announced.believed(row.logStartOffset()) : row.logStartOffset());
-        } catch (DiskFault fault) {
-            all.shard().broken(of.partition, fault);
+        } catch (RuntimeException | Error failure) {
+            all.shard().broken(of.partition, failure);
         }
         if (isTiered && of.announced.needsDiskStart() && of.isCurrent() && !of.isAsked) askDiskStart(of);
     }
@@ -256,12 +255,12 @@ final class Lane {
         peers.at(at).ask(request, new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
-                bound(of, (ListOffsetsResponse) response, then);
+                fetcher.guard().run(() -> bound(of, (ListOffsetsResponse) response, then));
             }
 
             @Override
             public void unanswered(Silence why) {
-                fetcher.failed(List.of(of), why.why());
+                fetcher.guard().run(() -> fetcher.failed(List.of(of), why.why()));
             }
         });
     }
@@ -277,8 +276,8 @@ final class Lane {
         }
         try {
             then.at(answer.topics().getFirst().partitions().getFirst().offset());
-        } catch (DiskFault fault) {
-            all.shard().broken(of.partition, fault);
+        } catch (RuntimeException | Error failure) {
+            all.shard().broken(of.partition, failure);
         }
         fetcher.wake();
     }

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import moldau.base.Containment;
 import moldau.base.Endpoint;
+import moldau.base.Guard;
 import moldau.base.fault.DiskFault;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
@@ -65,7 +67,7 @@ public final class Mending implements Scrubber.Remedy {
         peers.close();
     }
 
-    private final class Attempt {
+    private final class Attempt implements Guard {
         private final Partition partition;
         private final Log log;
         private final Damage damage;
@@ -81,6 +83,12 @@ public final class Mending implements Scrubber.Remedy {
             this.log = log;
             this.damage = damage;
             this.ended = ended;
+        }
+
+        @Override
+        public void failed(Throwable bug) {
+            shard.containment().report(Containment.Part.JOB, "repair of " + partition, bug);
+            ended.ended(false);
         }
 
         void blank() {
@@ -103,7 +111,7 @@ public final class Mending implements Scrubber.Remedy {
                 from = Math.max(damage.offset(), log.startOffset());
                 ask();
             } else if (++rounds < ROUNDS && !others.isEmpty()) {
-                shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, this::round);
+                shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, task(this::round));
             } else {
                 LOG.error("{} cannot be repaired now: none of the replicas {} has an intact copy of offset {}{}",
                         partition, others, from, damage.offset() < log.cleanEnd() ? ": it was compacted" : "");
@@ -125,13 +133,13 @@ public final class Mending implements Scrubber.Remedy {
                 @Override
                 public void answered(Response response, int version) {
                     portion.arrived();
-                    take((FetchResponse) response);
+                    run(() -> take((FetchResponse) response));
                 }
 
                 @Override
                 public void unanswered(Silence why) {
                     portion.missed();
-                    next();
+                    run(Attempt.this::next);
                 }
             });
         }
@@ -149,11 +157,12 @@ public final class Mending implements Scrubber.Remedy {
 
         private void see(Mend mend) {
             var fit = new Mend.Fit[1];
-            shard.work().run(null, () -> fit[0] = mend.run(), shard.loop(), failure -> {
+            shard.work().run(null, () -> fit[0] = mend.run(), shard.loop(), done(failure -> {
+                if (failure != null && !(failure instanceof DiskFault)) throw failure;
                 if (failure != null) shard.broken(partition, failure);
                 if (failure != null || isOver()) next();
                 else took(mend, fit[0]);
-            });
+            }));
         }
 
         private void took(Mend mend, Mend.Fit fit) {
@@ -176,8 +185,8 @@ public final class Mending implements Scrubber.Remedy {
                     next();
                     return;
                 }
-            } catch (DiskFault fault) {
-                shard.broken(partition, fault);
+            } catch (RuntimeException | Error failure) {
+                shard.broken(partition, failure);
                 next();
                 return;
             }

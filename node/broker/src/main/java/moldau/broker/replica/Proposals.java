@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.partition.Component;
+import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.replication.isr.Leading;
@@ -33,6 +34,7 @@ public final class Proposals implements Shard.Joins, Component {
     private final ControllerChannel controller;
     private final LongSupplier brokerEpoch;
     private final long lagMsMax;
+    private final GuardedJob job;
     private List<Open> open = new ArrayList<>();
     private boolean underWay;
     private boolean willSend;
@@ -41,7 +43,7 @@ public final class Proposals implements Shard.Joins, Component {
     /// A proposal whose fate is not known.
     private record Open(Partition partition, Leading leading, Proposal proposal) {
         boolean isCurrent() {
-            return partition.leading() == leading && leading.proposed() == proposal;
+            return partition.isLeader() && partition.leading() == leading && leading.proposed() == proposal;
         }
     }
 
@@ -53,6 +55,17 @@ public final class Proposals implements Shard.Joins, Component {
         this.controller = controller;
         this.brokerEpoch = brokerEpoch;
         this.lagMsMax = lagMsMax;
+        this.job = new GuardedJob(shard, "ISR changes", () -> underWay = false, this::proposeAgain);
+    }
+
+    /// The leaders know which of their proposals are open. Each is carried out at most once.
+    private void proposeAgain() {
+        open.clear();
+        for (Partition each : shard.partitions()) {
+            if (each.isLeader() && each.leading().proposed() != null) {
+                add(each, each.leading(), each.leading().proposed());
+            }
+        }
     }
 
     /// Begins to look for followers that lag.
@@ -60,8 +73,8 @@ public final class Proposals implements Shard.Joins, Component {
     public void start() {
         shard.loop().at(shard.clock().nanosIn(Math.max(1, lagMsMax / 2)), () -> {
             if (stopped) return;
-            leaveBehind();
             start();
+            job.run(this::leaveBehind);
         });
     }
 
@@ -91,7 +104,7 @@ public final class Proposals implements Shard.Joins, Component {
             for (int replica : leading.replicas().replicas()) {
                 boolean isBack = delta.brokers().contains(replica)
                         && each.isReadyToJoin(replica) && leading.brokerEpochOf(replica) >= 0;
-                if (isBack) ready(each, replica);
+                if (isBack) shard.guard(each).run(() -> ready(each, replica));
             }
         }
     }
@@ -107,8 +120,10 @@ public final class Proposals implements Shard.Joins, Component {
         for (Partition each : shard.partitions()) {
             Leading leading = each.leading();
             if (leading == null || leading.replicas().isr().length == 1) continue;
-            Proposal proposal = leading.leaveBehind(nowMs, lagMsMax);
-            if (proposal != null) add(each, leading, proposal);
+            shard.guard(each).run(() -> {
+                Proposal proposal = leading.leaveBehind(nowMs, lagMsMax);
+                if (proposal != null) add(each, leading, proposal);
+            });
         }
     }
 
@@ -120,13 +135,13 @@ public final class Proposals implements Shard.Joins, Component {
     private void wake() {
         if (willSend || underWay || stopped) return;
         willSend = true;
-        shard.loop().atTurnEnd(this::send);
+        shard.loop().atTurnEnd(job.task(this::send));
     }
 
     private void send() {
         willSend = false;
         open.removeIf(each -> !each.isCurrent());
-        if (open.isEmpty() || underWay || stopped) return;
+        if (open.isEmpty() || underWay || stopped || job.isPaused()) return;
         List<Open> asked = open;
         open = new ArrayList<>();
         underWay = true;
@@ -134,7 +149,8 @@ public final class Proposals implements Shard.Joins, Component {
                 .withBrokerId(nodeId)
                 .withBrokerEpoch(brokerEpoch.getAsLong())
                 .withTopics(topics(asked));
-        controller.ask(request, VERSION, shard.loop(), answer -> heard(asked, (AlterPartitionResponse) answer));
+        controller.ask(request, VERSION, shard.loop(),
+                job.callback(answer -> heard(asked, (AlterPartitionResponse) answer)));
     }
 
     private static List<AlterPartitionRequest.Topic> topics(List<Open> asked) {
@@ -173,7 +189,7 @@ public final class Proposals implements Shard.Joins, Component {
                 shard.traffic().inSyncChangeFailed();
             }
             if (row == null) again(each);
-            else heard(each, row);
+            else shard.guard(each.partition()).run(() -> heard(each, row));
         }
         wake();
     }

@@ -2,7 +2,6 @@ package moldau.broker.replica;
 
 import java.util.List;
 import java.util.function.Consumer;
-import moldau.base.fault.DiskFault;
 import moldau.wire.Errors;
 import moldau.wire.conversation.Link;
 import moldau.wire.conversation.Silence;
@@ -75,7 +74,7 @@ final class TierEntry {
     }
 
     private void find(long start, int epochBefore) {
-        of.partition.tier().beginning(start - 1, epochBefore, beginning -> {
+        of.partition.tier().beginning(start - 1, epochBefore, fetcher.guard().callback(beginning -> {
             if (!of.isCurrent() || all.isStopped()) return;
             if (beginning == null) {
                 failed("the records before its offset " + start + " were not found in remote storage; this broker"
@@ -89,22 +88,22 @@ final class TierEntry {
             try {
                 all.assigned().beginAnew(of.partition, beginning);
                 of.partition.log().raiseStart(Math.min(logStart, beginning.offset()));
-            } catch (DiskFault fault) {
-                all.shard().broken(of.partition, fault);
+            } catch (RuntimeException | Error failure) {
+                all.shard().broken(of.partition, failure);
             }
-        });
+        }));
     }
 
     private void ask(Request request, Consumer<Response> then) {
         leader.ask(request, new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
-                if (of.isCurrent()) then.accept(response);
+                if (of.isCurrent()) fetcher.guard().run(() -> then.accept(response));
             }
 
             @Override
             public void unanswered(Silence why) {
-                failed(why.why());
+                fetcher.guard().run(() -> failed(why.why()));
             }
         });
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import moldau.base.Disk;
+import moldau.base.Guard;
 import moldau.base.Printable;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
@@ -71,7 +72,8 @@ public final class DeadLetterSender implements Component {
 
     /// @param sent gets the last offset that is done with
     private record Parcel(
-            Partition source, String group, ShareGroupConfigs.Terms terms, StateBatch dead, LongConsumer sent) {
+            Partition source, String group, ShareGroupConfigs.Terms terms, StateBatch dead, Guard guard,
+            LongConsumer sent) {
         String topic() {
             return terms.deadLetterTopic();
         }
@@ -92,12 +94,13 @@ public final class DeadLetterSender implements Component {
     ///
     /// @param sent gets the last offset that is done with, later; after a pause the one before `dead`, if none is;
     ///     perhaps nothing if we lead `source` no more
-    void send(Partition source, String group, ShareGroupConfigs.Terms terms, StateBatch dead, LongConsumer sent) {
-        var parcel = new Parcel(source, group, terms, dead, sent);
+    void send(Partition source, String group, ShareGroupConfigs.Terms terms, StateBatch dead, Guard guard,
+            LongConsumer sent) {
+        var parcel = new Parcel(source, group, terms, dead, guard, sent);
         int leaderEpoch = source.leaderEpoch();
-        shard.loop().insist(() -> {
+        shard.loop().insist(guard.task(() -> {
             if (isLed(parcel, leaderEpoch)) send(parcel);
-        });
+        }));
     }
 
     private boolean isLed(Parcel parcel, int leaderEpoch) {
@@ -132,12 +135,12 @@ public final class DeadLetterSender implements Component {
                         new CreateTopicsRequest.Config(TopicSettings.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.key(), "true"),
                         new CreateTopicsRequest.Config(TopicSettings.MESSAGE_TIMESTAMP_TYPE.key(), "CreateTime")));
         var request = CreateTopicsRequest.DEFAULT.withTopics(List.of(topic)).withTimeoutMs(TIMEOUT_MS);
-        controller.ask(request, CREATE_VERSION, shard.loop(), response -> {
+        controller.ask(request, CREATE_VERSION, shard.loop(), parcel.guard.callback(response -> {
             short error = response instanceof CreateTopicsResponse it && !it.topics().isEmpty()
                     ? it.topics().getFirst().errorCode() : Errors.REQUEST_TIMED_OUT;
             if (error == Errors.INVALID_TOPIC_EXCEPTION) drop(parcel, "that is not a valid topic name");
             else again(parcel, error == Errors.TOPIC_ALREADY_EXISTS ? Errors.NONE : error);
-        });
+        }));
     }
 
     /// Only the leader of the topic knows how large a batch it takes: its segments may be smaller than the limit of a
@@ -158,17 +161,18 @@ public final class DeadLetterSender implements Component {
         }
         int bytes = letters.batch.remaining();
         int leaderEpoch = parcel.source.leaderEpoch();
-        Consumer<Short> outcome = error -> shard.loop().insist(() -> {
+        Consumer<Short> outcome = error -> shard.loop().insist(parcel.guard.task(() -> {
             // A batch above its own limit holds one letter without a copy, which cannot become smaller.
             boolean canShrink = isTooLarge(error) && bytes <= bytesMax;
             if (error == Errors.NONE) parcel.sent.accept(letters.last);
             else if (canShrink && isLed(parcel, leaderEpoch)) produce(parcel, topic, bytes / 2);
             else if (!canShrink && isFinal(error)) drop(parcel, Errors.message(error));
             else again(parcel, error);
-        });
+        }));
         if (brokers.isSelf(leader)) {
             Shard there = shards.of(topic.id(), index);
-            ShareLoop.on(there.loop(), () -> append(there.partition(topic.id(), index), letters.batch, outcome));
+            ShareLoop.on(there.loop(),
+                    parcel.guard.task(() -> append(there.partition(topic.id(), index), letters.batch, outcome)));
             return;
         }
         var write = new BatchWrite(topic.name(), topic.id(), index, letters.batch);
@@ -214,8 +218,8 @@ public final class DeadLetterSender implements Component {
                 partition.whenCommitted(at.lastOffset() + 1, new Outcome(outcome));
                 return;
             }
-        } catch (DiskFault fault) {
-            shard.broken(partition, fault);
+        } catch (RuntimeException | Error failure) {
+            shard.broken(partition, failure);
         }
         outcome.accept(Errors.KAFKA_STORAGE_ERROR);
     }
@@ -328,7 +332,8 @@ public final class DeadLetterSender implements Component {
             LOG.warn("Dead letters of share group {} wait for topic {}: {}",
                     Printable.escape(parcel.group), Printable.escape(parcel.topic()), Errors.message(error));
         }
-        shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, () -> parcel.sent.accept(parcel.dead.first() - 1));
+        shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS,
+                parcel.guard.task(() -> parcel.sent.accept(parcel.dead.first() - 1)));
     }
 
     private void drop(Parcel parcel, String why) {

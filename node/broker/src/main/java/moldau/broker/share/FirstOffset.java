@@ -2,6 +2,7 @@ package moldau.broker.share;
 
 import java.time.Duration;
 import java.util.function.LongConsumer;
+import moldau.base.Guard;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.log.TimeSearch;
@@ -15,42 +16,45 @@ final class FirstOffset {
     private FirstOffset() {}
 
     /// @param found gets -1 if we lead no more, or the log cannot be read; on the partition's loop
-    static void find(Partition partition, String rule, LongConsumer found) {
+    static void find(Partition partition, String rule, Guard guard, LongConsumer found) {
         Shard shard = partition.shard();
         if (!partition.isLeader()) {
             found.accept(UNKNOWN);
         } else if (rule.equals("earliest")) {
             found.accept(partition.log().earliestOffset());
         } else if (!partition.leading().knowsHighWatermark()) {
-            shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS, () -> find(partition, rule, found));
+            shard.loop().at(shard.clock().nowNanos() + PAUSE_NANOS,
+                    guard.task(() -> find(partition, rule, guard, found)));
         } else if (rule.startsWith(BY_DURATION)) {
             Duration back = Duration.parse(rule.substring(BY_DURATION.length()));
             long wallMs = shard.clock().wallMs();
-            byTime(partition, back.compareTo(Duration.ofMillis(wallMs)) >= 0 ? 0 : wallMs - back.toMillis(), 0, found);
+            long fromMs = back.compareTo(Duration.ofMillis(wallMs)) >= 0 ? 0 : wallMs - back.toMillis();
+            byTime(partition, fromMs, 0, guard, found);
         } else {
             found.accept(partition.log().highWatermark());
         }
     }
 
     /// @param searchedEnd no record below it is as late
-    private static void byTime(Partition partition, long timestampMs, long searchedEnd, LongConsumer found) {
+    private static void byTime(
+            Partition partition, long timestampMs, long searchedEnd, Guard guard, LongConsumer found) {
         long start = partition.log().startOffset();
         if (!partition.isLeader()) {
             found.accept(UNKNOWN);
         } else if (searchedEnd < start && partition.isRemote(start - 1)) {
-            partition.tier().search(timestampMs, first -> {
-                if (first != null && first.offset() < 0) byTime(partition, timestampMs, start, found);
+            partition.tier().search(timestampMs, guard.callback(first -> {
+                if (first != null && first.offset() < 0) byTime(partition, timestampMs, start, guard, found);
                 else found.accept(first == null ? UNKNOWN : first.offset());
-            });
+            }));
         } else {
             long end = partition.log().highWatermark();
             TimeSearch search = partition.log().searchTime(timestampMs, end);
             var offset = new long[1];
             partition.shard().work().run(null, () -> offset[0] = search.run().offset(), partition.shard().loop(),
-                    failure -> {
-                        if (partition.isRemote(start)) byTime(partition, timestampMs, start, found);
+                    guard.done(failure -> {
+                        if (partition.isRemote(start)) byTime(partition, timestampMs, start, guard, found);
                         else found.accept(failure != null ? UNKNOWN : offset[0] < 0 ? end : offset[0]);
-                    });
+                    }));
         }
     }
 }

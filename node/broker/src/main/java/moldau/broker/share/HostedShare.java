@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import moldau.base.Clock;
+import moldau.base.Containment;
 import moldau.base.Loop;
 import moldau.base.Printable;
 import moldau.base.Task;
 import moldau.base.fault.DiskFault;
 import moldau.broker.config.ShareGroupConfigs;
+import moldau.broker.connection.Requester;
 import moldau.broker.logging.Seldom;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
@@ -42,7 +44,7 @@ import org.slf4j.LoggerFactory;
 /// a write fails, and when nobody needs it: the next fetch begins anew from what the coordinator has.
 ///
 /// Nobody tells a leader that a group was deleted or put to other offsets: it learns that from a write that is refused.
-final class HostedShare {
+final class HostedShare implements Requester {
     static final Objection NOTHING_HELD = new Objection(Errors.INVALID_RECORD_STATE,
             "The member holds no record of this partition: its locks have expired, or the leader has changed.");
 
@@ -100,17 +102,29 @@ final class HostedShare {
         this.leaderEpoch = partition.leaderEpoch();
         this.memory = means.room().memory().open();
         this.excerpts = new Excerpts(means.room().memory().open());
-        this.watch = partition.watch(this::news);
+        this.watch = partition.watch(() -> run(this::news));
         this.usedMs = shard.clock().nowMs();
     }
 
+    @Override
+    public Loop loop() {
+        return shard.loop();
+    }
+
+    /// It only reads the log, so a bug ends this share partition and leaves the partition alone.
+    @Override
+    public void failed(Throwable bug) {
+        shard.containment().report(Containment.Part.PARTITION, partition + " of share group " + key.group(), bug);
+        ShareLoop.on(loop(), () -> end(Errors.NOT_LEADER_OR_FOLLOWER));
+    }
+
     void load() {
-        means.states().ask(new StateQuestion.Read(key, leaderEpoch), stored -> {
+        means.states().ask(new StateQuestion.Read(key, leaderEpoch), this, stored -> {
             if (isEnded) return;
             stateEpoch = stored.stateEpoch();
             if (stored.isRefusal()) cannotLoad(stored);
             else if (stored.progress().start() >= 0) serve(stored.progress(), stored.roomBytes());
-            else FirstOffset.find(partition, terms().offsetReset(), this::begin);
+            else FirstOffset.find(partition, terms().offsetReset(), this, this::begin);
         });
     }
 
@@ -123,7 +137,7 @@ final class HostedShare {
             return;
         }
         ShareProgress progress = ShareProgress.startingAt(start);
-        means.states().ask(new StateQuestion.Write(key, stateEpoch, leaderEpoch, progress), written -> {
+        means.states().ask(new StateQuestion.Write(key, stateEpoch, leaderEpoch, progress), this, written -> {
             if (isEnded) return;
             if (written.isRefusal()) cannotLoad(written);
             else serve(progress, written.roomBytes());
@@ -205,7 +219,7 @@ final class HostedShare {
         boolean hadChanged = machine.hasChanged();
         machine.skip(machine.start(), earliest - 1);
         // The caller may be within an append, from where nothing can be written.
-        if (!hadChanged && machine.hasChanged()) shard.loop().insist(this::flush);
+        if (!hadChanged && machine.hasChanged()) shard.loop().insist(task(this::flush));
     }
 
     private boolean hasWork() {
@@ -307,7 +321,8 @@ final class HostedShare {
         isInDoubt = false;
         newcomersOfWrite = newcomers;
         newcomers = new HashSet<>();
-        means.states().ask(new StateQuestion.Write(key, stateEpoch, leaderEpoch, machine.takeChange()), written -> {
+        var write = new StateQuestion.Write(key, stateEpoch, leaderEpoch, machine.takeChange());
+        means.states().ask(write, this, written -> {
             isWriting = false;
             writtenMs = shard.clock().nowMs();
             newcomersOfWrite = Set.of();
@@ -348,7 +363,7 @@ final class HostedShare {
     private void sendLetters(StateBatch dead) {
         if (dead == null || isEnded) return;
         isSendingLetters = true;
-        means.deadLetters().send(partition, key.group(), terms(), dead, last -> {
+        means.deadLetters().send(partition, key.group(), terms(), dead, this, last -> {
             isSendingLetters = false;
             if (isEnded) return;
             if (last >= dead.first()) machine.archived(dead.first(), last);
@@ -362,7 +377,7 @@ final class HostedShare {
         if (timer != null) timer.cancel();
         timerMs = wantedMs;
         // The clock's milliseconds are rounded down, so one more is never early.
-        timer = shard.loop().at(Clock.nanosPast(wantedMs), this::tick);
+        timer = shard.loop().at(Clock.nanosPast(wantedMs), task(this::tick));
     }
 
     private void tick() {

@@ -3,6 +3,7 @@ package moldau.broker.share;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import moldau.broker.config.ShareGroupConfigs;
 import moldau.broker.logging.Seldom;
@@ -58,13 +59,14 @@ public final class SharePartitions implements Component {
             delays = known.delays();
             known.end(Errors.NONE);
         } else if (known != null && isNew) {
-            known.admit(member);
+            HostedShare busy = known;
+            busy.run(() -> busy.admit(member));
         }
         known = hosted.get(key);
         if (known != null) return known;
         var fresh = new HostedShare(key, shard.partition(key.topicId(), key.partition()), means, delays);
         hosted.put(key, fresh);
-        fresh.load();
+        fresh.run(fresh::load);
         return fresh;
     }
 
@@ -77,16 +79,24 @@ public final class SharePartitions implements Component {
             answer.accept(error != Errors.NONE ? new Objection(error, null) : HostedShare.NOTHING_HELD);
             return;
         }
-        share.acknowledge(member, said, objection -> {
+        var isAnswered = new AtomicBoolean();
+        Consumer<Objection> once = objection -> {
+            if (isAnswered.getAndSet(true)) return;
             if (objection == null) said.forEach(shard.traffic()::acknowledged);
             answer.accept(objection);
-        });
+        };
+        try {
+            share.acknowledge(member, said, once);
+        } catch (RuntimeException | Error bug) {
+            share.failed(bug);
+            once.accept(new Objection(Errors.NOT_LEADER_OR_FOLLOWER, null));
+        }
     }
 
     /// Gives others what a member holds.
     public void release(SharePartitionKey key, String member) {
         HostedShare share = hosted.get(key);
-        if (share != null) share.release(member);
+        if (share != null) share.run(() -> share.release(member));
     }
 
     @Override
@@ -94,7 +104,7 @@ public final class SharePartitions implements Component {
         if (hosted.isEmpty()) return;
         if (delta.after().feature(Features.SHARE) == 0) stop();
         // Other settings may let members have more.
-        for (HostedShare each : List.copyOf(hosted.values())) each.news();
+        for (HostedShare each : List.copyOf(hosted.values())) each.run(each::news);
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import moldau.base.Loop;
 import moldau.base.Task;
+import moldau.broker.connection.Requester;
 import moldau.broker.partition.Shards;
 import moldau.state.share.Acquisition;
 import moldau.state.share.SharePartition.Objection;
@@ -24,6 +25,7 @@ public final class ShareReading {
     private static final long EFFORT_MAX = 8 << 20;
 
     private final Wish wish;
+    private final Requester requester;
     private final Loop home;
     private final Task done;
     private final List<Row> rows = new ArrayList<>();
@@ -88,10 +90,12 @@ public final class ShareReading {
     private record Visit(Loop loop, SharePartitions partitions, List<Row> rows) {}
 
     /// @param loops of the loop with that index
-    /// @param done runs on `home` when the rows say what there is to say
-    public ShareReading(Wish wish, List<Row> rows, Loop home, Shards shards, IntFunction<ShareLoop> loops, Task done) {
+    /// @param done runs on the requester's loop when the rows say what there is to say
+    public ShareReading(
+            Wish wish, List<Row> rows, Requester requester, Shards shards, IntFunction<ShareLoop> loops, Task done) {
         this.wish = wish;
-        this.home = home;
+        this.requester = requester;
+        this.home = requester.loop();
         this.done = done;
         this.recordsLeft = wish.demand().recordsMax();
         this.bytesLeft = wish.maxBytes();
@@ -109,7 +113,7 @@ public final class ShareReading {
 
     public void start() {
         round();
-        if (!isOver) timer = home.at(wish.deadlineNanos(), this::timeUp);
+        if (!isOver) timer = home.at(wish.deadlineNanos(), requester.task(this::timeUp));
     }
 
     private void round() {
@@ -125,14 +129,26 @@ public final class ShareReading {
     private void visit(int index, boolean takes) {
         if (index == visits.size()) {
             if (!takes && bytesAhead >= wish.minBytes()) visit(0, true);
-            else ShareLoop.on(home, () -> back(takes));
+            else requester.back(() -> back(takes));
             return;
         }
         Visit visit = visits.get(index);
         ShareLoop.on(visit.loop, () -> {
-            for (Row row : visit.rows) look(visit.partitions, row, takes);
-            visit(index + 1, takes);
+            for (Row row : visit.rows) {
+                try {
+                    look(visit.partitions, row, takes);
+                } catch (RuntimeException | Error bug) {
+                    failed(row, bug);
+                }
+            }
+            requester.run(() -> visit(index + 1, takes));
         });
+    }
+
+    /// Records may have been locked and not read. They are free again when their share partition has ended.
+    private void failed(Row row, Throwable bug) {
+        row.objection = new Objection(Errors.NOT_LEADER_OR_FOLLOWER, null);
+        (row.share != null ? row.share : requester).failed(bug);
     }
 
     private void look(SharePartitions partitions, Row row, boolean takes) {
@@ -167,12 +183,12 @@ public final class ShareReading {
         boolean hasAnswer = rows.isEmpty() || recordsLeft < wish.demand().recordsMax()
                 || rows.stream().anyMatch(row -> row.objection != null);
         if (hasAnswer || isAbandoned || isTimeUp && took) finish();
-        else if (hasNews || wantsMore || isTimeUp) home.insist(this::news);
+        else if (hasNews || wantsMore || isTimeUp) home.insist(requester.task(this::news));
     }
 
     /// On any loop, and perhaps from within an append: so later.
     private void woken() {
-        home.insist(this::news);
+        home.insist(requester.task(this::news));
     }
 
     private void news() {

@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import moldau.base.Loop;
 import moldau.base.Task;
+import moldau.broker.connection.Requester;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.coordinator.ShareCoordinators;
@@ -49,12 +50,13 @@ public final class ShareStates implements Component {
     }
 
     /// Asks until there is an answer that asking again would not change, or patience is over.
-    public void ask(StateQuestion question, Consumer<StateAnswer> answer) {
-        ask(question, answer, shard.clock().nowMs() + PATIENCE_MS, PAUSE_MS_MIN);
+    public void ask(StateQuestion question, Requester requester, Consumer<StateAnswer> answer) {
+        ask(question, requester, answer, shard.clock().nowMs() + PATIENCE_MS, PAUSE_MS_MIN);
     }
 
-    private void ask(StateQuestion question, Consumer<StateAnswer> answer, long untilMs, long pauseMs) {
-        askOnce(question, it -> {
+    private void ask(
+            StateQuestion question, Requester requester, Consumer<StateAnswer> answer, long untilMs, long pauseMs) {
+        askOnce(question, requester, it -> {
             if (isStopped) return;
             boolean mayPass = isUnavailable(it.error()) || it.error() == Errors.UNKNOWN_TOPIC_OR_PARTITION
                     && shard.image().topic(question.key().topicId()) != null;
@@ -63,9 +65,9 @@ public final class ShareStates implements Component {
                 answer.accept(it);
                 return;
             }
-            shard.loop().at(shard.clock().nanosIn(pauseMs), () -> {
-                if (!isStopped) ask(question, answer, untilMs, Math.min(PAUSE_MS_MAX, 2 * pauseMs));
-            });
+            shard.loop().at(shard.clock().nanosIn(pauseMs), requester.task(() -> {
+                if (!isStopped) ask(question, requester, answer, untilMs, Math.min(PAUSE_MS_MAX, 2 * pauseMs));
+            }));
         });
     }
 
@@ -83,23 +85,23 @@ public final class ShareStates implements Component {
                 || error == Errors.NOT_COORDINATOR;
     }
 
-    private void askOnce(StateQuestion question, Consumer<StateAnswer> answer) {
+    private void askOnce(StateQuestion question, Requester requester, Consumer<StateAnswer> answer) {
         TopicImage topic = shard.image().topic(CoordinatorTopics.SHARES);
         if (topic == null) createTopic.run();
         int leader = topic == null ? -1 : topic.partition(partitionOf(question, topic)).leader();
         if (leader < 0 || brokers.isSelf(leader)) {
-            askHere(question, answer);
+            askHere(question, requester, answer);
             return;
         }
-        brokers.ask(leader, ShareStateMessages.request(question), response -> {
+        brokers.ask(leader, ShareStateMessages.request(question), requester.callback(response -> {
             StateAnswer it = ShareStateMessages.answer(response);
-            shard.loop().insist(() -> answer.accept(it));
-        });
+            shard.loop().insist(requester.task(() -> answer.accept(it)));
+        }));
     }
 
     /// Asks once, and only if the coordinator is in this broker.
-    public void askHere(StateQuestion question, Consumer<StateAnswer> answer) {
-        Consumer<StateAnswer> back = it -> shard.loop().insist(() -> answer.accept(it));
+    public void askHere(StateQuestion question, Requester requester, Consumer<StateAnswer> answer) {
+        Consumer<StateAnswer> back = it -> shard.loop().insist(requester.task(() -> answer.accept(it)));
         TopicImage topic = shard.image().topic(CoordinatorTopics.SHARES);
         if (topic == null) {
             back.accept(StateAnswer.refusal(Errors.COORDINATOR_NOT_AVAILABLE, null));
@@ -107,7 +109,7 @@ public final class ShareStates implements Component {
         }
         int partition = partitionOf(question, topic);
         Loop there = shards.of(topic.id(), partition).loop();
-        ShareLoop.on(there, () -> coordinators.apply(there.index()).ask(partition, question, back));
+        ShareLoop.on(there, requester.task(() -> coordinators.apply(there.index()).ask(partition, question, back)));
     }
 
     private static int partitionOf(StateQuestion question, TopicImage topic) {

@@ -29,6 +29,7 @@ import moldau.state.cluster.OwnSettings;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
+import moldau.wire.Uuid;
 import moldau.wire.mirror.TopicMirror;
 
 /// Makes one shard hold what the image says: opens logs, leads, stops leading, deletes. Changes are
@@ -49,6 +50,7 @@ public final class AssignedPartitions {
     private final TopicTuning.Source tuning;
     private final LogMoves moves;
     private final Component listener;
+    private final DroppedReplicas dropped;
     private final ArrayDeque<Change> changes = new ArrayDeque<>();
     private boolean busy;
     /// Whether the metadata knew of this life, once: until then nothing is led.
@@ -109,6 +111,8 @@ public final class AssignedPartitions {
         this.moves = moves;
         this.tuning = tuning;
         this.listener = listener;
+        this.dropped = new DroppedReplicas(nodeId, shard, opener, moves, listener, this::reopen);
+        shard.drops(dropped);
         shard.whenAbsent((topicId, index) -> {
             TopicImage topic = openings.isEmpty() ? null : shard.image().topic(topicId);
             // The index is a client's, and can be any number.
@@ -119,6 +123,11 @@ public final class AssignedPartitions {
     /// Logs that are being opened, or wait for it. On the shard's loop.
     public int openingCount() {
         return openings.count();
+    }
+
+    /// The replicas that stay offline because bugs have ended them too often. On the shard's loop.
+    public List<String> offlineAfterBugs() {
+        return dropped.offline();
     }
 
     /// Carries out a change, after those that were asked for before. On the shard's loop.
@@ -155,6 +164,10 @@ public final class AssignedPartitions {
         if (openings.has(name)) return null;
         Partition held = shard.held(topic.id(), index);
         boolean ours = after != null && after.replicas().has(nodeId);
+        if (dropped.has(topic.id(), index)) {
+            if (!ours) dropped.left(topic.id(), index, image);
+            return null;
+        }
         if (held == null && ours) return wanted(name, topic, after, image);
         if (held == null) shard.readable(topic.id(), index);
         else if (!ours) delete(held, image);
@@ -169,15 +182,34 @@ public final class AssignedPartitions {
                 name, topic.id(), now.directory(nodeId), counts, tuning.of(topic.name(), image), new AtomicBoolean());
     }
 
+    private void reopen(TopicPartition name, Uuid topicId) {
+        ClusterImage image = busy ? changes.peek().delta().after() : shard.image();
+        openings.open(List.of(wanted(name, image.topic(topicId), image.partition(topicId, name.partition()), image)),
+                this::arrived);
+    }
+
     /// A log is open, or its directory failed. What the image says of it may have changed meanwhile.
     private void arrived(LogOpener.Wanted wanted, LogOpener.Opened opened) {
         ClusterImage image = busy ? changes.peek().delta().after() : shard.image();
-        if (opened != null) adopt(opened, image);
-        else if (!opener.kept().isDeleted(wanted.topicId())) {
-            shard.unreadable(wanted.topicId(), wanted.name().partition());
-        }
+        if (opened != null && opened.log() != null) adopt(opened, image);
+        else notOpened(wanted, opened, image);
         if (!stopped) again(wanted, image);
         else if (openings.isEmpty() && settled != null) settled.run();
+    }
+
+    /// @param opened null unless a bug was the reason
+    private void notOpened(LogOpener.Wanted wanted, LogOpener.Opened opened, ClusterImage image) {
+        Uuid topicId = wanted.topicId();
+        int index = wanted.name().partition();
+        if (opened != null) dropped.failed(topicId, wanted.name(), opened.directory());
+        else if (!opener.kept().isDeleted(topicId)) shard.unreadable(topicId, index);
+        if (dropped.has(topicId, index) && !isOurs(image.partition(topicId, index))) {
+            dropped.left(topicId, index, image);
+        }
+    }
+
+    private boolean isOurs(PartitionImage partition) {
+        return partition != null && partition.replicas().has(nodeId);
     }
 
     private void adopt(LogOpener.Opened opened, ClusterImage image) {
@@ -190,15 +222,17 @@ public final class AssignedPartitions {
         var partition = new Partition(name, wanted.topicId(), opened.directory().disk().dir(),
                 opened.log(), of.rules(), shard);
         partition.tune(of, nodeId);
-        shard.add(partition);
-        if (stopped) return;
+        dropped.opened(wanted.topicId(), name.partition());
         PartitionImage now = image.partition(wanted.topicId(), name.partition());
-        if (now == null || !now.replicas().has(nodeId)) {
+        // It never enters the shard, where another topic may have its name by now.
+        if (!stopped && !isOurs(now)) {
             delete(partition, image);
             return;
         }
+        shard.add(partition);
+        if (stopped) return;
         take(partition, now, image);
-        moves.opened(partition);
+        if (!partition.isGone()) moves.opened(partition);
     }
 
     /// A topic that was deleted while its log was being opened may have been made again.
@@ -230,6 +264,10 @@ public final class AssignedPartitions {
     private void assume(Partition partition, PartitionImage now, ClusterImage image) {
         // What this turn gathered belongs to the epoch it was gathered in.
         shard.writeGathered();
+        if (!partition.isGone()) shard.guard(partition).run(() -> takeRole(partition, now, image));
+    }
+
+    private void takeRole(Partition partition, PartitionImage now, ClusterImage image) {
         boolean isAppointed = registered && now.leader() == nodeId && now.isr().has(nodeId);
         if (isAppointed && (partition.isLeader() || partition.tier().mayLead(now.leaderEpoch()))) {
             lead(partition, now, image);
@@ -312,6 +350,10 @@ public final class AssignedPartitions {
         boolean isKept = KeptTopics.has(image, partition.topicId());
         boolean isOffline = partition.isGone();
         if (isKept && !isOffline) shard.writeGathered();
+        if (dropped.has(partition.topicId(), partition.name().partition())) {
+            dropped.left(partition.topicId(), partition.name().partition(), image);
+            return;
+        }
         if (partition.isLeader()) listener.leadsNoMore(partition);
         partition.leave(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         shard.remove(partition);
@@ -341,7 +383,7 @@ public final class AssignedPartitions {
         DataDirectory directory = opener.directory(partition.directory());
         shard.work().run(null, () -> directory.noted().forgetWhatWasCut(partition.name()), shard.loop(), failure -> {
             if (partition.isGone()) return;
-            if (failure == null) partition.sync();
+            if (failure == null) shard.guard(partition).run(partition::sync);
             else if (LogMoves.isFull(failure)) again(() -> wasCut(partition));
             else shard.broken(partition, failure);
         });
@@ -394,6 +436,7 @@ public final class AssignedPartitions {
     void stop(Task settled) {
         stopped = true;
         moves.stop();
+        dropped.stop();
         for (Partition each : shard.partitions()) if (each.isLeader()) listener.leadsNoMore(each);
         openings.cancel();
         this.settled = settled;
@@ -406,7 +449,7 @@ public final class AssignedPartitions {
         for (int i = 0; i < topic.partitionCount(); i++) {
             Partition partition = shard.held(topic.id(), i);
             if (partition == null) continue;
-            partition.tune(of, nodeId);
+            shard.guard(partition).run(() -> partition.tune(of, nodeId));
             if (partition.isLeader()) assume(partition, topic.partition(i), image);
         }
     }

@@ -109,6 +109,14 @@ public final class CheckpointNotes {
         forget(name, List.of(Logs.Checkpoint.RECOVERY_POINT, Logs.Checkpoint.CLEANER));
     }
 
+    /// A log was opened again while the node ran. It may have been dropped in the middle of a cut.
+    ///
+    /// @param recoveryPoint the latest that can have been noted
+    synchronized void forgetIfBeyond(TopicPartition name, long recoveryPoint, long endOffset) {
+        long stored = written.get(Logs.Checkpoint.RECOVERY_POINT).getOrDefault(name, 0L);
+        if (Math.max(stored, recoveryPoint) > endOffset) forgetWhatWasCut(name);
+    }
+
     private void forget(TopicPartition name, List<Logs.Checkpoint> kinds) {
         forgotten.put(name, ++moment);
         if (kinds.contains(Logs.Checkpoint.LOG_START)) replaced.put(name, moment);

@@ -21,7 +21,7 @@ import moldau.wire.Uuid;
 /// @param claimed those of them that are being opened
 /// @param futures copies that an earlier life began and nobody has gone on with yet; shared as well
 /// @param noted what its checkpoint files say
-/// @param revived those of the unopened logs that an undelete has brought back, and what to open them with
+/// @param revived those of the unopened logs that were undeleted or dropped, and what to open them with
 public record DataDirectory(
         Uuid id, Disk disk, Logs logs, Logs.Inventory inventory, Set<TopicPartition> unopened,
         Set<TopicPartition> claimed, Map<TopicPartition, Path> futures, CheckpointNotes noted,
@@ -77,7 +77,15 @@ public record DataDirectory(
         }
     }
 
-    /// A kept log has its old name again, and counts as found from now on.
+    /// A bug has ended the opening of a log. What it has left is recovered at the next attempt. Blocks.
+    void openingFailed(TopicPartition name, long nowMs) {
+        OpeningHints was = unopened.contains(name) ? hints(name, nowMs) : OpeningHints.unclean(nowMs);
+        if (!disk.exists(LogName.live(name))) return;
+        revive(name, new OpeningHints(false, was.recoveryPoint(), was.startOffset(), was.highWatermark(),
+                was.cleanEnd(), nowMs));
+    }
+
+    /// A kept log has its old name again, or an open one was dropped. It counts as found from now on.
     void revive(TopicPartition name, OpeningHints hints) {
         revived.put(name, hints);
         disclaim(name);

@@ -140,6 +140,19 @@ public final class KeptLogs {
         return true;
     }
 
+    /// Keeps or deletes the files of a replica that a bug has dropped, unless they are being opened again. Blocks.
+    synchronized void dispose(DataDirectory directory, TopicPartition name, Uuid id, boolean isKept) {
+        Disk disk = directory.disk();
+        if (isKept && directory.unopened().contains(name) && directory.holds(name, id)) {
+            take(directory, name, id);
+            return;
+        }
+        Path deleted = LogName.unused(disk, name, LogName.Kind.DELETE, id);
+        if (!directory.renameFound(name, () -> disk.rename(LogName.live(name), deleted))) return;
+        places.left(directory);
+        new Removal(disk, List.of(deleted), 0).run();
+    }
+
     /// All found logs have been judged.
     synchronized void strangersDone() {
         opening = null;

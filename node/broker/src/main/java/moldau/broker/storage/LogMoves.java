@@ -198,17 +198,22 @@ public final class LogMoves implements Component {
         handover.retreat(move, () -> broken(move, failure));
     }
 
-    /// The new directory cannot be used; one that is full may have room again.
-    void broken(LogMove move, RuntimeException failure) {
+    /// The new directory cannot be used; one that is full may have room again. A bug drops the partition, and
+    /// the move ends with it.
+    void broken(LogMove move, Throwable failure) {
         if (isFull(failure)) {
             copying.pause();
             return;
         }
+        if (!(failure instanceof DiskFault fault)) {
+            shard.broken(move.partition, failure);
+            return;
+        }
         move.failed = true;
-        shard.broken(move.target.disk().dir(), failure);
+        shard.broken(move.target.disk().dir(), fault);
     }
 
-    static boolean isFull(RuntimeException failure) {
+    static boolean isFull(Throwable failure) {
         return failure instanceof DiskFault fault && fault.kind() == DiskFault.Kind.FULL;
     }
 }

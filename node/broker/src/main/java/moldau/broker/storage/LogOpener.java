@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import moldau.base.Containment;
 import moldau.base.LogDir;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
@@ -13,6 +14,7 @@ import moldau.broker.partition.Shard;
 import moldau.log.Log;
 import moldau.log.LogName;
 import moldau.log.LogSettings;
+import moldau.log.OpeningHints;
 import moldau.log.Recovered;
 import moldau.log.TopicPartition;
 import moldau.log.Workbench;
@@ -49,6 +51,7 @@ public final class LogOpener {
             TopicPartition name, Uuid topicId, Uuid directory, boolean counts, TopicTuning tuning,
             AtomicBoolean taken) {}
 
+    /// @param log null if a bug has kept it from being opened
     record Opened(Wanted wanted, DataDirectory directory, Log log) {}
 
     /// What became of one wanted partition. On the shard's loop.
@@ -91,6 +94,10 @@ public final class LogOpener {
     /// The directory in use of that path.
     DataDirectory directory(LogDir dir) {
         return dirs.find(dir);
+    }
+
+    boolean isOffline(DataDirectory directory) {
+        return dirs.isOffline(directory.disk().dir());
     }
 
     /// What logs of one directory share on one loop.
@@ -176,6 +183,10 @@ public final class LogOpener {
                         failed.add(each);
                         failures.failed(directory, fault);
                     }
+                } catch (RuntimeException | Error bug) {
+                    shard.containment().report(Containment.Part.PARTITION, each.name().toString(), bug);
+                    directory.openingFailed(each.name(), shard.clock().wallMs());
+                    opened.add(new Opened(each, directory, null));
                 }
             }
         } finally {
@@ -213,8 +224,12 @@ public final class LogOpener {
             else strays.setOtherTopicsAside(wanted, directory);
         }
         if (found || promote(wanted.name(), directory)) {
-            Log log = directory.logs().open(bench, directory.hints(wanted.name(), nowMs), wanted.name(), settings);
+            OpeningHints hints = directory.hints(wanted.name(), nowMs);
+            Log log = directory.logs().open(bench, hints, wanted.name(), settings);
             tellLoss(log, directory);
+            if (directory.revived().containsKey(wanted.name())) {
+                directory.noted().forgetIfBeyond(wanted.name(), hints.recoveryPoint(), log.endOffset());
+            }
             boolean isNew = log.topicId() == null && log.endOffset() == 0;
             if (isNew) log.topicId(wanted.topicId());
             if (wanted.topicId().equals(log.topicId())) return log;

@@ -45,14 +45,15 @@ final class MoveCopier {
     /// Does what is next, unless something is under way.
     void step(LogMove move) {
         if (moves.isStopped() || pausing || move.ended || move.failed || move.busy) return;
+        if (move.partition.isGone()) return;
         try {
             switch (move.phase) {
                 case OPENING -> open(move);
                 case COPYING -> copy(move);
                 case TWIN, LEAVING -> { }
             }
-        } catch (DiskFault fault) {
-            moves.broken(move, fault);
+        } catch (RuntimeException | Error failure) {
+            moves.broken(move, failure);
         }
     }
 
@@ -87,8 +88,8 @@ final class MoveCopier {
         move.phase = LogMove.Phase.COPYING;
         try {
             move.agree();
-        } catch (DiskFault fault) {
-            moves.broken(move, fault);
+        } catch (RuntimeException | Error failure) {
+            moves.broken(move, failure);
             return;
         }
         step(move);
@@ -192,8 +193,8 @@ final class MoveCopier {
         int bytes = piece.remaining();
         try {
             took(move, move.take(piece), bytes);
-        } catch (DiskFault fault) {
-            moves.broken(move, fault);
+        } catch (RuntimeException | Error failure) {
+            moves.broken(move, failure);
         }
     }
 

@@ -21,6 +21,7 @@ final class CatalogPost {
     private final Receiver[] receivers;
     private final Set<Integer> wanted = new ConcurrentSkipListSet<>();
     private final AtomicBoolean isTopicWanted = new AtomicBoolean();
+    private final AtomicBoolean isBeginningWanted = new AtomicBoolean();
     private final AtomicInteger waitingRecords = new AtomicInteger();
 
     /// What the reader says about one partition of `__remote_log_metadata`.
@@ -61,6 +62,15 @@ final class CatalogPost {
     /// Whether a loop has missed the topic since the previous call.
     boolean takeWishForTopic() {
         return isTopicWanted.getAndSet(false);
+    }
+
+    /// Has all partitions read from their beginning again.
+    void wishToBeginAgain() {
+        isBeginningWanted.set(true);
+    }
+
+    boolean takeWishToBeginAgain() {
+        return isBeginningWanted.getAndSet(false);
     }
 
     void send(int loop, News news) {

@@ -18,6 +18,7 @@ import moldau.broker.config.TopicSettings;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.logging.Seldom;
+import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.log.tier.TierCatalog;
@@ -56,6 +57,7 @@ final class CatalogReader {
     private final CatalogPost post;
     private final Ways ways;
     private final Seldom troubles;
+    private final GuardedJob job;
     private final Map<Integer, Feed> feeds = new TreeMap<>();
 
     /// Leaders to which a fetch is under way.
@@ -79,6 +81,11 @@ final class CatalogReader {
         this.post = tier.catalogPost;
         this.ways = ways;
         this.troubles = new Seldom(shard.clock());
+        this.job = new GuardedJob(shard, "reading of " + NAME, () -> {
+            feeds.clear();
+            asked.clear();
+            isCreating = false;
+        }, () -> {});
     }
 
     /// @return null if there is none yet
@@ -94,6 +101,11 @@ final class CatalogReader {
 
     /// Fetches from every leader that is not being asked. What has failed waits for this call.
     void tick() {
+        if (!job.isPaused()) job.run(this::fetchAll);
+    }
+
+    private void fetchAll() {
+        if (post.takeWishToBeginAgain()) feeds.clear();
         TopicImage topic = topic();
         boolean isWanted = post.takeWishForTopic();
         if (topic == null) {
@@ -161,12 +173,12 @@ final class CatalogReader {
         var request = FetchRequest.DEFAULT.withMaxWaitMs(mayWait ? WAIT_MS : 0).withMinBytes(1)
                 .withMaxBytes(FETCH_BYTES).withTopics(List.of(FetchRequest.Topic.DEFAULT.withTopic(NAME)
                         .withTopicId(topic.id()).withPartitions(rows)));
-        ways.fetching.ask(leader, request, response -> {
+        ways.fetching.ask(leader, request, job.callback(response -> {
             boolean isWell = response instanceof FetchResponse it && it.errorCode() == Errors.NONE && take(it, of);
             asked.remove(leader);
             if (response == null) warn("read", "broker " + leader + " does not answer on its inter-broker listener");
             if (isWell) fetch(leader);
-        });
+        }));
     }
 
     private boolean take(FetchResponse answer, Map<Integer, Feed> of) {

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import moldau.base.Guard;
 import moldau.base.Printable;
 import moldau.broker.config.TieringSettings;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.logging.Seldom;
+import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Shard;
 import moldau.log.tier.TierCatalog;
 import moldau.log.tier.TieredId;
@@ -38,6 +40,7 @@ final class CatalogTopic {
     private final BrokerTier tier;
     private final Brokers brokers;
     private final Seldom troubles;
+    private final GuardedJob job;
     private final Map<Integer, Feed> feeds = new TreeMap<>();
 
     private record Written(long end, long deadlineMs, Consumer<Boolean> done) {}
@@ -54,6 +57,10 @@ final class CatalogTopic {
             this.topicId = topicId;
         }
 
+        void giveUp() {
+            while (!waiting.isEmpty()) waiting.poll().done.accept(false);
+        }
+
         void tell() {
             long nowMs = shard.clock().nowMs();
             while (!waiting.isEmpty() && (waiting.peek().end <= position || waiting.peek().deadlineMs < nowMs)) {
@@ -68,17 +75,26 @@ final class CatalogTopic {
         this.tier = tier;
         this.brokers = brokers;
         this.troubles = new Seldom(shard.clock());
-        tier.catalogPost.deliverTo(shard.loop(), this::take);
+        this.job = new GuardedJob(shard, "remote log metadata", this::forget, tier.catalogPost::wishToBeginAgain);
+        tier.catalogPost.deliverTo(shard.loop(), job.callback(this::take));
+    }
+
+    /// A catalog that may have missed a record is worth nothing, so all of them are read again.
+    private void forget() {
+        List<Feed> before = List.copyOf(feeds.values());
+        feeds.clear();
+        for (Feed each : before) each.giveUp();
     }
 
     private void take(CatalogPost.News news) {
         switch (news) {
             case CatalogPost.Begun(int index, Uuid topicId) -> {
                 Feed before = feeds.put(index, new Feed(topicId));
-                while (before != null && !before.waiting.isEmpty()) before.waiting.poll().done.accept(false);
+                if (before != null) before.giveUp();
             }
             case CatalogPost.Read read -> {
                 Feed feed = feeds.get(read.partition());
+                if (feed == null) return;
                 read.records().forEach(feed.catalog::apply);
                 feed.position = read.position();
                 feed.isCaughtUp = read.isCaughtUp();
@@ -128,13 +144,14 @@ final class CatalogTopic {
 
     /// Gives up the writes that were not read back in time.
     void tick() {
-        for (Feed each : feeds.values()) each.tell();
+        job.run(() -> feeds.values().forEach(Feed::tell));
     }
 
     /// Writes records about one partition, all or none.
     ///
-    /// @param done hears, later, whether they are in the [#catalog]; if not they may get there still
-    void write(TieredId of, List<RemoteRecord> records, Consumer<Boolean> done) {
+    /// @param written hears, later, whether they are in the [#catalog]; if not they may get there still
+    void write(TieredId of, List<RemoteRecord> records, Guard guard, Consumer<Boolean> written) {
+        Consumer<Boolean> done = guard.callback(written);
         TopicImage topic = topic();
         int index = topic == null ? -1 : of.metadataPartition(topic.partitionCount());
         Feed feed = feed(topic, index);
@@ -144,7 +161,7 @@ final class CatalogTopic {
         }
         var write = new BatchWrite(NAME, topic.id(), index, batch(records));
         brokers.ask(topic.partition(index).leader(), write.request(WRITE_MS),
-                response -> {
+                guard.callback(response -> {
                     ProduceResponse.Partition row = BatchWrite.result(response);
                     if (row != null && row.errorCode() == Errors.NONE && feeds.get(index) == feed) {
                         feed.waiting.add(new Written(
@@ -154,7 +171,7 @@ final class CatalogTopic {
                     }
                     warn(row == null ? "its leader does not answer" : Errors.message(row.errorCode()));
                     shard.loop().insist(() -> done.accept(false));
-                });
+                }));
     }
 
     private ByteBuffer batch(List<RemoteRecord> records) {

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import moldau.base.Saturating;
 import moldau.broker.controller.ControllerChannel;
+import moldau.broker.partition.GuardedJob;
 import moldau.log.tier.TierCatalog;
 import moldau.log.tier.TierExpiry;
 import moldau.log.tier.TieredId;
@@ -33,6 +34,7 @@ final class DeletedTopics {
 
     /// An image whose next producer id is above this one is newer than the segments of the doubted topics.
     private long barrierId = Long.MAX_VALUE;
+    private final GuardedJob job;
     private boolean isBusy;
     private long nextMs = Long.MIN_VALUE;
     private int failures;
@@ -40,6 +42,10 @@ final class DeletedTopics {
     DeletedTopics(ShardTier all, ControllerChannel controller) {
         this.all = all;
         this.controller = controller;
+        this.job = new GuardedJob(all.shard, "removal of deleted topics from remote storage", () -> {
+            isBusy = false;
+            doubted.clear();
+        }, () -> {});
     }
 
     void went(Uuid topicId) {
@@ -49,6 +55,10 @@ final class DeletedTopics {
     }
 
     void tick() {
+        if (!job.isPaused()) job.run(this::look);
+    }
+
+    private void look() {
         if (!all.assigned.isRegistered()) return;
         if (all.shard.image().nextProducerId() > barrierId) endDoubts();
         long nowMs = all.shard.clock().nowMs();
@@ -97,7 +107,7 @@ final class DeletedTopics {
 
     private void delete(TierCatalog catalog, TieredId of) {
         isBusy = true;
-        all.steps.delete(catalog.segments(of).stream().limit(TierExpiry.SEGMENTS_MAX).toList(), this::ended);
+        all.steps.delete(catalog.segments(of).stream().limit(TierExpiry.SEGMENTS_MAX).toList(), job, this::ended);
     }
 
     private void ended(boolean isWell) {

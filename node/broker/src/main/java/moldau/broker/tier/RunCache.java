@@ -140,8 +140,10 @@ final class RunCache {
         tier.readers.run(null, () -> run[0] = tier.reader.read(map, offset, bytes, aborts), owner, failure -> {
             tier.reads.decrementAndGet();
             runs.loading.remove(offset);
-            if (failure != null) failed(of, runs, failure);
-            else arrived(of, new Held(runs, run[0], decidedEnd, nowMs(), pace));
+            all.reads.run(() -> {
+                if (failure != null) failed(of, runs, failure);
+                else arrived(of, new Held(runs, run[0], decidedEnd, nowMs(), pace));
+            });
             room.add(loop, -tier.runBytes);
             of.partition.news();
         });

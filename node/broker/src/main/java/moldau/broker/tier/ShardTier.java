@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import moldau.base.Containment;
+import moldau.base.Guard;
 import moldau.base.fault.DiskFault;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
@@ -39,6 +41,8 @@ public final class ShardTier implements Component {
     final TierSteps steps;
     final RunCache runs;
     final Seldom troubles;
+    /// Readers ask again by themselves, so there is nothing to pause or to reset.
+    final Guard reads;
 
     private final Configs configs;
     private final DeletedTopics deleted;
@@ -56,6 +60,7 @@ public final class ShardTier implements Component {
         this.tier = tier;
         this.assigned = assigned;
         this.configs = configs;
+        this.reads = bug -> shard.containment().report(Containment.Part.JOB, "reading from remote storage", bug);
         Brokers writing = brokers.apply("tier-writer");
         this.topic = new CatalogTopic(shard, tier, writing);
         this.reader = shard.loop().index() > 0 ? null : new CatalogReader(
@@ -93,10 +98,12 @@ public final class ShardTier implements Component {
                 }
             } catch (DiskFault fault) {
                 shard.broken(each.partition, fault);
+            } catch (RuntimeException | Error bug) {
+                each.job.failed(bug);
             }
         }
         deleted.tick();
-        runs.tick();
+        reads.run(runs::tick);
         topic.tick();
         if (reader != null) reader.tick();
     }

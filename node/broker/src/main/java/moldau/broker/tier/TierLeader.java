@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import moldau.base.Guard;
 import moldau.base.Saturating;
 import moldau.base.fault.DiskFault;
 import moldau.broker.config.BrokerLogSettings;
@@ -48,6 +49,9 @@ final class TierLeader {
     /// The catalog that was compared with the store; null before.
     private TierCatalog surveyed;
     private boolean isBusy;
+    private boolean isAbandoned;
+    /// Null unless a compaction is under way.
+    private TierCompaction compacting;
     private long nextMs;
     private int failures;
     private long compactsFromMs;
@@ -67,7 +71,13 @@ final class TierLeader {
 
     /// Whether the metadata still says that we lead, in this epoch.
     boolean isCurrent() {
-        return !partition.isGone() && !all.isStopped() && partition.knownEpoch() == epoch && tiered.isAppointed();
+        return !isAbandoned && !partition.isGone() && !all.isStopped() && partition.knownEpoch() == epoch
+                && tiered.isAppointed();
+    }
+
+    /// After a bug. A step that is under way ends as if another broker led.
+    void abandon() {
+        isAbandoned = true;
     }
 
     /// Whether offsets that the catalog lacks are known not to be in the store either.
@@ -100,7 +110,7 @@ final class TierLeader {
     private void ended(boolean isWell) {
         failures = isWell ? 0 : failures + 1;
         rest(isWell ? 0 : all.tier.backoffMs(failures));
-        if (isWell) all.shard.loop().insist(this::tick);
+        if (isWell) all.shard.loop().insist(tiered.job.task(this::tick));
     }
 
     private void survey() {
@@ -121,7 +131,10 @@ final class TierLeader {
         boolean isOn = log.settings().tiering().isOn();
         TierMap map = tiered.freeDisk();
         long start = Math.min(log.highWatermark(), isOn ? start(log, map) : log.startOffset());
-        if (start > log.tier().deletedBefore()) partition.raiseStart(start);
+        if (!partition.isGone() && start > log.tier().deletedBefore()) {
+            all.shard.guard(partition).run(() -> partition.raiseStart(start));
+        }
+        if (partition.isGone()) return;
         Collection<RemoteSegment> segments = tiered.catalog().segments(tiered.id);
         List<RemoteSegment> needless = !isOn ? segments.stream().limit(TierExpiry.SEGMENTS_MAX).toList()
                 : TierExpiry.needless(segments, map, log.earliestOffset(), underWay);
@@ -130,7 +143,7 @@ final class TierLeader {
             return;
         }
         // A store that refuses deletions only must not fill the disk.
-        all.steps.delete(needless, isWell -> {
+        all.steps.delete(needless, tiered.job, isWell -> {
             if (isWell || !isCurrent() || !hasSurveyed() || !copyOrBreak()) ended(isWell);
         });
     }
@@ -164,7 +177,8 @@ final class TierLeader {
             return new SegmentObjects.Beside(next.producers(), next.outline().history(), next.aborted());
         };
         write(next.outline(), SegmentNotes.NONE,
-                new TierSteps.Source(content, () -> next.isOf(partition.log()), this::unreadable), this::ended);
+                new TierSteps.Source(content, () -> next.isOf(partition.log()), this::unreadable), tiered.job,
+                this::ended);
         return true;
     }
 
@@ -178,11 +192,12 @@ final class TierLeader {
     }
 
     private void write(
-            ClosedSegment.Outline outline, SegmentNotes notes, TierSteps.Source source, Consumer<Boolean> done) {
+            ClosedSegment.Outline outline, SegmentNotes notes, TierSteps.Source source, Guard guard,
+            Consumer<Boolean> done) {
         var segment = RemoteSegment.begin(
                 tiered.id, all.tier.newSegmentId(), outline, notes, all.tier.nodeId, all.shard.wallMs());
         underWay.add(segment.id());
-        all.steps.copy(segment, source, isWell -> {
+        all.steps.copy(segment, source, guard, isWell -> {
             underWay.remove(segment.id());
             done.accept(isWell);
         });
@@ -209,11 +224,27 @@ final class TierLeader {
         var groups = new ArrayDeque<TierCompaction.Group>();
         // Only now, because a disk that fails above would leave the whole node without compactions.
         if (!all.tier.isCompacting.compareAndSet(false, true)) return;
+        compacting = compaction;
         all.tier.copiers.run(null, () -> groups.addAll(compaction.plan(limits, aborts, history, wallMs)),
-                all.shard.loop(), failure -> {
+                all.shard.loop(), guardOf(compaction).done(failure -> {
                     if (failure != null) all.steps.warn("compact", tiered.id, failure);
                     rewrite(compaction, groups, failure == null);
-                });
+                }));
+    }
+
+    /// The node has one compaction of remote storage at a time, and a bug must not keep that place.
+    private Guard guardOf(TierCompaction compaction) {
+        return bug -> {
+            tiered.job.failed(bug);
+            end(compaction);
+        };
+    }
+
+    private void end(TierCompaction compaction) {
+        if (compacting != compaction) return;
+        compacting = null;
+        all.tier.isCompacting.set(false);
+        compaction.close();
     }
 
     private void rewrite(TierCompaction compaction, ArrayDeque<TierCompaction.Group> groups, boolean isWell) {
@@ -221,17 +252,16 @@ final class TierLeader {
         if (isWell && !groups.isEmpty() && stands.getAsBoolean()) {
             if (all.tier.copyRate.isExceeded()) {
                 all.shard.loop().at(all.shard.clock().nanosIn(THROTTLED_MS),
-                        () -> rewrite(compaction, groups, true));
+                        guardOf(compaction).task(() -> rewrite(compaction, groups, true)));
                 return;
             }
             TierCompaction.Group next = groups.poll();
             write(next.outline(), SegmentNotes.COMPACTED,
-                    new TierSteps.Source(compaction.content(next), stands, this::unreadable),
+                    new TierSteps.Source(compaction.content(next), stands, this::unreadable), guardOf(compaction),
                     isWritten -> rewrite(compaction, groups, isWritten));
             return;
         }
-        compaction.close();
-        all.tier.isCompacting.set(false);
+        end(compaction);
         // Each attempt reads the whole tier, so one that fails is not repeated soon.
         if (isWell) hurry();
         else compactsFromMs = Saturating.plus(nowMs(), Saturating.times(20, all.tier.intervalMs()));

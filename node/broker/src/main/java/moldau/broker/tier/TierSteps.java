@@ -3,6 +3,8 @@ package moldau.broker.tier;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import moldau.base.Containment;
+import moldau.base.Guard;
 import moldau.base.Printable;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
@@ -43,12 +45,12 @@ final class TierSteps {
     record Source(SegmentObjects.Content content, BooleanSupplier stands, Consumer<DiskFault> unreadable) {}
 
     /// @param done hears whether the segment is copied and the catalog knows; else what is left is given up later
-    void copy(RemoteSegment segment, Source source, Consumer<Boolean> done) {
+    void copy(RemoteSegment segment, Source source, Guard guard, Consumer<Boolean> done) {
         // At once, or all partitions would find the rate unused while this one waits for the catalog.
         tier.copyRate.record(segment.bytes());
-        topic.write(segment.of(), List.of(segment.started()), isSaid -> {
+        topic.write(segment.of(), List.of(segment.started()), guard, isSaid -> {
             if (isSaid) {
-                upload(segment, source, done);
+                upload(segment, source, guard, done);
             } else {
                 tier.copyRate.takeBack(segment.bytes());
                 done.accept(false);
@@ -56,10 +58,10 @@ final class TierSteps {
         });
     }
 
-    private void upload(RemoteSegment segment, Source source, Consumer<Boolean> done) {
+    private void upload(RemoteSegment segment, Source source, Guard guard, Consumer<Boolean> done) {
         String name = segment.of().topic();
         meters.count(TierMeters.COPIES, name, 1);
-        tier.copiers.run(null, () -> tier.objects.write(segment, source.content), shard.loop(), failure -> {
+        tier.copiers.run(null, () -> tier.objects.write(segment, source.content), shard.loop(), guard.done(failure -> {
             if (failure == null) {
                 uploadFailures.forget(segment.of());
             } else {
@@ -69,60 +71,60 @@ final class TierSteps {
                 else warn("copy to", segment.of(), failure);
             }
             if (failure != null || !source.stands.getAsBoolean() || state(segment) != State.COPYING) {
-                notCopied(segment, done);
+                notCopied(segment, guard, done);
                 return;
             }
-            topic.write(segment.of(), List.of(says(segment, State.COPIED)), isSaid -> {
+            topic.write(segment.of(), List.of(says(segment, State.COPIED)), guard, isSaid -> {
                 if (!isSaid) {
                     done.accept(false);
                 } else if (state(segment) == State.COPIED) {
                     meters.count(TierMeters.COPIED_BYTES, name, segment.bytes());
                     done.accept(true);
                 } else {
-                    notCopied(segment, done);
+                    notCopied(segment, guard, done);
                 }
             });
-        });
+        }));
     }
 
     /// Another broker may have given it up, and deleted its objects before we wrote them: nobody else would come by.
-    private void notCopied(RemoteSegment segment, Consumer<Boolean> done) {
+    private void notCopied(RemoteSegment segment, Guard guard, Consumer<Boolean> done) {
         boolean isGivenUp = state(segment) == State.DELETING || state(segment) == State.DELETED;
         if (isGivenUp) tier.erasers.run(null, () -> tier.objects.delete(segment), shard.loop(),
-                _ -> done.accept(false));
+                guard.done(_ -> done.accept(false)));
         else done.accept(false);
     }
 
     /// @param all of one partition
     /// @param done hears whether it went well
-    void delete(List<RemoteSegment> all, Consumer<Boolean> done) {
+    void delete(List<RemoteSegment> all, Guard guard, Consumer<Boolean> done) {
         List<RemoteRecord> said = all.stream().filter(each -> each.state() != State.DELETING)
                 .map(each -> says(each, State.DELETING)).toList();
-        if (said.isEmpty()) erase(all, done);
-        else topic.write(all.getFirst().of(), said, isSaid -> {
-            if (isSaid) erase(all, done);
+        if (said.isEmpty()) erase(all, guard, done);
+        else topic.write(all.getFirst().of(), said, guard, isSaid -> {
+            if (isSaid) erase(all, guard, done);
             else done.accept(false);
         });
     }
 
-    private void erase(List<RemoteSegment> wanted, Consumer<Boolean> done) {
+    private void erase(List<RemoteSegment> wanted, Guard guard, Consumer<Boolean> done) {
         TieredId of = wanted.getFirst().of();
         // One that was given up may have been finished just before.
         List<RemoteSegment> all = wanted.stream().filter(each -> state(each) == State.DELETING).toList();
         if (all.isEmpty()) {
-            shard.loop().insist(() -> done.accept(true));
+            shard.loop().insist(guard.task(() -> done.accept(true)));
             return;
         }
         meters.count(TierMeters.DELETIONS, of.topic(), all.size());
-        tier.erasers.run(null, () -> all.forEach(tier.objects::delete), shard.loop(), failure -> {
+        tier.erasers.run(null, () -> all.forEach(tier.objects::delete), shard.loop(), guard.done(failure -> {
             if (failure == null) {
-                topic.write(of, all.stream().map(each -> says(each, State.DELETED)).toList(), done);
+                topic.write(of, all.stream().map(each -> says(each, State.DELETED)).toList(), guard, done);
                 return;
             }
             meters.count(TierMeters.DELETE_ERRORS, of.topic(), 1);
             warn("delete from", of, failure);
             done.accept(false);
-        });
+        }));
     }
 
     RemoteRecord says(RemoteSegment segment, State next) {
@@ -139,8 +141,12 @@ final class TierSteps {
 
     /// @param doing as in "cannot `read from` the tier"
     void warn(String doing, TieredId of, RuntimeException why) {
-        if (!troubles.isDue(doing)) return;
         boolean isExpected = why instanceof StoreFault || why instanceof Malformed;
+        if (!isExpected && !(why instanceof DiskFault)) {
+            shard.containment().report(Containment.Part.JOB, "remote storage of " + of, why);
+            return;
+        }
+        if (!troubles.isDue(doing)) return;
         LOG.warn("Cannot {} remote storage ({}) for {}, and will try again: {}", doing, tier.objects, of,
                 Printable.of(String.valueOf(why.getMessage())), isExpected ? null : why);
     }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import moldau.base.fault.DiskFault;
 import moldau.broker.partition.Partition;
 import moldau.log.Log;
 import moldau.log.tier.RemoteSegment;
@@ -54,7 +53,7 @@ final class TierSurvey {
             found.addAll(all.tier.objects.find(tiered.id, known::contains));
             for (TieredId each : forebears) inherited.addAll(all.tier.objects.find(each, known::contains));
             inherited.sort(Comparator.comparingLong(RemoteSegment::begunMs));
-        }, all.shard.loop(), failure -> {
+        }, all.shard.loop(), tiered.job.done(failure -> {
             if (failure != null) all.steps.warn("list", tiered.id, failure);
             if (failure != null || tiered.catalog() == null) {
                 done.accept(false);
@@ -65,7 +64,7 @@ final class TierSurvey {
                 if (isTold && isEmpty) begin(done);
                 else done.accept(isTold);
             });
-        });
+        }));
     }
 
     /// Puts `inherited` before `found`, unless the topic has records of its own at their offsets: they would be hidden.
@@ -104,7 +103,7 @@ final class TierSurvey {
             records.add(each.started());
             records.add(all.steps.says(each, RemoteSegment.State.COPIED));
         }
-        all.topic.write(tiered.id, records, isSaid -> {
+        all.topic.write(tiered.id, records, tiered.job, isSaid -> {
             if (isSaid) tell(found, from + SEGMENTS_MAX, done);
             else done.accept(false);
         });
@@ -121,17 +120,17 @@ final class TierSurvey {
             done.accept(true);
             return;
         }
-        tiered.behind(last, beginning -> {
+        tiered.behind(last, tiered.job.callback(beginning -> {
             boolean isWell = beginning != null && isCurrent.getAsBoolean();
             try {
                 if (isWell) all.assigned.beginAnew(partition, beginning);
-            } catch (DiskFault fault) {
-                all.shard.broken(partition, fault);
+            } catch (RuntimeException | Error failure) {
+                all.shard.broken(partition, failure);
                 isWell = false;
             }
             if (isWell) LOG.warn("{} was empty on this disk, and continues after its remote records at offset {}",
                     partition, last.end());
             done.accept(isWell);
-        });
+        }));
     }
 }

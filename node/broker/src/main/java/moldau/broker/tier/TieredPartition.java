@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import moldau.base.Loop;
 import moldau.base.Saturating;
 import moldau.broker.config.TieringSettings;
+import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Tier;
 import moldau.log.Found;
@@ -28,6 +29,8 @@ final class TieredPartition implements Tier {
 
     final Partition partition;
     final TieredId id;
+    /// After a bug the next leader begins with what the catalog says, as after a crash.
+    final GuardedJob job;
     private final ShardTier all;
 
     /// Null while we are not appointed to lead.
@@ -48,6 +51,11 @@ final class TieredPartition implements Tier {
         this.partition = partition;
         this.id = new TieredId(partition.name().topic(), partition.topicId(), partition.name().partition());
         this.all = all;
+        this.job = new GuardedJob(all.shard, "remote storage of " + partition, () -> {
+            if (leader != null) leader.abandon();
+            leader = null;
+            mappedLog = null;
+        }, () -> {});
         this.freesAtMs = all.shard.clock().nowMs();
     }
 
@@ -97,6 +105,7 @@ final class TieredPartition implements Tier {
     }
 
     void tick() {
+        if (job.isPaused()) return;
         if (leader != null && !leader.isCurrent()) {
             leader = null;
             all.steps.uploadFailures.forget(id);
@@ -113,8 +122,11 @@ final class TieredPartition implements Tier {
     /// Tells the log how far it is copied, and lets it drop what it need not keep of that. With a catalog only.
     TierMap freeDisk() {
         Log log = partition.log();
-        log.tier().copiedEnd(map().reach(log.startOffset()));
-        if (log.settings().tiering().movesOut()) all.assigned.later(log.removeOld(all.shard.wallMs()));
+        long copiedEnd = map().reach(log.startOffset());
+        all.shard.guard(partition).run(() -> {
+            log.tier().copiedEnd(copiedEnd);
+            if (log.settings().tiering().movesOut()) all.assigned.later(log.removeOld(all.shard.wallMs()));
+        });
         return map();
     }
 

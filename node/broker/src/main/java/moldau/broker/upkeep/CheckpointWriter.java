@@ -25,6 +25,8 @@ public final class CheckpointWriter implements LogUpkeep.Notes {
     private final Map<String, TreeMap<Integer, CheckpointNotes.Note>> noted = new TreeMap<>();
     /// The notes that could not be written. Each is written at its shard's next note, even if nothing has changed.
     private final Set<String> unwritten = new HashSet<>();
+    /// The files of start offsets that a bug has kept from being written.
+    private final Set<String> failedStarts = new HashSet<>();
     private final Work work;
     private final Loop answerOn;
     private final LogOpener.Failures failures;
@@ -55,8 +57,9 @@ public final class CheckpointWriter implements LogUpkeep.Notes {
     }
 
     @Override
-    public void whenWritten(Loop loop, Task task) {
-        work.run(this, () -> {}, loop, _ -> task.run());
+    public void whenWritten(Loop loop, Task task, Task failed) {
+        var next = new Task[1];
+        work.run(this, () -> next[0] = failedStarts.isEmpty() ? task : failed, loop, _ -> next[0].run());
     }
 
     /// In the lane of this object only.
@@ -70,11 +73,16 @@ public final class CheckpointWriter implements LogUpkeep.Notes {
         all.addAll(shards.values());
         try {
             directory.noted().write(kind, all);
+            failedStarts.remove(directory + " " + kind);
         } catch (DiskFault fault) {
             // The note stays, or the next write for another shard would take this shard's logs out of the file.
             unwritten.add(noteName);
             // What is on disk is older and still true; a full disk takes no directory offline.
             if (fault.kind() != DiskFault.Kind.FULL) throw fault;
+        } catch (RuntimeException | Error bug) {
+            unwritten.add(noteName);
+            if (kind == Logs.Checkpoint.LOG_START) failedStarts.add(directory + " " + kind);
+            throw bug;
         }
     }
 }

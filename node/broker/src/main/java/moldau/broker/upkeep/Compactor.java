@@ -1,15 +1,19 @@
 package moldau.broker.upkeep;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import moldau.base.Containment;
+import moldau.base.Guard;
 import moldau.base.LogDir;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.broker.metrics.CleanerFigures;
+import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.storage.AssignedPartitions;
@@ -36,6 +40,10 @@ public final class Compactor {
     private final CleanerSlots cleaners;
     private final Supplier<CleanerSlots.Rules> rules;
     private final Set<Partition> unreadable = new HashSet<>();
+    /// Of the logs whose compaction has had a bug. Each waits by itself, so that the others are still compacted.
+    private final Map<Partition, GuardedJob> failing = new HashMap<>();
+    /// For what is of no one log. The next look tries again.
+    private final Guard guard;
     private boolean underWay;
     private double dirtiestRatio;
     private long checkedMs;
@@ -52,6 +60,7 @@ public final class Compactor {
         this.notes = notes;
         this.cleaners = cleaners;
         this.rules = rules;
+        this.guard = bug -> shard.containment().report(Containment.Part.JOB, "compaction", bug);
         this.checkedMs = shard.clock().nowMs();
     }
 
@@ -59,13 +68,18 @@ public final class Compactor {
     void look() {
         cleaners.count(rules.get().count());
         if (underWay || dirtiest() == null) return;
+        Guard ofTurn = bug -> {
+            guard.failed(bug);
+            end();
+        };
+        cleaners.enter(shard.loop(), ofTurn.task(this::begin));
         underWay = true;
-        cleaners.enter(shard.loop(), this::begin);
     }
 
     /// It is our turn; there may be nothing to do any more.
     private void begin() {
         unreadable.removeIf(Partition::isGone);
+        failing.keySet().removeIf(Partition::isGone);
         Partition dirtiest = dirtiest();
         Cleaning cleaning = null;
         beganMs = shard.clock().nowMs();
@@ -73,14 +87,34 @@ public final class Compactor {
             if (dirtiest != null) cleaning = dirtiest.log().cleaning(rules.get().limits(), shard.wallMs());
         } catch (DiskFault fault) {
             shard.broken(dirtiest, fault);
+        } catch (RuntimeException | Error bug) {
+            failed(dirtiest, bug);
         }
-        if (cleaning == null) end();
-        else goOn(dirtiest, dirtiest.log(), cleaning);
+        if (cleaning == null) {
+            end();
+            return;
+        }
+        shard.compacting(dirtiest);
+        goOn(dirtiest, dirtiest.log(), cleaning);
+    }
+
+    /// A cleaning writes beside the log, which its bug has therefore not touched.
+    private void failed(Partition partition, Throwable bug) {
+        failing.computeIfAbsent(partition, _ -> new GuardedJob(shard, "compaction of " + partition)).failed(bug);
+    }
+
+    private Guard guardOf(Partition partition, Cleaning cleaning) {
+        return bug -> {
+            failed(partition, bug);
+            if (shard.isCompacting(partition)) abandon(cleaning);
+        };
     }
 
     private void end() {
-        underWay = false;
+        if (!underWay) return;
+        shard.compacting(null);
         cleaners.leave();
+        underWay = false;
     }
 
     private void goOn(Partition partition, Log log, Cleaning cleaning) {
@@ -88,7 +122,9 @@ public final class Compactor {
         long bytesMax = now.isThrottled() ? (long) now.bytesPerSecond() / PIECES_PER_SECOND + 1 : Long.MAX_VALUE;
         boolean[] isDone = {false};
         long began = shard.clock().nowNanos();
-        shard.work().run(null, () -> isDone[0] = cleaning.run(bytesMax), shard.loop(), failure -> {
+        Guard ofCleaning = guardOf(partition, cleaning);
+        shard.work().run(null, () -> isDone[0] = cleaning.run(bytesMax), shard.loop(), ofCleaning.done(failure -> {
+            if (failure != null && !(failure instanceof DiskFault || failure instanceof Malformed)) throw failure;
             boolean isOver = isDone[0] || failure != null;
             if (isOver) {
                 end();
@@ -96,11 +132,11 @@ public final class Compactor {
                 return;
             }
             double nanos = cleaning.used() * (double) SECOND_NANOS / now.bytesPerSecond() * cleaners.busy();
-            shard.loop().at(began + (long) nanos, () -> {
+            shard.loop().at(began + (long) nanos, ofCleaning.task(() -> {
                 if (partition.log() == log && !partition.isGone()) goOn(partition, log, cleaning);
                 else abandon(cleaning);
-            });
-        });
+            }));
+        }));
     }
 
     private void abandon(Cleaning cleaning) {
@@ -140,14 +176,16 @@ public final class Compactor {
 
     private double dirtRatio(Partition of) {
         boolean may = !of.isGone() && of.move() == null && of.log().settings().compacts()
-                && !unreadable.contains(of);
+                && !unreadable.contains(of) && !(failing.get(of) instanceof GuardedJob job && job.isPaused());
         if (!may) return 0;
         try {
             return of.log().dirtRatio(shard.wallMs());
         } catch (DiskFault fault) {
             shard.broken(of, fault);
-            return 0;
+        } catch (RuntimeException | Error bug) {
+            failed(of, bug);
         }
+        return 0;
     }
 
     /// Notes how far all logs are clean.
@@ -186,14 +224,14 @@ public final class Compactor {
         }
         try {
             assigned.later(log.cleaned(cleaning));
-        } catch (DiskFault fault) {
-            shard.broken(partition, fault);
+        } catch (RuntimeException | Error failure) {
+            shard.broken(partition, failure);
             return;
         }
         shard.work().run(null, cleaning::syncRenames, shard.loop(), failure -> {
-            if (!partition.isGone() && partition.log() == log) synced(partition, cleaning, failure);
+            if (!partition.isGone() && partition.log() == log) guard.run(() -> synced(partition, cleaning, failure));
         });
-        shard.loop().insist(this::look);
+        shard.loop().insist(guard.task(this::look));
     }
 
     /// If the checkpoint came first, a power cut could bring old values back into the part that counts as clean. No

@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.Task;
-import moldau.base.fault.DiskFault;
 import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerLogSettings;
 import moldau.broker.config.ReplicationSettings;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.FutureReplica;
+import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.storage.AssignedPartitions;
@@ -34,6 +34,7 @@ public final class LogUpkeep implements Component {
     private final Pace pace;
     private final Compactor compacting;
     private final Set<Partition> risen = new LinkedHashSet<>();
+    private final GuardedJob startsJob;
     private boolean isNotingStarts;
     private boolean stopped;
 
@@ -71,7 +72,9 @@ public final class LogUpkeep implements Component {
         void note(LogDir directory, Logs.Checkpoint kind, int shard, Map<TopicPartition, Long> offsets);
 
         /// Runs `task` on `loop` when all that was noted before is written, or has found the disk full.
-        void whenWritten(Loop loop, Task task);
+        ///
+        /// @param failed runs instead if a bug has kept start offsets from being written
+        void whenWritten(Loop loop, Task task, Task failed);
     }
 
     /// @param compacting null where `log.cleaner.enable` is false
@@ -81,21 +84,25 @@ public final class LogUpkeep implements Component {
         this.assigned = assigned;
         this.notes = notes;
         this.pace = pace;
+        this.startsJob = new GuardedJob(shard, "checkpoint of deleted records", () -> {}, () -> {
+            shard.partitions().forEach(risen::add);
+            noteRisenStarts();
+        });
     }
 
     /// On the shard's loop.
     @Override
     public void start() {
         shard.starts(this::startRose);
-        every(pace.retentionFirst(), pace.retention(), this::retention);
-        every(pace.highWatermarks(), pace.highWatermarks(), this::noteHighWatermarks);
-        every(pace.recoveryPoints(), pace.recoveryPoints(), this::noteRecoveryPoints);
-        every(pace.startOffsets(), pace.startOffsets(), this::noteStartOffsets);
-        every(pace.producers(), pace.producers(), this::expireProducers);
-        every(1_000, 1_000, this::flushDue);
+        every("retention", pace.retentionFirst(), pace.retention(), this::retention);
+        every("checkpoint of high watermarks", pace.highWatermarks(), pace.highWatermarks(), this::noteHighWatermarks);
+        every("checkpoint of recovery points", pace.recoveryPoints(), pace.recoveryPoints(), this::noteRecoveryPoints);
+        every("checkpoint of start offsets", pace.startOffsets(), pace.startOffsets(), this::noteStartOffsets);
+        every("expiry of producers", pace.producers(), pace.producers(), this::expireProducers);
+        every("periodic flush", 1_000, 1_000, this::flushDue);
         if (compacting == null) return;
-        every(pace.recoveryPoints(), pace.recoveryPoints(), compacting::note);
-        every(pace.compaction(), Math.max(pace.compaction(), 1_000), compacting::look);
+        every("checkpoint of the cleaner", pace.recoveryPoints(), pace.recoveryPoints(), compacting::note);
+        every("choice of a log to compact", pace.compaction(), Math.max(pace.compaction(), 1_000), compacting::look);
     }
 
     /// Applies retention and looks for logs to compact without waiting for their intervals.
@@ -110,12 +117,16 @@ public final class LogUpkeep implements Component {
         stopped = true;
     }
 
-    private void every(long firstMs, long ms, Runnable what) {
+    private void every(String name, long firstMs, long ms, Task what) {
+        every(new GuardedJob(shard, name), firstMs, ms, what);
+    }
+
+    private void every(GuardedJob job, long firstMs, long ms, Task what) {
         shard.loop().at(shard.clock().nanosIn(firstMs), () -> {
             if (stopped) return;
-            what.run();
+            if (!job.isPaused()) job.run(what);
             // 0 is once, as with Apache Kafka.
-            if (ms > 0) every(ms, ms, what);
+            if (ms > 0) every(job, ms, ms, what);
         });
     }
 
@@ -139,8 +150,8 @@ public final class LogUpkeep implements Component {
             if (partition.isGone()) continue;
             try {
                 each.partition(partition);
-            } catch (DiskFault fault) {
-                shard.broken(partition, fault);
+            } catch (RuntimeException | Error failure) {
+                shard.broken(partition, failure);
             }
         }
         if (end < all.size() && !stopped) shard.loop().insist(() -> walk(all, end, each));
@@ -181,7 +192,8 @@ public final class LogUpkeep implements Component {
     }
 
     private void noteRecoveryPoints() {
-        note(Logs.Checkpoint.RECOVERY_POINT, partition -> partition.log().recoveryPoint());
+        // A partition that was dropped in the middle of a cut has a recovery point that is too high.
+        note(Logs.Checkpoint.RECOVERY_POINT, partition -> partition.isGone() ? -1 : partition.log().recoveryPoint());
     }
 
     /// Records that were deleted on request must not come back after a crash, so this does not wait for the clock. All
@@ -190,7 +202,7 @@ public final class LogUpkeep implements Component {
         risen.add(partition);
         if (isNotingStarts) return;
         isNotingStarts = true;
-        shard.loop().atTurnEnd(this::noteRisenStarts);
+        shard.loop().atTurnEnd(startsJob.task(this::noteRisenStarts));
     }
 
     private void noteRisenStarts() {
@@ -199,16 +211,17 @@ public final class LogUpkeep implements Component {
         var starts = new LinkedHashMap<Partition, Long>();
         for (Partition each : risen) starts.put(each, each.log().tier().deletedBefore());
         risen.clear();
-        checkpointStarts(() -> {
-            starts.forEach(Partition::startCheckpointed);
+        checkpointStarts(startsJob.task(() -> {
+            starts.forEach((each, start) -> shard.guard(each).run(() -> each.startCheckpointed(start)));
             noteRisenStarts();
-        });
+        }));
     }
 
     /// Notes all start offsets, and runs `written` when they are on disk or have found the disk full.
     public void checkpointStarts(Task written) {
         noteStartOffsets();
-        notes.whenWritten(shard.loop(), written);
+        notes.whenWritten(shard.loop(), written, () -> shard.loop().at(shard.clock().nowNanos() + SECOND_NANOS,
+                startsJob.task(() -> checkpointStarts(written))));
     }
 
     private void noteStartOffsets() {

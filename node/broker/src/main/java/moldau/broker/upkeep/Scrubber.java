@@ -10,10 +10,12 @@ import java.util.Map;
 import java.util.Set;
 import moldau.base.Random;
 import moldau.base.Saturating;
+import moldau.base.Task;
 import moldau.base.fault.DiskFault;
 import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.partition.Component;
+import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.log.Damage;
@@ -49,6 +51,9 @@ public final class Scrubber implements Component, Shard.Suspicions {
     /// When each was suspected last.
     private final Map<Partition, Long> suspectedNanos = new HashMap<>();
     private final Set<Partition> incurable = new HashSet<>();
+    private final GuardedJob job;
+    /// What was begun before the latest bug does not go on.
+    private int bugs;
     private List<Partition> round = List.of();
     private int next;
     private Inspection.Place place = Inspection.Place.START;
@@ -94,6 +99,24 @@ public final class Scrubber implements Component, Shard.Suspicions {
         this.remedy = remedy;
         this.pace = pace;
         this.random = random;
+        this.job = new GuardedJob(shard, "scrubbing", this::forgetRound, () -> {
+            if (pace.bytesPerSecond() > 0 && !stopped) beginRound();
+        });
+    }
+
+    private void forgetRound() {
+        bugs++;
+        underWay = false;
+        isDue = false;
+        for (Partition each : shard.partitions()) each.log().health().damage(null);
+    }
+
+    /// Returns `task` under the job's guard. It does nothing if a bug has struck meanwhile.
+    private Task guarded(Task task) {
+        int before = bugs;
+        return job.task(() -> {
+            if (bugs == before) task.run();
+        });
     }
 
     @Override
@@ -108,9 +131,9 @@ public final class Scrubber implements Component, Shard.Suspicions {
     }
 
     private void at(long nanos, Runnable what) {
-        shard.loop().at(Saturating.plus(shard.clock().nowNanos(), nanos), () -> {
+        shard.loop().at(Saturating.plus(shard.clock().nowNanos(), nanos), guarded(() -> {
             if (!stopped) what.run();
-        });
+        }));
     }
 
     /// A reader found no batch at `offset`, or would not take what it was given from there.
@@ -126,7 +149,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
         suspectedNanos.keySet().removeIf(Partition::isGone);
         suspectedNanos.put(partition, now);
         suspects.add(new Suspect(partition, offset));
-        if (!underWay) shard.loop().insist(this::step);
+        if (!underWay) shard.loop().insist(guarded(this::step));
         return error;
     }
 
@@ -154,7 +177,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
     }
 
     private void step() {
-        if (stopped || underWay) return;
+        if (stopped || underWay || job.isPaused()) return;
         Suspect suspect = suspects.poll();
         if (suspect != null) inspect(suspect);
         else if (isDue) goRound();
@@ -213,7 +236,10 @@ public final class Scrubber implements Component, Shard.Suspicions {
     private void run(Partition partition, List<Inspection> piece, Then then) {
         Log log = partition.log();
         underWay = true;
-        shard.work().run(LANE, () -> piece.forEach(Inspection::run), shard.loop(), failure -> {
+        int before = bugs;
+        shard.work().run(LANE, () -> piece.forEach(Inspection::run), shard.loop(), job.done(failure -> {
+            if (failure != null && !(failure instanceof DiskFault)) throw failure;
+            if (bugs != before) return;
             underWay = false;
             if (stopped) return;
             if (partition.isGone() || partition.log() != log) {
@@ -227,7 +253,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
                 var firstCorrupt = piece.stream().filter(each -> each.damage() != null).findFirst();
                 found(partition, log, firstCorrupt.orElse(piece.getLast()), then);
             }
-        });
+        }));
     }
 
     private void found(Partition partition, Log log, Inspection inspection, Then then) {
@@ -247,13 +273,15 @@ public final class Scrubber implements Component, Shard.Suspicions {
     private void mend(Partition partition, Log log, Damage damage, Runnable then) {
         log.health().damage(damage);
         underWay = true;
-        remedy.mend(partition, log, damage, isMended -> {
+        int before = bugs;
+        remedy.mend(partition, log, damage, isMended -> job.run(() -> {
+            if (bugs != before) return;
             underWay = false;
             if (log.health().damage() == damage) log.health().damage(null);
             incurable.removeIf(Partition::isGone);
             if (isMended) incurable.remove(partition);
             else if (!partition.isGone()) incurable.add(partition);
             if (!stopped) then.run();
-        });
+        }));
     }
 }

@@ -10,6 +10,8 @@ import moldau.base.Task;
 import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
+import moldau.broker.connection.Requester;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 class GatherTest {
@@ -29,7 +31,7 @@ class GatherTest {
         on(home, () -> {
             for (int i = 0; i < 20; i++) {
                 int number = i;
-                var gather = new Gather<Integer>(home, whole::add);
+                var gather = new Gather<Integer>(Requester.on(home, Assertions::fail), whole::add);
                 Gather<Integer>.Slot slot = gather.slot();
                 owner.insist(() -> slot.put(number));
                 gather.allAsked();

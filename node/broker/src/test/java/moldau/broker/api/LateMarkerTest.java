@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import moldau.base.sim.Weather;
+import moldau.broker.connection.Requester;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.coordinator.MissedMarkers;
 import moldau.broker.coordinator.TransactionCoordinators;
@@ -39,7 +40,7 @@ class LateMarkerTest {
     private final Shard shard = broker.shards.of(TRANSACTIONS, 0);
     private final List<WriteTxnMarkersRequest> sent = new ArrayList<>();
     private final TransactionCoordinators coordinators = new TransactionCoordinators(shard, TransactionLimits.DEFAULT,
-            null, (_, markers, _) -> sent.add(markers), new MissedMarkers(TwoLoops.SELF, shard, null, () -> 1),
+            null, (_, markers, _, _) -> sent.add(markers), new MissedMarkers(TwoLoops.SELF, shard, null, () -> 1),
             (_, why) -> fail(why));
 
     @Test
@@ -54,7 +55,8 @@ class LateMarkerTest {
 
         var answers = new ArrayList<WriteTxnMarkersResponse>();
         broker.on(shard.loop(),
-                () -> new WriteTxnMarkers(broker.shards, List.of()).write(sent.getFirst(), shard.loop(), answers::add));
+                () -> new WriteTxnMarkers(broker.shards, List.of())
+                        .write(sent.getFirst(), Requester.on(shard.loop(), bug -> fail(bug)), answers::add));
         await(() -> !answers.isEmpty());
 
         assertEquals(Errors.UNKNOWN_TOPIC_OR_PARTITION,

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.base.sim.Weather;
+import moldau.broker.connection.Requester;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.coordinator.MissedMarkers;
@@ -47,7 +48,8 @@ class MissedDeletionTest {
     private final Shard ofLeader = broker.shard(index);
     private final Partition partition = ofLeader.partition(TOPIC, index);
     private final TransactionCoordinators coordinators = new TransactionCoordinators(ofCoordinator,
-            TransactionLimits.DEFAULT, null, (_, _, _) -> { }, new MissedMarkers(SELF, ofCoordinator, null, () -> 1),
+            TransactionLimits.DEFAULT, null, (_, _, _, _) -> { },
+            new MissedMarkers(SELF, ofCoordinator, null, () -> 1),
             (_, why) -> fail(why));
     private final Local local = new Local(null, null, null, coordinators, null, null, null);
     private boolean isInTouch = true;
@@ -65,7 +67,8 @@ class MissedDeletionTest {
         broker.universe.run(SECOND);
         run(ofCoordinator, () -> coordinators.leads(ofCoordinator.partition(TRANSACTIONS, 0)));
         var init = InitProducerIdRequest.DEFAULT.withTransactionalId("id").withTransactionTimeoutMs(60_000);
-        run(ofCoordinator, () -> coordinators.ask(0, Routing.onLoop(ofCoordinator.loop(), _ -> { }, why -> fail()),
+        var requester = Requester.on(ofCoordinator.loop(), bug -> fail(bug));
+        run(ofCoordinator, () -> coordinators.ask(0, Routing.backTo(requester, _ -> { }, why -> fail()),
                 (coordinator, _) -> coordinator.initProducerId(init, 4, PRODUCER)));
         run(ofLeader, () -> ask(true));
         assertEquals(List.of(Errors.NONE), verdicts);

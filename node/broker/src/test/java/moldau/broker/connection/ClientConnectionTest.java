@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.Containment;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Network.Connection;
@@ -64,6 +65,7 @@ class ClientConnectionTest {
         var admission = Admission.free(server.clock());
         var all = new ClientConnections(loop(server), server.clock(), Limits.DEFAULT, admission, Bill.Source.NONE,
                 apis, (_, why) -> refusals.add(why));
+        all.containment(new Containment(server.clock(), logger::error, _ -> {}));
         loop(server).post(all::start);
         at = new Endpoint("server", 9092);
         var listener = new BoundListener("PLAINTEXT", at, false);

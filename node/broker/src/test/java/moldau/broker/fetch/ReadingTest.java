@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Loop;
 import moldau.base.sim.Weather;
+import moldau.broker.connection.Requester;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.TwoLoops;
@@ -20,6 +21,7 @@ import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.record.PartitionChangeRecord;
 import moldau.wire.record.RegisterBrokerRecord;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 /// Mailboxes between the loops are full now and then: a fetch hears of news nevertheless, long before its
@@ -51,7 +53,7 @@ class ReadingTest {
             Loop home = at[0].loop();
             var terms = new Reading.Terms(1, 1 << 20, world.clock().nowNanos() + PATIENCE_NANOS, false,
                     CONSUMER, true, false);
-            var reading = new Reading(terms, home, asked, shards, () -> done++);
+            var reading = new Reading(terms, Requester.on(home, Assertions::fail), asked, shards, () -> done++);
             reading.start();
             return reading;
         }

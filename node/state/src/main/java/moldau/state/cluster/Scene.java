@@ -83,16 +83,18 @@ record Scene(ClusterImage image, ConfigRules rules, Random random, int nodeId) {
             IntPredicate isAlive, List<MetadataRecord> records) {
         PartitionImage partition = topic.partition(index);
         PartitionChangeRecord change = PartitionChange.of(topic.id(), index, partition, wanted,
-                isOnlyReplicaBack(partition, wanted.moved()) ? around(topic.name(), isAlive)
-                        : around(topic.name(), partition, isAlive));
+                around(topic.name(), broker -> isAlive.test(broker)
+                        && (isOnline(partition, broker) || isBack(partition, wanted.moved(), broker))));
         if (change != null) records.add(change);
         return change;
     }
 
     /// A broker with a new disk may be let in before it has said where its replicas lie, and nothing would elect them
     /// afterwards. Where there are other replicas it has to stay so: one of those may still have the records.
-    private boolean isOnlyReplicaBack(PartitionImage partition, PartitionChange.Moved moved) {
-        return moved != null && !partition.hasLeader() && partition.replicas().size() == 1
+    /// But a replica that its broker had called lost comes back with its own log, as after a crash.
+    private boolean isBack(PartitionImage partition, PartitionChange.Moved moved, int broker) {
+        return moved != null && moved.broker() == broker && !partition.hasLeader()
+                && (partition.replicas().size() == 1 || Directories.LOST.equals(partition.directory(broker)))
                 && image.broker(moved.broker()).isOnline(moved.directory());
     }
 

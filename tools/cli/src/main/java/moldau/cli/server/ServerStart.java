@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import moldau.base.Containment;
 import moldau.base.Endpoint;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.NetworkFault;
-import moldau.base.os.Bugs;
 import moldau.base.os.LibraryWorld;
 import moldau.broker.Node;
 import moldau.broker.NodeRefused;
@@ -147,8 +147,9 @@ public final class ServerStart {
             if (formats) FirstFormat.ifEmpty(settings, clusterId);
             Server server = Server.launch(settings, clusterId);
             ending = new Ending(server);
-            // The console and the registry would stay dead in a node that seems well.
-            LibraryWorld.reportFailuresTo(Bugs.halting());
+            // A client of the node's services has failed. Its service opens another.
+            LibraryWorld.reportFailuresTo((loop, bug) ->
+                    server.node().containment().report(Containment.Part.SERVICE, "client " + loop, bug));
             ending.onSignal();
             // Commands look for the node's file as soon as its port answers, which is before the console is there.
             CompletableFuture<Long> tookMs = server.node().ready().thenApplyAsync(_ -> {
