@@ -17,6 +17,7 @@ import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.ClusterLayout.Partition;
 import moldau.balance.plan.PlannedMove;
 import moldau.balance.plan.Planner;
+import moldau.base.Saturating;
 import moldau.client.TopicPartition;
 
 /// Carries out moves, a few for each broker at a time and under a throttle. It does no I/O: each survey of the cluster
@@ -144,6 +145,7 @@ public final class MoveRunner {
         for (Started each : List.copyOf(started.values())) {
             End end = follow(each, layout, handsOver, nowMs, orders);
             if (end == null) continue;
+            assert end != End.FAILED || each.failure != null : each.move;
             started.remove(each.move.partition());
             over.add(each.move.partition());
             ended.add(new Ended(each.move, end, end == End.FAILED ? each.failure : null));
@@ -264,6 +266,8 @@ public final class MoveRunner {
             } else if (!check.admit(each)) {
                 ended.add(new Ended(each, End.SKIPPED, null));
             } else {
+                assert !started.containsKey(each.partition()) : each + " would start twice";
+                assert !orders.cancel().contains(each.partition()) : each + " is being cancelled";
                 started.put(each.partition(), new Started(each));
                 orders.start().add(each);
                 check.directories(each).forEach((broker, directory) ->
@@ -304,11 +308,13 @@ public final class MoveRunner {
         moving.removeIf(each -> !isReassigning(layout, each));
         boolean isTooSlow = progress.see(layout, moving, nowMs);
         boost = moving.isEmpty() ? 1 : isTooSlow ? Math.min(BOOST_MAX, 2 * boost) : boost;
+        assert boost >= 1 && boost <= BOOST_MAX : boost;
         boolean isOfCommand = marks.values().stream().anyMatch(Mark::isOfCommand);
         long rate = MoveThrottles.rate(layout);
         if (!copying.isEmpty() && (isCommand || !isOfCommand || rate == 0)) {
-            throttles.limit(layout, policy.bytesPerSecond() * boost + written(copying, layout, traffic), orders);
-        } else if (isTooSlow && !isCommand && rate > 0 && rate < BOOST_MAX * policy.bytesPerSecond()) {
+            long forCopies = Saturating.times(policy.bytesPerSecond(), boost);
+            throttles.limit(layout, Saturating.plus(forCopies, written(copying, layout, traffic)), orders);
+        } else if (isTooSlow && !isCommand && rate > 0 && rate / BOOST_MAX < policy.bytesPerSecond()) {
             // The command that has set this rate may have ended.
             throttles.limit(layout, 2 * rate, orders);
         } else if (!moving.isEmpty() && !layout.clusterSettings().containsKey(ThrottleSettings.LEADER_RATE)) {

@@ -95,6 +95,7 @@ final class GroupCopier {
         String what = "cannot commit the offsets of group " + Printable.escape(group);
         copied.remove(group);
         MirrorFailure.check(at.errorCode(), what);
+        assert wanted.values().stream().allMatch(each -> each.leaderEpoch() < 0) : "an epoch in " + wanted;
         if (wanted.values().stream().anyMatch(Committed::isShare)) {
             BiPredicate<Committed, Committed> stays = (present, next) -> hasMovedOn(mirror, present, next);
             return ShareStarts.write(target, at.nodeId(), group, wanted, stays, notes).thenAccept(isDone -> {

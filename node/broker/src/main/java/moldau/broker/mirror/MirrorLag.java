@@ -15,6 +15,7 @@ final class MirrorLag {
     private long levelMs = NEVER;
 
     void heard(long highWatermark, long nowMs) {
+        assert nowMs >= heardMs : nowMs + " is before " + heardMs;
         sourceEnd = highWatermark;
         heardMs = nowMs;
         if (goal >= 0) return;

@@ -164,6 +164,7 @@ final class MirroredPartition {
     }
 
     private int append(ByteBuffer records) {
+        assert probe == null : partition + " appends while it looks for the end of what both logs have";
         Log log = partition.log();
         long end = log.endOffset();
         long next = end;
@@ -244,6 +245,7 @@ final class MirroredPartition {
     }
 
     private void agreesUpTo(EpochEnd common) {
+        assert common.endOffset() <= partition.log().endOffset() : common + " is beyond the end of " + partition;
         probe = null;
         if (common.endOffset() < partition.log().endOffset()) {
             truncated(common.endOffset());
@@ -264,6 +266,7 @@ final class MirroredPartition {
 
     private void overtaken(long start) {
         long end = partition.log().endOffset();
+        assert start > end : partition + " would lose records by a jump from " + end + " to " + start;
         String skip = MirrorProgress.SKIP + end;
         // Streams deletes the records of a repartition topic as soon as it has processed them.
         boolean isNoLoss = start <= partition.mirror().start(index()) || topic().endsWith("-repartition");
@@ -278,6 +281,7 @@ final class MirroredPartition {
 
     private void truncated(long offset) {
         Log log = partition.log();
+        assert offset < log.endOffset() : partition + " has nothing to truncate at " + offset;
         String what = "Offsets " + offset + " to " + (log.endOffset() - 1) + " hold records that the source does not"
                 + " have.";
         String cut = MirrorProgress.CUT + offset + ':' + lastEpoch();

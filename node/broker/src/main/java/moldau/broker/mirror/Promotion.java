@@ -47,6 +47,7 @@ final class Promotion {
     /// @param topics the source's topics that belong to the mirror
     CompletableFuture<Void> advance(
             MirrorDefinition mirror, SourceCluster source, List<SourceCluster.Topic> topics, MirrorNotes notes) {
+        assert mirror.phase() == MirrorPhase.PROMOTING : mirror.phase();
         var partitions = new ArrayList<TopicPartition>();
         for (SourceCluster.Topic topic : topics) {
             for (int each : topic.leaders().keySet()) partitions.add(new TopicPartition(topic.name(), each));

@@ -112,6 +112,7 @@ final class TargetCluster implements BrokerCalls {
 
     /// Moves the mirror on, unless somebody else has moved it since `from`.
     CompletableFuture<Void> advance(MirrorDefinition from, MirrorPhase to) {
+        assert from.phase().mayBecome(to) : from.phase() + " to " + to;
         return alter(ConfigResource.ALL_BROKERS,
                 Map.of(MirrorDefinition.key(from.name(), MirrorDefinition.STATE), from.next(to)));
     }

@@ -53,6 +53,7 @@ final class TopicRelease {
 
     /// Also runs for a promoted mirror, because a manager that was replaced may still have created a topic.
     CompletableFuture<Void> advance(MirrorDefinition mirror, MirrorNotes notes) {
+        assert mirror.phase().isOver() : mirror.phase();
         List<TopicImage> topics = target.topicsOf(mirror.name());
         if (topics.isEmpty()) {
             return mirror.phase() == MirrorPhase.CLOSING ? target.advance(mirror, MirrorPhase.PROMOTED) : Steps.done();
