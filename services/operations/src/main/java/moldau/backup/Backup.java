@@ -91,6 +91,7 @@ public final class Backup {
             long newBytes = Manifest.files(topics).stream()
                     .filter(each -> each.key().startsWith(BackupStore.recordFolder(id)))
                     .mapToLong(RecordFile::bytes).sum();
+            assert newBytes <= bytes : newBytes + " of " + bytes;
             var manifest = new Manifest(new Manifest.Summary(
                     id, clusterId, startedMs, System.currentTimeMillis(), topics.size(), bytes, newBytes),
                     topics, state.withoutOffsetsOf(createdAgain(before, all)));
@@ -181,8 +182,12 @@ public final class Backup {
         return List.of();
     }
 
+    private Set<Uuid> liveTopicIds() {
+        return admin.topics().stream().map(MetadataResponse.Topic::topicId).collect(Collectors.toSet());
+    }
+
     private List<Source> withoutDeleted(List<Source> sources) {
-        Set<Uuid> live = admin.topics().stream().map(MetadataResponse.Topic::topicId).collect(Collectors.toSet());
+        Set<Uuid> live = liveTopicIds();
         var left = new ArrayList<Source>();
         for (Source each : sources) {
             if (live.contains(each.topic.topicId())) left.add(each);
@@ -205,14 +210,20 @@ public final class Backup {
             Map<TopicPartition, Source> owners, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
         Map<String, Topic> earlier = last == null ? Map.of()
                 : last.topics().stream().collect(Collectors.toMap(Topic::id, Function.identity(), (one, _) -> one));
+        Set<Uuid> deleted = ConcurrentHashMap.newKeySet();
         return Workers.map(List.copyOf(owners.keySet()), options.threads(), each -> {
             Source source = owners.get(each);
+            if (deleted.contains(source.topic.topicId())) return null;
             Partition before = toBuildOn(source, earlier.get(source.topic.topicId().toString()), each);
             String stem = BackupStore.recordFolder(id) + source.number + "-" + each.partition() + "-";
             try {
                 return new PartitionBackup(store, admin, each, source.topic.topicId(), notes)
                         .copy(stem, before, starts.get(each), ends.get(each));
             } catch (PartitionLeader.TopicGone _) {
+                // It takes seconds to be sure of a deletion, which must not be spent again on each partition.
+                Set<Uuid> live = liveTopicIds();
+                owners.values().stream().map(it -> it.topic.topicId()).filter(it -> !live.contains(it))
+                        .forEach(deleted::add);
                 return null;
             }
         });
@@ -235,6 +246,7 @@ public final class Backup {
                     StateBackup.own(each.configs, StateBackup.OF_TOPIC), StateBackup.inherited(each.configs),
                     List.copyOf(own)));
         }
+        assert at == copied.size() : at + " of " + copied.size() + " partitions are in a topic";
         return topics;
     }
 
@@ -277,7 +289,8 @@ public final class Backup {
     /// Files go before their manifest, so that the next backup finishes what a crash interrupts.
     private void prune() {
         List<String> ids = store.ids();
-        int oldCount = ids.size() - options.keep();
+        // A backup from a clock that ran ahead sorts after this one, and must not push it out.
+        int oldCount = Math.min(ids.size() - options.keep(), ids.indexOf(id));
         if (oldCount <= 0) return;
         try {
             var needed = new HashSet<String>();
@@ -285,6 +298,7 @@ public final class Backup {
                 store.manifest(each).files().forEach(file -> needed.add(file.key()));
             }
             for (String each : ids.subList(0, oldCount)) {
+                assert each.compareTo(id) < 0 : each + " is not older than " + id;
                 store.manifest(each).files().stream().map(RecordFile::key).filter(key -> !needed.contains(key))
                         .forEach(store::delete);
                 store.delete(BackupStore.manifestKey(each));

@@ -66,6 +66,7 @@ final class PartitionBackup {
             end = fetchAllKeys(end, writer);
             files.addAll(writer.finish());
         }
+        assert position >= end && end >= leastEnd : name + " is at " + position + " of " + end + ", from " + leastEnd;
         long bytes = files.stream().mapToLong(RecordFile::bytes).sum();
         return new Partition(Math.min(start, end), end, lastEpoch, continues ? before.fullBytes() : bytes,
                 List.copyOf(files));
@@ -179,6 +180,7 @@ final class PartitionBackup {
             written = position;
             lastEpoch = batch.leaderEpoch();
         }
+        assert written <= position && position <= end : name + " at " + written + ", " + position + " of " + end;
         if (from >= 0) writer.write(records.slice(from, to - from), written);
     }
 }

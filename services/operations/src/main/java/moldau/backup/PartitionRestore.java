@@ -97,6 +97,7 @@ final class PartitionRestore {
     }
 
     private void take(Batch batch) {
+        assert position < end : name + " reads on at " + position + ", and ends at " + end;
         if (batch.lastOffset() < position) return;
         if (!batch.isIntact()) throw new Malformed("the batch at offset " + batch.baseOffset() + " fails its checksum");
         if (batch.maxTimestamp() > untilMs && cut(batch)) return;
@@ -120,6 +121,7 @@ final class PartitionRestore {
                     continue;
                 }
                 end = records.offset();
+                assert end >= position : name + " is cut at " + end + ", below what was sent";
                 if (builder.count() > 0) {
                     add(new Batch().wrap(builder.build(Head.of(batch, Compression.NONE), end - 1)));
                     position = end;

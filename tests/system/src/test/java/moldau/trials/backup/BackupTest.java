@@ -372,6 +372,17 @@ class BackupTest {
     }
 
     @Test
+    void aBackupFromAClockThatRanAheadDoesNotPushTheNewOneOut() throws IOException {
+        backUp("none");
+        Path manifest = Site.files(backups, ".jsonl").getFirst();
+        Files.move(manifest, manifest.resolveSibling("29990101T000000.000Z.jsonl"));
+
+        backUp("none", "--full", "--keep", 1);
+
+        assertEquals(2, Site.files(backups, ".jsonl").size());
+    }
+
+    @Test
     void anErasedClusterDoesNotReplaceTheBackups() {
         site.run("topic", "create", "erased");
         backUp("erased");
