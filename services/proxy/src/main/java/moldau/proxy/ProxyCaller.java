@@ -63,6 +63,7 @@ final class ProxyCaller implements Logins.Clients {
         } catch (RegistryError e) {
             if (e.status() != RegistryError.NO_PATH) throw e;
         }
+        latest.values().removeIf(each -> System.nanoTime() - each.atNanos >= SCHEMA_TRUST_NANOS);
         if (latest.size() >= SUBJECTS_MAX) latest.clear();
         latest.put(subject, new Latest(schema, System.nanoTime()));
         return schema;

@@ -1,5 +1,6 @@
 package moldau.broker.storage;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -30,12 +31,16 @@ public final class CheckpointNotes {
     /// The start offsets in the file. An event loop reads them without the lock, which is held while a file is synced.
     private volatile Map<TopicPartition, Long> storedStarts;
     private long moment;
+    /// The notes that may still be written.
+    private final List<Note> held = new ArrayList<>();
+    private final Logs.Inventory inventory;
 
     /// What somebody noted at a moment.
     public record Note(long moment, Map<TopicPartition, Long> offsets) {}
 
     CheckpointNotes(Logs logs, Logs.Inventory inventory) {
         this.logs = logs;
+        this.inventory = inventory;
         inherited.put(Logs.Checkpoint.LOG_START, new HashMap<>(inventory.startOffsets()));
         inherited.put(Logs.Checkpoint.CLEANER, new HashMap<>(inventory.cleanerOffsets()));
         var found = new HashSet<>(inventory.live());
@@ -47,9 +52,24 @@ public final class CheckpointNotes {
         written.put(Logs.Checkpoint.CLEANER, inventory.cleanerOffsets());
     }
 
-    /// Of the logs there are now.
+    /// Of the logs there are now. The note counts until it is given to [#release].
     public synchronized Note note(Map<TopicPartition, Long> offsets) {
-        return new Note(moment, offsets);
+        held.add(new Note(moment, offsets));
+        return held.getLast();
+    }
+
+    /// A note will not be written again. Names that no outdated note has any more are dropped, or the name of every
+    /// partition that was ever here would stay in memory.
+    public synchronized void release(Note note) {
+        held.removeIf(each -> each == note);
+        forgotten.entrySet().removeIf(each -> !isNotedBefore(each.getKey(), each.getValue()));
+        replaced.keySet().retainAll(forgotten.keySet());
+    }
+
+    private boolean isNotedBefore(TopicPartition name, long before) {
+        for (Note each : held) if (each.moment < before && each.offsets.containsKey(name)) return true;
+        return inventory.recoveryPoints().containsKey(name) || inventory.startOffsets().containsKey(name)
+                || inventory.highWatermarks().containsKey(name) || inventory.cleanerOffsets().containsKey(name);
     }
 
     /// Of logs an earlier life left.

@@ -67,7 +67,9 @@ public final class CheckpointWriter implements LogUpkeep.Notes {
         var shards = noted.computeIfAbsent(directory + " " + kind, _ -> new TreeMap<>());
         String noteName = directory + " " + kind + " " + shard;
         boolean isOwed = unwritten.remove(noteName);
-        if (note.equals(shards.put(shard, note)) && !isOwed) return;
+        CheckpointNotes.Note earlier = shards.put(shard, note);
+        if (earlier != null) directory.noted().release(earlier);
+        if (note.equals(earlier) && !isOwed) return;
         var all = new ArrayList<CheckpointNotes.Note>();
         if (!directory.noted().inherits(kind)) all.add(CheckpointNotes.found(directory.stillNoted(kind)));
         all.addAll(shards.values());

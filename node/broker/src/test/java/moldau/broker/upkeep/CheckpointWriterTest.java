@@ -75,6 +75,20 @@ class CheckpointWriterTest {
     }
 
     @Test
+    void aForgottenNameIsRememberedForAsLongAsAnOutdatedNoteHasIt() {
+        var replaced = new TopicPartition("t", 0);
+        var other = new TopicPartition("u", 0);
+        startsAfter(checkpoints, 0, Map.of(replaced, 21L));
+        directory.noted().forget(replaced);
+
+        for (long start = 1; start <= 3; start++) {
+            assertEquals(Map.of(other, start), startsAfter(checkpoints, 1, Map.of(other, start)));
+        }
+
+        assertEquals(Map.of(replaced, 5L, other, 3L), startsAfter(checkpoints, 0, Map.of(replaced, 5L)));
+    }
+
+    @Test
     void theStartOfAnOpenedLogIsKeptUntilItsOwnEventLoopNotesIt() {
         var opened = new TopicPartition("t", 0);
         var other = new TopicPartition("u", 0);
