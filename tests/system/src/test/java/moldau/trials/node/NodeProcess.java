@@ -123,8 +123,12 @@ public final class NodeProcess implements AutoCloseable {
         return port;
     }
 
-    int controllerPort() {
+    public int controllerPort() {
         return controllerPort;
+    }
+
+    public long pid() {
+        return process.pid();
     }
 
     Process process() {

@@ -24,11 +24,16 @@ record ResourceSample(long seconds, long pid, double heapMegabytes, double resid
                 lastNumber(status, "VmRSS:") / 1024.0, (int) lastNumber(status, "Threads:"), files);
     }
 
-    private static long liveBytes(long pid, Path histogram) throws IOException, InterruptedException {
+    /// Has the JVM of the process write the report of a diagnostic command to a file.
+    static void ask(long pid, String command, Path report) throws IOException, InterruptedException {
         Process jcmd = new ProcessBuilder(System.getProperty("java.home") + "/bin/jcmd", "-J-XX:TieredStopAtLevel=1",
-                "" + pid, "GC.class_histogram").redirectErrorStream(true).redirectOutput(histogram.toFile()).start();
+                "" + pid, command).redirectErrorStream(true).redirectOutput(report.toFile()).start();
         if (!jcmd.waitFor(1, TimeUnit.MINUTES)) jcmd.destroyForcibly();
-        if (jcmd.waitFor() != 0) throw new IOException("jcmd failed, see " + histogram);
+        if (jcmd.waitFor() != 0) throw new IOException("jcmd failed, see " + report);
+    }
+
+    private static long liveBytes(long pid, Path histogram) throws IOException, InterruptedException {
+        ask(pid, "GC.class_histogram", histogram);
         List<String> lines = Files.readAllLines(histogram);
         // The collector leaves gaps where compacting would not pay, and counts them as arrays of fillers.
         long gaps = lines.stream().filter(each -> each.contains("jdk.internal.vm.Filler"))
