@@ -144,8 +144,8 @@ final class BrokerLoop {
                 ? new Compactor(shard, assigned, common.checkpoints(), common.cleaners(),
                         () -> CleanerSlots.Rules.of(configs.layers(shard.image()).effective(), keyTableBytes))
                 : null;
-        this.upkeep = new LogUpkeep(
-                shard, assigned, common.checkpoints(), LogUpkeep.Pace.of(node.settings()), compacting);
+        this.upkeep = new LogUpkeep(shard, assigned, common.checkpoints(),
+                () -> LogUpkeep.Pace.of(configs.layers(shard.image()).effective()), compacting);
         components.add(upkeep);
         moves.listener(whenMoved(common.opener(), reports, upkeep));
         var scrubbing = new Scrubber(shard, new Mending(fetchers),

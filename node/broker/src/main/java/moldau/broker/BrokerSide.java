@@ -29,6 +29,7 @@ import moldau.broker.config.Configs;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.ReplicationSettings;
 import moldau.broker.config.ShareGroupSettings;
+import moldau.broker.config.StoredValues;
 import moldau.broker.config.WithoutEffect;
 import moldau.broker.connection.Admission;
 import moldau.broker.connection.Apis;
@@ -233,7 +234,9 @@ final class BrokerSide {
                 Configs configs = loops.get(index).local().configs();
                 throttle(configs, delta.after());
                 if (index == 0) cordon(configs, delta.after());
-                if (index == 0) WithoutEffect.warnings(delta).forEach(each -> LOG.warn("{}", each));
+                if (index != 0) return;
+                WithoutEffect.warnings(delta).forEach(each -> LOG.warn("{}", each));
+                StoredValues.newlyPassedOver(node, delta).forEach(each -> LOG.warn("{}", each.text()));
             }
         };
     }

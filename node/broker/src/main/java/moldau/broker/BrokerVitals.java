@@ -114,7 +114,7 @@ record BrokerVitals(
             found.add(new LastingFailure(LastingFailure.Kind.COMPACTION_STOPPED, "",
                     "Node " + node + " has stopped compacting " + uncleanable.first()
                     + (uncleanable.size() > 1 ? " and " + (uncleanable.size() - 1) + " more" : ""),
-                    "The node's log has the cause. Remove the cause and restart the node."));
+                    "The node's log has the cause and the remedy."));
         }
         return found;
     }

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import moldau.base.Loop;
+import moldau.base.Printable;
 import moldau.base.World;
 import moldau.base.fault.NetworkFault;
 import moldau.base.settings.Settings;
@@ -61,6 +62,9 @@ final class ListenerChanges {
         if (listenersOf(now).equals(served)) return;
         // What is wrong was let in by another release: all stays as it is.
         var read = NodeSettings.read(now.effective().given());
+        if (read instanceof NodeSettings.Read.Bad bad) {
+            LOG.warn("The dynamic setting listeners is ignored: {}", Printable.of(bad.message()));
+        }
         if (!(read instanceof NodeSettings.Read.Good(NodeSettings wanted))) return;
         Set<String> names = wanted.listeners().stream().map(Listener::name).collect(Collectors.toSet());
         var surplus = new ArrayList<String>();

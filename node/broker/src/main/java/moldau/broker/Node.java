@@ -235,8 +235,7 @@ public final class Node {
     }
 
     private NodeConfigRules rules() {
-        var configs = new Configs(settings);
-        return new NodeConfigRules(settings, () -> configs.layers(feed.image()));
+        return new NodeConfigRules(settings);
     }
 
     private void run() {

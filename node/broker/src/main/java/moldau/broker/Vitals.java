@@ -11,6 +11,7 @@ import moldau.base.Containment;
 import moldau.base.Loop;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
+import moldau.broker.config.NodeSettings;
 import moldau.broker.connection.ConnectionFigures;
 import moldau.broker.controller.ElectionMeters;
 import moldau.broker.controller.RefusedTopics;
@@ -47,11 +48,15 @@ public final class Vitals {
     private final ClientQuotas quotas;
     private final NodePlugins plugins;
     private final Centre centre;
+    private final IgnoredSettingsWarning ignoredSettings;
     private final MemoryFigures memory;
     private final Containment containment;
 
     /// What the controller's loop knows. Asked there, but for `elections`.
     interface Centre {
+        /// On any thread.
+        NodeSettings settings();
+
         QuorumFigures quorum();
 
         MetadataFigures metadataFigures();
@@ -89,6 +94,7 @@ public final class Vitals {
         this.quotas = quotas;
         this.plugins = plugins;
         this.centre = centre;
+        this.ignoredSettings = new IgnoredSettingsWarning(centre.settings());
         this.memory = memory;
         this.containment = containment;
     }
@@ -188,6 +194,7 @@ public final class Vitals {
     /// @param node the id of this node
     public List<LastingFailure> lastingFailures(int node) {
         Asked<List<RefusedTopics.Refusal>> refused = refusedTopics();
+        Asked<ClusterImage> image = ask(centre::image);
         var found = new ArrayList<LastingFailure>();
         List<String> ailments = ownAilments();
         if (!ailments.isEmpty()) {
@@ -198,6 +205,7 @@ public final class Vitals {
             found.add(new LastingFailure(LastingFailure.Kind.TOPIC_NOT_CREATED, each.isInternal() ? each.topic() : "",
                     "Topic " + each.topic() + " cannot be created", each.advice()));
         }
+        found.addAll(ignoredSettings.under(image.await()));
         if (broker != null) found.addAll(broker.backgroundFailures(node));
         List<String> offline = broker == null || containment.count() == 0 ? List.of() : broker.offlineAfterBugs();
         if (!offline.isEmpty()) {

@@ -4,19 +4,21 @@ import java.util.List;
 
 /// What a machine decided: records for its log, and who is answered once they are committed.
 ///
-/// @param records appended as one batch, all or none; empty for a read
+/// @param records appended as one batch, all or none, unless they are divisible; empty for a read
 /// @param transaction the transaction the records belong to, `Transaction.NONE` for most
 /// @param answer to who asked; `null` when it comes later: the machine keeps the `Owed` and answers
 ///     it with a later decision
 /// @param others answers to those who asked earlier, complete with this decision
 /// @param next what to decide when the records are applied; `null` for most. Its answer replaces
 ///     this one's, which must be `null`
+/// @param isDivisible whether the records may go into several batches if they are too large for one
 public record Decision<R, A>(
         List<R> records,
         Transaction transaction,
         A answer,
         List<PendingReply.Given<?>> others,
-        Next<R, A> next) {
+        Next<R, A> next,
+        boolean isDivisible) {
 
     /// Goes on from a decision that has been appended and applied.
     @FunctionalInterface
@@ -26,6 +28,11 @@ public record Decision<R, A>(
 
     public Decision {
         assert next == null || answer == null : "the next decision answers";
+    }
+
+    public Decision(
+            List<R> records, Transaction transaction, A answer, List<PendingReply.Given<?>> others, Next<R, A> next) {
+        this(records, transaction, answer, others, next, false);
     }
 
     /// Nothing to append and nobody to answer.
@@ -54,11 +61,17 @@ public record Decision<R, A>(
         return new Decision<>(records, Transaction.NONE, null, List.of(), next);
     }
 
+    /// For records of which any first part leaves a sound state, such as the tombstones of what has expired. Their
+    /// number says little about their size, because a name may have 32 KB.
+    public Decision<R, A> divisible() {
+        return new Decision<>(records, transaction, answer, others, next, true);
+    }
+
     public Decision<R, A> withOthers(List<PendingReply.Given<?>> others) {
-        return new Decision<>(records, transaction, answer, others, next);
+        return new Decision<>(records, transaction, answer, others, next, isDivisible);
     }
 
     public Decision<R, A> withTransaction(Transaction transaction) {
-        return new Decision<>(records, transaction, answer, others, next);
+        return new Decision<>(records, transaction, answer, others, next, isDivisible);
     }
 }

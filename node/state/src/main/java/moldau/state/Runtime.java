@@ -161,7 +161,7 @@ public final class Runtime<R> {
         try {
             for (Decision.Next<R, A> next = first; next != null; ) {
                 Decision<R, A> decision = next.decide();
-                Refusal refusal = append(decision);
+                Refusal refusal = append(decision, decision.records());
                 if (refusal != null) return answered ? null : refusal;
                 for (PendingReply.Given<?> given : decision.others()) {
                     boolean known = given.to() == owed || parked.remove(given.to());
@@ -183,16 +183,24 @@ public final class Runtime<R> {
         }
     }
 
-    private Refusal append(Decision<R, ?> decision) {
-        List<R> records = decision.records();
+    /// @param records all of the decision's, or a part of them
+    private Refusal append(Decision<R, ?> decision, List<R> records) {
         if (records.isEmpty()) return null;
         return switch (log.append(records, decision.transaction())) {
-            case Appended.Failed(Refusal why) -> why;
+            case Appended.Failed(Refusal why) ->
+                    why == Refusal.TOO_LARGE && decision.isDivisible() ? appendInHalves(decision, records) : why;
             case Appended.At(long lastOffset) -> {
                 apply(records, decision.transaction(), lastOffset);
                 yield null;
             }
         };
+    }
+
+    private Refusal appendInHalves(Decision<R, ?> decision, List<R> records) {
+        int half = records.size() / 2;
+        if (half == 0) return Refusal.TOO_LARGE;
+        Refusal refusal = append(decision, records.subList(0, half));
+        return refusal != null ? refusal : append(decision, records.subList(half, records.size()));
     }
 
     private void apply(List<R> records, Transaction transaction, long lastOffset) {

@@ -11,12 +11,15 @@ public final class FakeLog<R> implements RecordLog<R> {
     public final List<Transaction> transactions = new ArrayList<>();
     /// Not null: appends fail for this reason.
     public Refusal failure;
+    /// An append of more records is too large.
+    public int recordsMax = Integer.MAX_VALUE;
     /// Run within each append, after the records are in.
     public Runnable onAppend = () -> { };
 
     @Override
     public Appended append(List<R> appended, Transaction transaction) {
         if (failure != null) return new Appended.Failed(failure);
+        if (appended.size() > recordsMax) return new Appended.Failed(Refusal.TOO_LARGE);
         records.addAll(appended);
         if (!transaction.equals(Transaction.NONE)) transactions.add(transaction);
         onAppend.run();

@@ -2,12 +2,12 @@ package moldau.broker.api;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 import moldau.base.Random;
+import moldau.base.settings.Settings;
 import moldau.broker.config.ClientMetricsSettings;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
@@ -15,7 +15,6 @@ import moldau.broker.metrics.ClientFigures;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
-import moldau.state.cluster.Sorted;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Codec;
@@ -100,28 +99,22 @@ final class Telemetry {
         int everyMs = ClientMetricsSettings.INTERVAL_MS.preset();
         for (var entry : image.configs()) {
             if (entry.getKey().type() != ConfigResource.CLIENT_METRICS) continue;
-            Sorted<String, String> set = entry.getValue();
-            if (!isMeant(request, instance, words(set.get(ClientMetricsSettings.MATCH.key())))) continue;
-            metrics.addAll(words(set.get(ClientMetricsSettings.METRICS.key())));
-            String interval = set.get(ClientMetricsSettings.INTERVAL_MS.key());
-            if (interval != null) everyMs = Math.min(everyMs, Integer.parseInt(interval.strip()));
+            Settings set = ClientMetricsSettings.effective(entry.getValue().toMap());
+            // Passing over a `match` that cannot be used would turn a subscription for some clients into one for all.
+            boolean hasLostMatch = entry.getValue().has(ClientMetricsSettings.MATCH.key())
+                    && !set.isGiven(ClientMetricsSettings.MATCH);
+            if (hasLostMatch || !isMeant(request, instance, set.get(ClientMetricsSettings.MATCH))) continue;
+            set.get(ClientMetricsSettings.METRICS).stream().filter(each -> !each.isEmpty()).forEach(metrics::add);
+            everyMs = Math.min(everyMs, set.get(ClientMetricsSettings.INTERVAL_MS));
         }
         return new Wanted(metrics.contains(ALL) ? List.of("") : List.copyOf(metrics), everyMs);
-    }
-
-    private static List<String> words(String text) {
-        var words = new ArrayList<String>();
-        for (String each : text == null ? new String[0] : text.split(",")) {
-            if (!each.isBlank()) words.add(each.strip());
-        }
-        return words;
     }
 
     /// @param patterns as `client_id=web-.*`; all of them have to fit
     private static boolean isMeant(Request request, Uuid instance, List<String> patterns) {
         for (String each : patterns) {
             int equals = each.indexOf('=');
-            String value = switch (each.substring(0, equals).strip()) {
+            String value = switch (each.substring(0, equals).trim()) {
                 case "client_instance_id" -> instance.toString();
                 case "client_id" -> request.clientId() == null ? "" : request.clientId();
                 case "client_software_name" -> request.client().software().name();
@@ -129,7 +122,7 @@ final class Telemetry {
                 case "client_source_address" -> request.peer().host();
                 default -> Integer.toString(request.peer().port());
             };
-            if (!Pattern.compile(each.substring(equals + 1).strip()).matcher(value).matches()) return false;
+            if (!Pattern.compile(each.substring(equals + 1).trim()).matcher(value).matches()) return false;
         }
         return true;
     }

@@ -1,8 +1,11 @@
 package moldau.broker.config;
 
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -12,6 +15,8 @@ import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.base.settings.UpdateMode;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Problem;
 import moldau.wire.Errors;
 
@@ -30,7 +35,7 @@ final class BrokerChecks {
     private static final List<Setting<Integer>> THREADS = List.of(
             BrokerSettings.NUM_IO_THREADS, BrokerSettings.NUM_NETWORK_THREADS,
             BrokerSettings.BACKGROUND_THREADS, ReplicationSettings.NUM_REPLICA_FETCHERS,
-            BrokerSettings.NUM_RECOVERY_THREADS_PER_DATA_DIR);
+            BrokerSettings.NUM_RECOVERY_THREADS_PER_DATA_DIR, BrokerLogSettings.LOG_CLEANER_THREADS);
 
     /// What a listener may have of its own while all brokers are meant.
     private static final Set<String> FOR_LISTENERS_OF_ALL = Set.of(
@@ -43,61 +48,74 @@ final class BrokerChecks {
 
     private BrokerChecks() {}
 
-    /// @param isOwn whether it is about the node that `layers` are of: others' listeners are for them to check
-    /// @param layers as they are now
-    /// @param isForAll set for all brokers, not for one
-    /// @param after all that would be set there
-    static Problem check(ConfigLayers layers, boolean isForAll, boolean isOwn, Map<String, String> after) {
-        String complaint = complaint(layers, isForAll, new TreeMap<>(after));
-        if (complaint.isEmpty() && isOwn) {
-            complaint = ListenerChecks.complaint(layers.effective().given(),
-                    layers.supposing(false, after).effective().given(), FREE);
+    /// Checks a change as every broker will resolve it, as far as the controller can know: with that broker's dynamic
+    /// settings, and with this node's file in place of its own.
+    ///
+    /// @param file this node's settings without any dynamic ones
+    /// @param resource one broker, or all
+    /// @param after all that would be set on `resource`
+    static Problem check(
+            ConfigLayers file, int nodeId, ClusterImage image, ConfigResource resource, Map<String, String> after) {
+        boolean isForAll = resource.equals(ConfigResource.ALL_BROKERS);
+        Map<String, String> all = image.config(ConfigResource.ALL_BROKERS).toMap();
+        String complaint = misplaced(isForAll, new TreeMap<>(after));
+        for (Map<String, String> own : isForAll ? overrides(image) : List.of(image.config(resource).toMap())) {
+            if (!complaint.isEmpty()) break;
+            ConfigLayers before = file.with(all, own);
+            ConfigLayers wanted = isForAll ? file.with(after, own) : file.with(all, after);
+            complaint = complaint(before, wanted);
+            // The listeners of another broker depend on its file.
+            if (complaint.isEmpty() && resource.equals(ConfigResource.broker(nodeId))) {
+                complaint = ListenerChecks.complaint(before.effective().given(), wanted.effective().given(), FREE);
+            }
         }
         return complaint.isEmpty() ? Problem.NONE : new Problem(Errors.INVALID_REQUEST, complaint);
     }
 
-    private static String complaint(
-            ConfigLayers layers, boolean isForAll, TreeMap<String, String> after) {
-        List<String> keys = keys(after, BrokerChecks::isFixed);
+    /// The different sets of dynamic settings that brokers have of their own. The first is that of a new broker.
+    private static Collection<Map<String, String>> overrides(ClusterImage image) {
+        var overrides = new LinkedHashSet<Map<String, String>>();
+        overrides.add(Map.of());
+        for (var each : image.brokers()) {
+            var own = new TreeMap<>(image.config(ConfigResource.broker(each.getKey())).toMap());
+            // Throttles conflict with nothing, and would make every broker a case of its own.
+            own.keySet().removeIf(ReplicationSettings.THROTTLES::has);
+            overrides.add(own);
+        }
+        return overrides;
+    }
+
+    private static String misplaced(boolean isForAll, TreeMap<String, String> after) {
+        List<String> keys = keys(after, StoredValues::isReadOnly);
+        // Apache Kafka's integration tests match on this sentence.
         if (!keys.isEmpty()) return "Cannot update these configs dynamically: " + keys;
         keys = keys(after, STORES::contains);
         if (!keys.isEmpty()) {
-            return "These security configs can be dynamically updated only per-listener using the "
-                    + "listener prefix: " + keys;
+            return "Keys and certificates belong to one listener. Put listener.name.<name>. in front of "
+                    + String.join(", ", keys) + ".";
         }
         keys = isForAll ? keys(after, BrokerChecks::isPerBroker) : List.of();
-        if (!keys.isEmpty()) {
-            return "Cannot update these configs at default cluster level, broker id must be "
-                    + "specified: " + keys;
-        }
-        for (Map.Entry<String, String> set : after.entrySet()) {
-            Setting<?> setting = ConfigLayers.settingOf(set.getKey());
-            if (setting != null
-                    && setting.read(set.getValue()) instanceof Setting.Reading.Bad<?> bad) {
-                return bad.complaint();
-            }
-        }
-        for (String key : keys(after, BrokerChecks::isMaxConnections)) {
-            if (after.get(key).strip().equals("0")) return "Invalid max.connections 0";
-        }
-        Settings before = layers.effective();
-        Settings wanted = layers.supposing(isForAll, after).effective();
-        List<String> open = new ArrayList<>(Protection.missing(wanted));
-        open.removeAll(Protection.missing(before));
-        return open.isEmpty() ? conflict(before, wanted) : open.getFirst();
+        return keys.isEmpty() ? ""
+                : String.join(", ", keys) + " cannot be set for all brokers at once. Name the id of one broker.";
+    }
+
+    private static String complaint(ConfigLayers before, ConfigLayers after) {
+        String complaint = firstNew(before.passedOver(), after.passedOver()).map(PassedOver::why).orElse("");
+        if (!complaint.isEmpty()) return complaint;
+        Settings was = before.effective();
+        Settings wanted = after.effective();
+        return firstNew(Protection.missing(was), Protection.missing(wanted))
+                .or(() -> firstNew(conflicts(was), conflicts(wanted)))
+                .orElseGet(() -> leap(was, wanted));
+    }
+
+    /// What was wrong before does not stand in the way of a change, which may be the first step of its repair.
+    private static <T> Optional<T> firstNew(List<T> before, List<T> after) {
+        return after.stream().filter(each -> !before.contains(each)).findFirst();
     }
 
     private static List<String> keys(Map<String, String> after, Predicate<String> which) {
-        List<String> keys = new ArrayList<>();
-        for (String key : after.keySet()) {
-            if (which.test(key)) keys.add(key);
-        }
-        return keys;
-    }
-
-    private static boolean isFixed(String key) {
-        return BrokerSettings.TABLE.has(key)
-                && BrokerSettings.TABLE.get(key).traits().updateMode() == UpdateMode.READ_ONLY;
+        return after.keySet().stream().filter(which).toList();
     }
 
     private static boolean isPerBroker(String key) {
@@ -107,52 +125,39 @@ final class BrokerChecks {
         return setting != null && setting.traits().updateMode() == UpdateMode.PER_BROKER;
     }
 
-    private static boolean isMaxConnections(String key) {
-        return ConfigLayers.withoutListener(key).equals(BrokerSettings.MAX_CONNECTIONS.key());
-    }
-
-    private static String conflict(Settings before, Settings after) {
+    /// As in Apache Kafka, a number of threads is at most doubled or halved at a time, which stops typing errors.
+    private static String leap(Settings before, Settings after) {
         for (Setting<Integer> threads : THREADS) {
-            int old = before.get(threads);
-            int wanted = after.get(threads);
-            String bound = wanted > old * 2 ? "not be greater than double"
-                    : wanted < old / 2 ? "be at least half" : "";
-            if (!bound.isEmpty()) {
-                return "Dynamic thread count update validation failed for " + threads.key() + "="
-                        + wanted + ", value should " + bound + " the current value " + old;
+            long old = before.get(threads);
+            long wanted = after.get(threads);
+            long least = Math.max(1, old / 2);
+            long most = Math.max(1, old * 2);
+            if (wanted != old && (wanted < least || wanted > most)) {
+                return threads.key() + " cannot go from " + old + " to " + wanted + " in one step. Choose a value from "
+                        + least + " to " + most + ".";
             }
-        }
-        List<String> complaints = NodeChecks.complaints(after);
-        if (!complaints.isEmpty()) return complaints.getFirst();
-        int cleaners = before.get(BrokerLogSettings.LOG_CLEANER_THREADS);
-        int wanted = after.get(BrokerLogSettings.LOG_CLEANER_THREADS);
-        if (wanted < 1) return "Log cleaner threads should be at least 1";
-        if (wanted < cleaners / 2) {
-            return "Log cleaner threads cannot be reduced to less than half the current value "
-                    + cleaners;
-        }
-        if (wanted > cleaners * 2) {
-            return "Log cleaner threads cannot be increased to more than double the current value "
-                    + cleaners;
-        }
-        long localMs = after.get(BrokerLogSettings.LOG_LOCAL_RETENTION_MS);
-        long keptMs = TopicDefaults.retentionMs(after);
-        if (keptMs != -1 && localMs > keptMs) {
-            return tooMuch(BrokerLogSettings.LOG_LOCAL_RETENTION_MS.key(), localMs,
-                    BrokerLogSettings.LOG_RETENTION_MS.key(), keptMs);
-        }
-        long localBytes = after.get(BrokerLogSettings.LOG_LOCAL_RETENTION_BYTES);
-        long keptBytes = after.get(BrokerLogSettings.LOG_RETENTION_BYTES);
-        if (keptBytes > -1 && localBytes > keptBytes) {
-            return tooMuch(
-                    BrokerLogSettings.LOG_LOCAL_RETENTION_BYTES.key(), localBytes,
-                    BrokerLogSettings.LOG_RETENTION_BYTES.key(), keptBytes);
         }
         return "";
     }
 
-    private static String tooMuch(String key, long value, String bound, long limit) {
-        return "Invalid value " + value + " for configuration " + key
-                + ": Value must not be more than " + bound + " property value: " + limit;
+    /// Pairs that a broker could run with, but that cannot both be meant.
+    private static List<String> conflicts(Settings settings) {
+        var found = new ArrayList<>(GroupBounds.complaints(settings));
+        atMost(settings, BrokerLogSettings.LOG_LOCAL_RETENTION_MS, BrokerLogSettings.LOG_RETENTION_MS,
+                TopicDefaults.retentionMs(settings), found);
+        atMost(settings, BrokerLogSettings.LOG_LOCAL_RETENTION_BYTES, BrokerLogSettings.LOG_RETENTION_BYTES,
+                settings.get(BrokerLogSettings.LOG_RETENTION_BYTES), found);
+        atMost(settings, BrokerLogSettings.LOG_CLEANER_MIN_COMPACTION_LAG_MS,
+                BrokerLogSettings.LOG_CLEANER_MAX_COMPACTION_LAG_MS,
+                settings.get(BrokerLogSettings.LOG_CLEANER_MAX_COMPACTION_LAG_MS), found);
+        return found;
+    }
+
+    /// @param limit the value of `bound`; negative for no limit
+    private static void atMost(
+            Settings settings, Setting<Long> setting, Setting<Long> bound, long limit, List<String> to) {
+        long value = settings.get(setting);
+        if (limit < 0 || value <= limit) return;
+        to.add(setting.key() + " (" + value + ") must not be greater than " + bound.key() + " (" + limit + ").");
     }
 }

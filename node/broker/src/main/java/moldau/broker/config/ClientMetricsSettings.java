@@ -4,8 +4,11 @@ import static moldau.base.settings.Setting.ofInt;
 import static moldau.base.settings.Setting.ofList;
 
 import java.util.List;
+import java.util.Map;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
+import moldau.base.settings.Settings;
+import moldau.state.cluster.ConfigResource;
 
 /// Settings of a subscription to metrics of clients (KIP-714).
 public final class ClientMetricsSettings {
@@ -28,4 +31,9 @@ public final class ClientMetricsSettings {
             "client_source_address", "client_source_port");
 
     private ClientMetricsSettings() {}
+
+    /// What holds for a subscription that has stored these settings. A value that cannot be used is passed over.
+    public static Settings effective(Map<String, String> stored) {
+        return Settings.parse(TABLE, StoredValues.usable(ConfigResource.CLIENT_METRICS, stored)).orThrow();
+    }
 }

@@ -33,15 +33,16 @@ public final class ConfigLayers {
     private final Map<String, String> allBrokers;
     private final Map<String, String> broker;
     private final Settings effective;
-    private final List<String> ignored;
+    private final List<PassedOver> passedOver;
 
     private ConfigLayers(
             Settings file, Map<String, String> allBrokers, Map<String, String> broker) {
         this.file = file;
         this.allBrokers = new TreeMap<>(allBrokers);
         this.broker = new TreeMap<>(broker);
-        this.ignored = new ArrayList<>();
-        this.effective = combine();
+        var overlay = new DynamicOverlay(file, this.allBrokers, this.broker);
+        this.effective = overlay.effective();
+        this.passedOver = List.copyOf(overlay.passedOver());
     }
 
     /// Nothing dynamic yet.
@@ -57,20 +58,14 @@ public final class ConfigLayers {
         return new ConfigLayers(file, allBrokers, broker);
     }
 
-    /// What would be if `after` were all that is set for all brokers, or for this one.
-    ConfigLayers supposing(boolean isForAll, Map<String, String> after) {
-        return isForAll ? with(after, broker) : with(allBrokers, after);
-    }
-
     /// What holds, by typed handle.
     public Settings effective() {
         return effective;
     }
 
-    /// Complaints about dynamic values that are not obeyed because they are wrong, a sentence each.
-    /// They can be there: another version of the software may have let them in.
-    public List<String> ignored() {
-        return ignored;
+    /// The dynamic values that cannot be used.
+    public List<PassedOver> passedOver() {
+        return passedOver;
     }
 
     Settings file() {
@@ -145,27 +140,9 @@ public final class ConfigLayers {
         }
     }
 
-    /// A dynamic value hides what lower layers say in other units, too.
-    private Settings combine() {
-        Map<String, String> texts = new HashMap<>(file.given());
-        overlay(texts, allBrokers);
-        overlay(texts, broker);
-        return Settings.parse(BrokerSettings.TABLE, texts).orThrow();
-    }
-
-    private void overlay(Map<String, String> texts, Map<String, String> layer) {
-        for (Map.Entry<String, String> entry : layer.entrySet()) {
-            Setting<?> setting = settingOf(entry.getKey());
-            if (setting != null
-                    && setting.read(entry.getValue()) instanceof Setting.Reading.Bad<?> bad) {
-                ignored.add(bad.complaint());
-                continue;
-            }
-            for (String other : CHAIN_OF.getOrDefault(entry.getKey(), List.of())) {
-                texts.remove(other);
-            }
-            texts.put(entry.getKey(), entry.getValue());
-        }
+    /// The keys that mean the same as `key` in other units, itself included; none if it has no such synonym.
+    static List<String> sameMeaning(String key) {
+        return CHAIN_OF.getOrDefault(key, List.of());
     }
 
     private static Map<String, List<String>> chains() {

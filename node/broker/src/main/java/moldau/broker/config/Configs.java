@@ -1,9 +1,10 @@
 package moldau.broker.config;
 
-import java.util.IdentityHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BiFunction;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.log.LogSettings;
@@ -24,7 +25,8 @@ public final class Configs implements TopicTuning.Source {
     private Sorted<String, String> broker = Sorted.empty();
     private ConfigLayers layers;
     private ConnectionLimits connections;
-    private final IdentityHashMap<Sorted<String, String>, TopicTuning> tunings = new IdentityHashMap<>();
+    private final List<Resolved<?>> caches = new ArrayList<>();
+    private final Resolved<TopicTuning> tunings = resolved(Configs::tuning);
 
     public Configs(NodeSettings node) {
         this.nodeId = node.nodeId();
@@ -40,10 +42,18 @@ public final class Configs implements TopicTuning.Source {
             allBrokers = all;
             broker = own;
             layers = file.with(all.toMap(), own.toMap());
-            tunings.clear();
+            caches.forEach(Resolved::clear);
             connections = null;
         }
+        for (int i = 0; i < caches.size(); i++) caches.get(i).tidy(image);
         return layers;
+    }
+
+    /// A cache of what `resolve` makes of stored settings, which follows the images that [#layers] is given.
+    <T> Resolved<T> resolved(BiFunction<ConfigLayers, Map<String, String>, T> resolve) {
+        var cache = new Resolved<>(resolve);
+        caches.add(cache);
+        return cache;
     }
 
     /// How many connections this node takes under `image`.
@@ -55,11 +65,7 @@ public final class Configs implements TopicTuning.Source {
 
     @Override
     public TopicTuning of(String topic, ClusterImage image) {
-        ConfigLayers now = layers(image);
-        Sorted<String, String> overrides = image.config(ConfigResource.topic(topic));
-        // Every change of a topic's configs makes a new map: old ones must not pile up for ever.
-        if (tunings.size() > 10_000) tunings.clear();
-        return tunings.computeIfAbsent(overrides, own -> tuning(now, own.toMap()));
+        return tunings.of(layers(image), image.config(ConfigResource.topic(topic)));
     }
 
     private static TopicTuning tuning(ConfigLayers layers, Map<String, String> overrides) {
@@ -80,7 +86,7 @@ public final class Configs implements TopicTuning.Source {
 
     /// One of [ReplicationSettings#THROTTLES] as it holds under `image`.
     public long rate(Setting<Long> setting, ClusterImage image) {
-        String text = layers(image).given().get(setting.key());
+        String text = layers(image).effective().given().get(setting.key());
         return text != null && setting.read(text) instanceof Setting.Reading.Good<Long>(Long rate)
                 ? rate : setting.preset();
     }

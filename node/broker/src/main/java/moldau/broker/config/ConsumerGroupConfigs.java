@@ -1,6 +1,5 @@
 package moldau.broker.config;
 
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -9,13 +8,11 @@ import java.util.function.Supplier;
 import moldau.base.settings.Settings;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
-import moldau.state.cluster.Sorted;
 import moldau.state.group.consumer.ConsumerLimits;
 
 /// What holds for each consumer group (KIP-848) under the image of the moment, each worked out once:
 /// groups without own configs share one. One per loop.
 public final class ConsumerGroupConfigs implements ConsumerLimits.OfGroup {
-    private static final int REMEMBERED_MAX = 10_000;
     /// Names of the assignors there are, and what Kafka's classes of them are called.
     private static final Map<String, String> ASSIGNORS = Map.of(
             "uniform", "uniform",
@@ -25,30 +22,27 @@ public final class ConsumerGroupConfigs implements ConsumerLimits.OfGroup {
 
     private final Configs configs;
     private final Supplier<ClusterImage> image;
-    private final IdentityHashMap<Sorted<String, String>, ConsumerLimits> known = new IdentityHashMap<>();
-    private ConfigLayers layers;
+    private final Resolved<ConsumerLimits> known;
 
     public ConsumerGroupConfigs(Configs configs, Supplier<ClusterImage> image) {
         this.configs = configs;
         this.image = image;
+        this.known = configs.resolved(ConsumerGroupConfigs::limits);
     }
 
     @Override
     public ConsumerLimits of(String group) {
         ClusterImage now = image.get();
-        ConfigLayers holding = configs.layers(now);
-        if (holding != layers || known.size() > REMEMBERED_MAX) known.clear();
-        layers = holding;
-        return known.computeIfAbsent(now.config(ConfigResource.group(group)), own -> limits(holding, own));
+        return known.of(configs.layers(now), now.config(ConfigResource.group(group)));
     }
 
-    private static ConsumerLimits limits(ConfigLayers layers, Sorted<String, String> own) {
+    private static ConsumerLimits limits(ConfigLayers layers, Map<String, String> own) {
         Settings broker = layers.effective();
-        Settings group = GroupConfigs.effective(layers, own.toMap());
+        Settings group = GroupConfigs.effective(layers, own);
         return new ConsumerLimits(
-                group.get(GroupSettings.CONSUMER_SESSION_TIMEOUT_MS),
-                group.get(GroupSettings.CONSUMER_HEARTBEAT_INTERVAL_MS),
-                group.get(GroupSettings.CONSUMER_ASSIGNMENT_INTERVAL_MS),
+                GroupBounds.within(broker, group, GroupSettings.CONSUMER_SESSION_TIMEOUT_MS),
+                GroupBounds.within(broker, group, GroupSettings.CONSUMER_HEARTBEAT_INTERVAL_MS),
+                GroupBounds.within(broker, group, GroupSettings.CONSUMER_ASSIGNMENT_INTERVAL_MS),
                 broker.get(GroupCoordinatorSettings.GROUP_CONSUMER_MAX_SIZE),
                 broker.get(GroupCoordinatorSettings.GROUP_CONSUMER_REGEX_REFRESH_INTERVAL_MS),
                 assignors(broker),

@@ -5,7 +5,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
+import moldau.state.cluster.ConfigResource;
 
 /// Values that are fine each but not together, beyond listeners and quorum.
 final class NodeChecks {
@@ -23,7 +25,8 @@ final class NodeChecks {
     }
 
     void check(List<String> logDirs) {
-        checkTimes();
+        checkTopicDefaults();
+        checkQuorum();
         checkReplication();
         checkCleaner();
         checkConnections();
@@ -32,27 +35,37 @@ final class NodeChecks {
         checkEarlyListeners();
         TierStoreSettings.check(settings, complaints, warnings);
         checkUnsupported();
+        warnings.addAll(cleanerRanges());
     }
 
-    /// What dynamic settings must not break either.
+    /// What a broker cannot run with, as far as dynamic settings can cause it.
     ///
     /// @return complaints, the first mistake first
     static List<String> complaints(Settings settings) {
         var checks = new NodeChecks(settings, new ArrayList<>(), new ArrayList<>());
-        checks.checkTimes();
-        checks.checkReplication();
+        checks.checkTopicDefaults();
         checks.checkCleaner();
         checks.checkConnections();
+        checks.complaints.addAll(checks.cleanerRanges());
         return checks.complaints;
     }
 
-    private void checkTimes() {
+    /// Many settings of a broker take more values than the setting of a topic that inherits them.
+    private void checkTopicDefaults() {
         require(TopicDefaults.retentionMs(settings) != 0,
-                "log.retention.ms must be unlimited (-1) or, greater than or equal to 1");
-        require(TopicDefaults.segmentMs(settings) >= 1,
-                "log.roll.ms must be greater than or equal to 1");
-        require(TopicDefaults.segmentJitterMs(settings) >= 0,
-                "log.roll.jitter.ms must be greater than or equal to 0");
+                "A retention time of 0 would delete all records. Set log.retention.ms to 1 or more, or to -1 to keep"
+                        + " records for ever.");
+        TopicDefaults.inherited(settings).forEach((key, text) -> {
+            String complaint = StoredValues.complaint(ConfigResource.TOPIC, key, text);
+            require(complaint.isEmpty(), "Topics cannot inherit " + TopicDefaults.synonym(key) + ". " + complaint);
+        });
+    }
+
+    private void checkQuorum() {
+        List.of(QuorumSettings.CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS, QuorumSettings.CONTROLLER_QUORUM_FETCH_TIMEOUT_MS,
+                QuorumSettings.CONTROLLER_QUORUM_REQUEST_TIMEOUT_MS, QuorumSettings.BROKER_HEARTBEAT_INTERVAL_MS,
+                QuorumSettings.BROKER_SESSION_TIMEOUT_MS, QuorumSettings.METADATA_LOG_SEGMENT_MS)
+                .forEach(each -> requireAtLeast(each, 1));
         long heartbeat = settings.get(QuorumSettings.BROKER_HEARTBEAT_INTERVAL_MS);
         long session = settings.get(QuorumSettings.BROKER_SESSION_TIMEOUT_MS);
         if (heartbeat * 2 > session) {
@@ -64,22 +77,35 @@ final class NodeChecks {
     }
 
     private void checkReplication() {
-        require(settings.get(ReplicationSettings.REPLICA_SOCKET_TIMEOUT_MS)
-                        >= settings.get(ReplicationSettings.REPLICA_FETCH_WAIT_MAX_MS),
-                "replica.socket.timeout.ms should always be at least replica.fetch.wait.max.ms to "
-                        + "prevent unnecessary socket timeouts");
-        require(settings.get(ReplicationSettings.REPLICA_FETCH_WAIT_MAX_MS)
-                        <= settings.get(ReplicationSettings.REPLICA_LAG_TIME_MAX_MS),
-                "replica.fetch.wait.max.ms should always be less than or equal to "
-                        + "replica.lag.time.max.ms to prevent frequent changes in ISR");
+        int waitMs = settings.get(ReplicationSettings.REPLICA_FETCH_WAIT_MAX_MS);
+        require(settings.get(ReplicationSettings.REPLICA_SOCKET_TIMEOUT_MS) >= waitMs,
+                "replica.fetch.wait.max.ms must not be greater than replica.socket.timeout.ms, or idle followers would"
+                        + " time out.");
+        require(settings.get(ReplicationSettings.REPLICA_LAG_TIME_MAX_MS) >= waitMs,
+                "replica.fetch.wait.max.ms must not be greater than replica.lag.time.max.ms, or waiting followers would"
+                        + " leave the ISR.");
     }
 
     private void checkCleaner() {
         if (!settings.get(BrokerLogSettings.LOG_CLEANER_ENABLE)) return;
         int threads = settings.get(BrokerLogSettings.LOG_CLEANER_THREADS);
-        require(threads == 0 || settings.get(BrokerLogSettings.LOG_CLEANER_DEDUPE_BUFFER_SIZE)
-                        / threads > MIB,
-                "log.cleaner.dedupe.buffer.size must be at least 1MB per cleaner thread.");
+        require(threads == 0 || settings.get(BrokerLogSettings.LOG_CLEANER_DEDUPE_BUFFER_SIZE) / threads > MIB,
+                "log.cleaner.dedupe.buffer.size must be more than 1 MiB for each cleaner, and log.cleaner.threads"
+                + " is " + threads
+                        + ".");
+    }
+
+    /// A node starts with such values in its file, and takes the nearest that work.
+    private List<String> cleanerRanges() {
+        var found = new ArrayList<String>();
+        double loadFactor = settings.get(BrokerLogSettings.LOG_CLEANER_IO_BUFFER_LOAD_FACTOR);
+        if (loadFactor <= 0 || loadFactor > 1) {
+            found.add("log.cleaner.io.buffer.load.factor must be above 0 and at most 1, not " + loadFactor + ".");
+        }
+        if (settings.get(BrokerLogSettings.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND) <= 0) {
+            found.add("log.cleaner.io.max.bytes.per.second must be above 0. Remove it to compact without a limit.");
+        }
+        return found;
     }
 
     private void checkConnections() {
@@ -92,18 +118,21 @@ final class NodeChecks {
             }
         }
         require(settings.get(BrokerSettings.MAX_CONNECTIONS_PER_IP) > 0 || !overrides.isEmpty(),
-                "max.connections.per.ip can be set to zero only if "
-                        + "max.connections.per.ip.overrides "
-                        + "property is set.");
-        require(settings.get(BrokerSettings.FETCH_MAX_BYTES) >= 1024,
-                "fetch.max.bytes must be greater than or equal to 1024");
+                "max.connections.per.ip=0 would let nobody connect. List the hosts that may connect in"
+                + " max.connections.per.ip.overrides.");
     }
 
     private void checkGroups() {
         int codec = settings.get(GroupCoordinatorSettings.OFFSETS_TOPIC_COMPRESSION_CODEC);
-        require(codec >= 0 && codec <= CODEC_LAST, "Unknown compression type id: " + codec);
+        require(codec >= 0 && codec <= CODEC_LAST,
+                "offsets.topic.compression.codec must be from 0 to " + CODEC_LAST + ", not " + codec + ".");
+        List.of(GroupCoordinatorSettings.GROUP_INITIAL_REBALANCE_DELAY_MS,
+                GroupCoordinatorSettings.GROUP_MIN_SESSION_TIMEOUT_MS,
+                GroupCoordinatorSettings.OFFSET_METADATA_MAX_BYTES).forEach(each -> requireAtLeast(each, 0));
+        requireAtLeast(GroupCoordinatorSettings.GROUP_MAX_SESSION_TIMEOUT_MS,
+                settings.get(GroupCoordinatorSettings.GROUP_MIN_SESSION_TIMEOUT_MS));
         require(settings.get(GroupCoordinatorSettings.GROUP_COORDINATOR_REBALANCE_PROTOCOLS)
-                .contains("classic"), "Disabling the 'classic' protocol is not supported.");
+                .contains("classic"), "group.coordinator.rebalance.protocols must include classic.");
         complaints.addAll(GroupBounds.complaints(settings));
         String assignors = ConsumerGroupConfigs.complaint(settings);
         require(assignors.isEmpty(), assignors);
@@ -114,9 +143,8 @@ final class NodeChecks {
                 new HashSet<>(settings.get(BrokerSettings.CORDONED_LOG_DIRS));
         if (strangers.equals(Set.of("*"))) return;
         strangers.removeAll(logDirs);
-        require(strangers.isEmpty(), "All entries in cordoned.log.dirs must be present in "
-                + "log.dirs or "
-                + "log.dir. Missing entries : " + String.join(",", strangers));
+        require(strangers.isEmpty(), "cordoned.log.dirs names " + String.join(",", strangers)
+                + ", but can name only directories of log.dirs.");
     }
 
     private void checkEarlyListeners() {
@@ -127,8 +155,7 @@ final class NodeChecks {
         for (String name : early.get()) {
             boolean known = names.contains(name)
                     || listeners.stream().anyMatch(text -> text.startsWith(name + "://"));
-            require(known, "early.start.listeners contains listener " + name
-                    + ", but this is not contained in listeners or controller.listener.names");
+            require(known, "early.start.listeners names " + name + ". Add that listener to listeners, or remove it.");
         }
     }
 
@@ -141,6 +168,11 @@ final class NodeChecks {
             warnings.add(persister.key()
                     + " cannot select a class: the state of share groups is always stored in its internal topic.");
         }
+    }
+
+    private void requireAtLeast(Setting<? extends Number> setting, long least) {
+        long value = settings.get(setting).longValue();
+        require(value >= least, setting.key() + " must be at least " + least + ", not " + value + ".");
     }
 
     private void require(boolean holds, String complaint) {

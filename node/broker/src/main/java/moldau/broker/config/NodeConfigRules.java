@@ -1,24 +1,22 @@
 package moldau.broker.config;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import moldau.base.settings.Kind;
 import moldau.base.settings.SettingTable;
+import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.ConfigRules;
 import moldau.state.cluster.Problem;
 import moldau.wire.Errors;
 
-/// What the controller must know of settings, from the tables and the file of its node.
-///
-/// The same checks serve a broker before it forwards a change: what it refuses, an Apache
-/// controller need not know how to refuse.
+/// What the controller must know of settings, from the tables and the file of its node. On the controller's loop.
 public final class NodeConfigRules implements ConfigRules {
-    private final Supplier<ConfigLayers> layers;
+    private final Configs configs;
     private final ConfigLayers file;
     private final int nodeId;
     /// What was asked of the file before: an election asks it of every partition. At most one per
@@ -27,9 +25,8 @@ public final class NodeConfigRules implements ConfigRules {
 
     private record ConfigEntryOf(byte resourceType, String key) {}
 
-    /// @param layers of this node as they are now; asked for on the loop that calls
-    public NodeConfigRules(NodeSettings node, Supplier<ConfigLayers> layers) {
-        this.layers = layers;
+    public NodeConfigRules(NodeSettings node) {
+        this.configs = new Configs(node);
         this.file = ConfigLayers.of(node);
         this.nodeId = node.nodeId();
     }
@@ -56,16 +53,24 @@ public final class NodeConfigRules implements ConfigRules {
 
     @Override
     public Problem check(
-            ConfigResource resource, Map<String, String> before, Map<String, String> after) {
+            ClusterImage image, ConfigResource resource, Map<String, String> before, Map<String, String> after) {
         Problem name = checkName(resource);
         if (!name.isNone()) return name;
+        // A stored value that is passed over must not block changes of other settings.
+        var checked = new LinkedHashMap<>(after);
+        checked.entrySet().removeIf(each -> each.getValue() != null && each.getValue().equals(before.get(each.getKey()))
+                && !isUsable(resource.type(), each.getKey(), each.getValue()));
         return switch (resource.type()) {
-            case ConfigResource.TOPIC -> TopicChecks.check(layers.get(), resource.name(), before, after);
-            case ConfigResource.GROUP -> GroupChecks.check(layers.get(), after);
-            case ConfigResource.CLIENT_METRICS -> ClientMetricsChecks.check(after);
-            default -> BrokerChecks.check(layers.get(), resource.name().isEmpty(),
-                    resource.name().equals(Integer.toString(nodeId)), after);
+            case ConfigResource.TOPIC -> TopicChecks.check(configs.layers(image), resource.name(), before, checked);
+            case ConfigResource.GROUP -> GroupChecks.check(configs.layers(image), checked);
+            case ConfigResource.CLIENT_METRICS -> ClientMetricsChecks.check(checked);
+            default -> BrokerChecks.check(file, nodeId, image, resource, checked);
         };
+    }
+
+    @Override
+    public boolean isUsable(byte resourceType, String key, String value) {
+        return StoredValues.isUsable(resourceType, key, value);
     }
 
     /// Whether the type can have configs in the metadata log, and the name fits it.
@@ -73,27 +78,27 @@ public final class NodeConfigRules implements ConfigRules {
         String name = resource.name();
         String complaint = switch (resource.type()) {
             case ConfigResource.TOPIC ->
-                    name.isEmpty() ? "Default topic resources are not allowed." : "";
+                    name.isEmpty() ? "Name a topic. The defaults of topics are settings of brokers." : "";
             case ConfigResource.GROUP ->
-                    name.isEmpty() ? "Default group resources are not allowed." : "";
+                    name.isEmpty() ? "Name a group. The defaults of groups are settings of brokers." : "";
             case ConfigResource.CLIENT_METRICS ->
-                    name.isEmpty() ? "Subscription name can't be empty" : "";
+                    name.isEmpty() ? "Name the client metrics subscription." : "";
             case ConfigResource.BROKER -> name.isEmpty() || name.matches("-?\\d{1,9}")
-                    ? "" : "Unable to parse broker name as a base 10 number.";
-            default -> "Unknown resource type " + resource.type();
+                    ? "" : "'" + name + "' is not a broker id. Give a number, or no name for all brokers.";
+            default -> "Resources of type " + resource.type() + " have no settings.";
         };
         return complaint.isEmpty() ? Problem.NONE : new Problem(Errors.INVALID_REQUEST, complaint);
     }
 
     @Override
     public boolean isList(byte resourceType, String key) {
-        SettingTable table = table(resourceType);
+        SettingTable table = StoredValues.table(resourceType);
         return table.has(key) && table.get(key).kind() == Kind.LIST;
     }
 
     @Override
     public String staticValue(byte resourceType, String key) {
-        if (!table(resourceType).has(key)) return null;
+        if (!StoredValues.table(resourceType).has(key)) return null;
         return asked.computeIfAbsent(new ConfigEntryOf(resourceType, key), this::find).value();
     }
 
@@ -119,14 +124,5 @@ public final class NodeConfigRules implements ConfigRules {
                     entry.isSensitive(), entry.isReadOnly()));
         }
         return effective;
-    }
-
-    private static SettingTable table(byte resourceType) {
-        return switch (resourceType) {
-            case ConfigResource.TOPIC -> TopicSettings.TABLE;
-            case ConfigResource.GROUP -> GroupSettings.TABLE;
-            case ConfigResource.CLIENT_METRICS -> ClientMetricsSettings.TABLE;
-            default -> BrokerSettings.TABLE;
-        };
     }
 }

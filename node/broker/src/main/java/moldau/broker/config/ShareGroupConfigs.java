@@ -1,12 +1,11 @@
 package moldau.broker.config;
 
-import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.function.Supplier;
 import moldau.base.settings.Settings;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Features;
-import moldau.state.cluster.Sorted;
 import moldau.state.group.share.ShareLimits;
 import moldau.state.share.DeliveryRules;
 import moldau.state.share.Scheduling;
@@ -14,12 +13,9 @@ import moldau.state.share.Scheduling;
 /// What holds for each share group (KIP-932) under the image of the moment, each worked out once: groups without
 /// own configs share one. One per loop.
 public final class ShareGroupConfigs implements ShareLimits.OfGroup {
-    private static final int REMEMBERED_MAX = 10_000;
-
     private final Configs configs;
     private final Supplier<ClusterImage> image;
-    private final IdentityHashMap<Sorted<String, String>, Terms> known = new IdentityHashMap<>();
-    private ConfigLayers layers;
+    private final Resolved<Terms> known;
 
     /// @param committedOnly read_committed
     /// @param offsetReset `latest`, `earliest`, or `by_duration:` and a duration
@@ -32,6 +28,7 @@ public final class ShareGroupConfigs implements ShareLimits.OfGroup {
     public ShareGroupConfigs(Configs configs, Supplier<ClusterImage> image) {
         this.configs = configs;
         this.image = image;
+        this.known = configs.resolved(ShareGroupConfigs::terms);
     }
 
     @Override
@@ -41,19 +38,16 @@ public final class ShareGroupConfigs implements ShareLimits.OfGroup {
 
     public Terms terms(String group) {
         ClusterImage now = image.get();
-        ConfigLayers holding = configs.layers(now);
-        if (holding != layers || known.size() > REMEMBERED_MAX) known.clear();
-        layers = holding;
-        Terms terms = known.computeIfAbsent(now.config(ConfigResource.group(group)), own -> terms(holding, own));
+        Terms terms = known.of(configs.layers(now), now.config(ConfigResource.group(group)));
         if (now.feature(Features.SHARE) >= Features.SHARE_DEAD_LETTERS
                 || !terms.rules().keepsDeadLetters()) return terms;
         return new Terms(terms.limits(), terms.rules().withoutDeadLetters(),
                 terms.committedOnly(), terms.offsetReset(), "", false);
     }
 
-    private static Terms terms(ConfigLayers layers, Sorted<String, String> own) {
+    private static Terms terms(ConfigLayers layers, Map<String, String> own) {
         Settings broker = layers.effective();
-        Settings group = GroupConfigs.effective(layers, own.toMap());
+        Settings group = GroupConfigs.effective(layers, own);
         String deadLetterTopic = group.get(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME);
         var limits = new ShareLimits(
                 GroupBounds.within(broker, group, GroupSettings.SHARE_SESSION_TIMEOUT_MS),

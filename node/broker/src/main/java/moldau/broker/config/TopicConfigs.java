@@ -6,6 +6,7 @@ import java.util.Map;
 import moldau.base.settings.Settings;
 import moldau.log.LogSettings;
 import moldau.log.Tiering;
+import moldau.state.cluster.ConfigResource;
 
 /// What holds for a topic: what it sets itself, over what its broker gives to all topics.
 public final class TopicConfigs {
@@ -17,16 +18,8 @@ public final class TopicConfigs {
     /// @param overrides what the topic sets itself
     public static Settings effective(ConfigLayers layers, Map<String, String> overrides) {
         Map<String, String> texts = new HashMap<>(TopicDefaults.inherited(layers.effective()));
-        for (Map.Entry<String, String> override : overrides.entrySet()) {
-            if (isFine(override.getKey(), override.getValue())) {
-                texts.put(override.getKey(), override.getValue());
-            }
-        }
+        texts.putAll(StoredValues.usable(ConfigResource.TOPIC, overrides));
         return Settings.parse(TopicSettings.TABLE, texts).orThrow();
-    }
-
-    private static boolean isFine(String key, String text) {
-        return TopicSettings.TABLE.has(key) && TopicSettings.TABLE.get(key).accepts(text);
     }
 
     /// What a log needs of a topic's settings.

@@ -127,8 +127,8 @@ public final class TopicSettings {
             TABLE.add(ofBoolean("remote.log.delete.on.disable", false)
                     .note("Whether remote data is deleted when tiering is turned off."));
     public static final Setting<Integer> INTERNAL_SEGMENT_BYTES =
-            TABLE.add(ofInt("internal.segment.bytes").internal()
-                    .note("Segment size without a lower bound, for tests."));
+            TABLE.add(ofInt("internal.segment.bytes").atLeast(1).internal()
+                    .note("A segment size that may be below 1 MiB, for tests."));
     public static final Setting<Boolean> ERRORS_DEADLETTERQUEUE_GROUP_ENABLE =
             TABLE.add(ofBoolean("errors.deadletterqueue.group.enable", false)
                     .note("Whether groups may use the topic for what they could not process."));

@@ -126,6 +126,19 @@ public final class WithoutEffect {
             Map.entry("socket.connection.setup.timeout.",
                     "a connection attempt times out with the request that waits for it")));
 
+    /// The broker settings that Apache Kafka lets change at runtime, and that a running node does not follow.
+    private static final IgnoredSettings AT_RUNTIME = IgnoredSettings.NONE
+            .and("a node reads it only from its configuration file, when it starts",
+                    BrokerSettings.NUM_IO_THREADS, BrokerSettings.METRIC_REPORTERS,
+                    AccessSettings.PRINCIPAL_BUILDER_CLASS, AccessSettings.SASL_MECHANISM_INTER_BROKER_PROTOCOL,
+                    TieringSettings.REMOTE_LOG_READER_THREADS,
+                    TieringSettings.REMOTE_LOG_MANAGER_COPIER_THREAD_POOL_SIZE,
+                    TieringSettings.REMOTE_LOG_MANAGER_EXPIRATION_THREAD_POOL_SIZE,
+                    TieringSettings.REMOTE_LOG_MANAGER_FOLLOWER_THREAD_POOL_SIZE)
+            .and("the listeners of the configuration file keep the file's value, and only added ones take this one",
+                    AccessSettings.SASL_ENABLED_MECHANISMS, AccessSettings.SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES,
+                    AccessSettings.SSL_CLIENT_AUTH);
+
     /// Every setting of [TopicSettings] has an effect.
     public static final IgnoredSettings TOPIC = IgnoredSettings.NONE;
 
@@ -146,6 +159,7 @@ public final class WithoutEffect {
             Map<String, String> before = delta.before().config(resource).toMap();
             delta.after().config(resource).toMap().forEach((key, value) -> {
                 String why = listOf(resource).why(key);
+                if (why.isEmpty() && resource.type() == ConfigResource.BROKER) why = AT_RUNTIME.why(key);
                 if (why.isEmpty() || Objects.equals(value, before.get(key))) return;
                 warnings.add(key + " of " + named(resource) + " has no effect: " + why + ".");
             });

@@ -6,5 +6,7 @@ package moldau.broker.metrics;
 /// @param title a sentence without its full stop
 /// @param detail sentences that give the cause, and what to do
 public record LastingFailure(Kind kind, String subject, String title, String detail) {
-    public enum Kind { NODE_UNHEALTHY, TOPIC_NOT_CREATED, UPLOADS_FAIL, COMPACTION_STOPPED, INTERNAL_ERROR }
+    public enum Kind {
+        NODE_UNHEALTHY, TOPIC_NOT_CREATED, UPLOADS_FAIL, COMPACTION_STOPPED, INTERNAL_ERROR, SETTING_IGNORED
+    }
 }

@@ -22,21 +22,29 @@ public final class CleanerSlots {
     /// @param bytesPerSecond that all of them together may read and write
     /// @param limits of each
     public record Rules(int count, double bytesPerSecond, Cleaning.Limits limits) {
+        private static final long TABLE_BYTES_MIN = 1 << 20;
+        /// The buffers for reading and writing take at most this fraction of what the key tables may.
+        private static final int BUFFERS_SHARE = 8;
+
         /// @param tableBytesMax what the node's memory budget has for the key tables of these cleaners together
         public static Rules of(Settings broker, long tableBytesMax) {
-            int count = broker.get(BrokerLogSettings.LOG_CLEANER_THREADS);
-            int each = Math.max(1, count);
             long tableBytes = Math.min(broker.get(BrokerLogSettings.LOG_CLEANER_DEDUPE_BUFFER_SIZE), tableBytesMax);
+            // The settings may promise more memory than this node has. Fewer cleaners then keep room for keys.
+            int count = (int) Math.min(
+                    broker.get(BrokerLogSettings.LOG_CLEANER_THREADS), Math.max(1, tableBytes / TABLE_BYTES_MIN));
+            int each = Math.max(1, count);
+            int bufferBytes = (int) Math.min(
+                    broker.get(BrokerLogSettings.LOG_CLEANER_IO_BUFFER_SIZE), tableBytesMax / BUFFERS_SHARE);
             return new Rules(count,
                     broker.get(BrokerLogSettings.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND),
                     Cleaning.Limits.of(
                             tableBytes / each,
                             broker.get(BrokerLogSettings.LOG_CLEANER_IO_BUFFER_LOAD_FACTOR),
-                            broker.get(BrokerLogSettings.LOG_CLEANER_IO_BUFFER_SIZE) / each));
+                            bufferBytes / each));
         }
 
         boolean isThrottled() {
-            return bytesPerSecond < Long.MAX_VALUE;
+            return bytesPerSecond > 0 && bytesPerSecond < Long.MAX_VALUE;
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import moldau.base.Containment;
 import moldau.base.Guard;
 import moldau.base.LogDir;
+import moldau.base.Saturating;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.broker.metrics.CleanerFigures;
@@ -28,7 +29,8 @@ import org.slf4j.LoggerFactory;
 /// `log.cleaner.io.max.bytes.per.second` asks for pauses.
 ///
 /// How far each is clean ([Log#cleanEnd]) is noted in `cleaner-offset-checkpoint`; an older value there
-/// costs only work. A log whose records cannot be read, or do not fit, is not compacted any more in this life.
+/// costs only work. A log whose records cannot be read is not compacted any more in this life. One whose keys do not
+/// fit waits until the settings leave room for more.
 public final class Compactor {
     private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
     private static final long SECOND_NANOS = 1_000_000_000L;
@@ -44,6 +46,10 @@ public final class Compactor {
     private final Map<Partition, GuardedJob> failing = new HashMap<>();
     /// For what is of no one log. The next look tries again.
     private final Guard guard;
+    /// Those of `unreadable` that lacked only room, with the number of keys that was too few.
+    private final Map<Partition, Integer> cramped = new HashMap<>();
+    /// The keys that the cleaning under way has room for.
+    private int keysMax;
     private boolean underWay;
     private double dirtiestRatio;
     private long checkedMs;
@@ -66,7 +72,13 @@ public final class Compactor {
 
     /// Begins with the dirtiest log, so that none waits for ever. On the shard's loop.
     void look() {
-        cleaners.count(rules.get().count());
+        CleanerSlots.Rules now = rules.get();
+        cleaners.count(now.count());
+        cramped.entrySet().removeIf(each -> {
+            boolean mayFit = each.getKey().isGone() || each.getValue() < now.limits().keysMax();
+            if (mayFit) unreadable.remove(each.getKey());
+            return mayFit;
+        });
         if (underWay || dirtiest() == null) return;
         Guard ofTurn = bug -> {
             guard.failed(bug);
@@ -83,8 +95,10 @@ public final class Compactor {
         Partition dirtiest = dirtiest();
         Cleaning cleaning = null;
         beganMs = shard.clock().nowMs();
+        Cleaning.Limits limits = rules.get().limits();
+        keysMax = limits.keysMax();
         try {
-            if (dirtiest != null) cleaning = dirtiest.log().cleaning(rules.get().limits(), shard.wallMs());
+            if (dirtiest != null) cleaning = dirtiest.log().cleaning(limits, shard.wallMs());
         } catch (DiskFault fault) {
             shard.broken(dirtiest, fault);
         } catch (RuntimeException | Error bug) {
@@ -131,11 +145,21 @@ public final class Compactor {
                 if (partition.log() == log) done(partition, cleaning, failure);
                 return;
             }
-            double nanos = cleaning.used() * (double) SECOND_NANOS / now.bytesPerSecond() * cleaners.busy();
-            shard.loop().at(began + (long) nanos, ofCleaning.task(() -> {
-                if (partition.log() == log && !partition.isGone()) goOn(partition, log, cleaning);
-                else abandon(cleaning);
-            }));
+            pause(partition, log, cleaning, began);
+        }));
+    }
+
+    /// Waits until the rate allows the next piece. It looks again every second, because a rate that is so low that the
+    /// pause would never end may be corrected.
+    private void pause(Partition partition, Log log, Cleaning cleaning, long beganNanos) {
+        CleanerSlots.Rules now = rules.get();
+        double seconds = now.isThrottled() ? cleaning.used() / now.bytesPerSecond() * cleaners.busy() : 0;
+        long dueNanos = Saturating.plus(beganNanos, (long) (seconds * SECOND_NANOS));
+        long wakeNanos = Math.min(dueNanos, shard.clock().nowNanos() + SECOND_NANOS);
+        shard.loop().at(wakeNanos, guardOf(partition, cleaning).task(() -> {
+            if (partition.log() != log || partition.isGone()) abandon(cleaning);
+            else if (wakeNanos < dueNanos) pause(partition, log, cleaning, beganNanos);
+            else goOn(partition, log, cleaning);
         }));
     }
 
@@ -220,7 +244,11 @@ public final class Compactor {
         Log log = partition.log();
         // A batch of more keys than there is room for would be tried for ever.
         if (cleaning.cleanedUpTo() <= log.cleanEnd()) {
-            giveUp(partition, "a batch has more keys than fit into log.cleaner.dedupe.buffer.size");
+            unreadable.add(partition);
+            cramped.put(partition, keysMax);
+            LOG.error("{} is not compacted, so it keeps growing: a batch has more than the {} keys that a cleaner has"
+                    + " room for. Raise log.cleaner.dedupe.buffer.size or log.cleaner.io.buffer.load.factor, or lower"
+                    + " log.cleaner.threads.", partition, keysMax);
         }
         try {
             assigned.later(log.cleaned(cleaning));

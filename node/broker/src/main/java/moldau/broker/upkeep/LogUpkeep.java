@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.Task;
@@ -21,6 +22,7 @@ import moldau.broker.partition.Shard;
 import moldau.broker.storage.AssignedPartitions;
 import moldau.log.Logs;
 import moldau.log.TopicPartition;
+import moldau.state.cluster.ClusterDelta;
 
 /// What one shard does on the side, by the clock: retention, compaction, checkpoints, forgetting idle
 /// producers, flushing what `flush.ms` asks for. A bounded amount per turn.
@@ -31,10 +33,13 @@ public final class LogUpkeep implements Component {
     private final Shard shard;
     private final AssignedPartitions assigned;
     private final Notes notes;
-    private final Pace pace;
+    private final Supplier<Pace> paces;
     private final Compactor compacting;
     private final Set<Partition> risen = new LinkedHashSet<>();
     private final GuardedJob startsJob;
+    private final GuardedJob compactionJob;
+    private Pace pace;
+    private Loop.Timer nextCompaction;
     private boolean isNotingStarts;
     private boolean stopped;
 
@@ -77,13 +82,16 @@ public final class LogUpkeep implements Component {
         void whenWritten(Loop loop, Task task, Task failed);
     }
 
+    /// @param paces gives the pace as the dynamic settings have it now
     /// @param compacting null where `log.cleaner.enable` is false
-    public LogUpkeep(Shard shard, AssignedPartitions assigned, Notes notes, Pace pace, Compactor compacting) {
+    public LogUpkeep(
+            Shard shard, AssignedPartitions assigned, Notes notes, Supplier<Pace> paces, Compactor compacting) {
         this.compacting = compacting;
         this.shard = shard;
         this.assigned = assigned;
         this.notes = notes;
-        this.pace = pace;
+        this.paces = paces;
+        this.compactionJob = new GuardedJob(shard, "choice of a log to compact");
         this.startsJob = new GuardedJob(shard, "checkpoint of deleted records", () -> {}, () -> {
             shard.partitions().forEach(risen::add);
             noteRisenStarts();
@@ -93,6 +101,7 @@ public final class LogUpkeep implements Component {
     /// On the shard's loop.
     @Override
     public void start() {
+        pace = paces.get();
         shard.starts(this::startRose);
         every("retention", pace.retentionFirst(), pace.retention(), this::retention);
         every("checkpoint of high watermarks", pace.highWatermarks(), pace.highWatermarks(), this::noteHighWatermarks);
@@ -102,7 +111,26 @@ public final class LogUpkeep implements Component {
         every("periodic flush", 1_000, 1_000, this::flushDue);
         if (compacting == null) return;
         every("checkpoint of the cleaner", pace.recoveryPoints(), pace.recoveryPoints(), compacting::note);
-        every("choice of a log to compact", pace.compaction(), Math.max(pace.compaction(), 1_000), compacting::look);
+        compactIn(pace.compaction());
+    }
+
+    /// `producer.id.expiration.ms` and `log.cleaner.backoff.ms` may change while the broker runs.
+    @Override
+    public void applied(ClusterDelta delta) {
+        if (pace == null || delta.configs().isEmpty()) return;
+        Pace before = pace;
+        pace = paces.get();
+        if (compacting == null || pace.compaction() == before.compaction()) return;
+        nextCompaction.cancel();
+        compactIn(pace.compaction());
+    }
+
+    private void compactIn(long ms) {
+        nextCompaction = shard.loop().at(shard.clock().nanosIn(ms), () -> {
+            if (stopped) return;
+            compactIn(Math.max(pace.compaction(), 1_000));
+            if (!compactionJob.isPaused()) compactionJob.run(compacting::look);
+        });
     }
 
     /// Applies retention and looks for logs to compact without waiting for their intervals.

@@ -98,7 +98,7 @@ class ConfigDescriptionsTest {
                         "listener.name.controller.sasl.jaas.config", "secret",
                         "log.cleanup.policy", "delete,compact",
                         "log.retention.bytes", "123"));
-        assertEquals(List.of(), layers.ignored());
+        assertEquals(List.of(), layers.passedOver());
 
         assertEquals(golden.get("broker 1"),
                 Described.set(ConfigDescriptions.broker(layers, Set.of())));

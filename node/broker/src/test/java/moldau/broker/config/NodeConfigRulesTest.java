@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashMap;
 import java.util.Map;
+import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Problem;
 import moldau.wire.Errors;
 import org.junit.jupiter.api.Test;
 
-/// Texts and codes are those Apache Kafka 4.3.1 gave, but for a class name it let slip into two.
+/// The error codes are those of Apache Kafka.
 class NodeConfigRulesTest {
     private static final ConfigResource TOPIC = ConfigResource.topic("t");
     private static final ConfigResource BROKER = ConfigResource.broker(1);
@@ -22,7 +23,7 @@ class NodeConfigRulesTest {
 
     private final NodeSettings node = Nodes.development(Map.of());
     private final NodeConfigRules rules =
-            new NodeConfigRules(node, () -> ConfigLayers.of(node));
+            new NodeConfigRules(node);
 
     @Test
     void aTopicsSettingsAreKnownAndLegal() {
@@ -60,7 +61,8 @@ class NodeConfigRulesTest {
                         + "max.compaction.lag.ms (10)");
         refused(TOPIC, 40, Map.of("max.message.bytes", "-1", "segment.bytes", "7"),
                 "Invalid value 7 for configuration segment.bytes: Value must be at least 1048576");
-        refused(ConfigResource.topic(""), 42, Map.of(), "Default topic resources are not allowed.");
+        refused(ConfigResource.topic(""), 42, Map.of(), "Name a topic. The defaults of topics are settings of"
+                + " brokers.");
     }
 
     @Test
@@ -85,13 +87,12 @@ class NodeConfigRulesTest {
 
     @Test
     void someSettingsBelongToOneBrokerOrOneListener() {
-        refused(ALL, 42, "sasl.enabled.mechanisms", "PLAIN", "Cannot update these configs at "
-                + "default "
-                + "cluster level, broker id must be specified: [sasl.enabled.mechanisms]");
-        refused(ALL, 42, "ssl.keystore.location", "/x", "These security configs can be dynamically "
-                + "updated only per-listener using the listener prefix: [ssl.keystore.location]");
-        refused(ALL, 42, "listener.name.a.any.key", "1", "Cannot update these configs at default "
-                + "cluster level, broker id must be specified: [listener.name.a.any.key]");
+        refused(ALL, 42, "sasl.enabled.mechanisms", "PLAIN", "sasl.enabled.mechanisms cannot be set for all brokers at"
+                + " once. Name the id of one broker.");
+        refused(ALL, 42, "ssl.keystore.location", "/x", "Keys and certificates belong to one listener. Put"
+                + " listener.name.<name>. in front of ssl.keystore.location.");
+        refused(ALL, 42, "listener.name.a.any.key", "1", "listener.name.a.any.key cannot be set for all brokers at"
+                + " once. Name the id of one broker.");
         accepted(BROKER, "listener.name.a.any.key", "1");
         accepted(ALL, "listener.name.a.max.connections", "1");
         accepted(BROKER, "listener.name.plaintext.ssl.keystore.location", "/x");
@@ -104,41 +105,41 @@ class NodeConfigRulesTest {
                 + "log.retention.ms: Not a number of type LONG");
         refused(ALL, 42, "num.io.threads", "0", "Invalid value 0 for configuration num.io.threads: "
                 + "Value must be at least 1");
-        refused(ALL, 42, "num.io.threads", "100", "Dynamic thread count update validation failed "
-                + "for "
-                + "num.io.threads=100, value should not be greater than double the current value "
-                + "8");
-        refused(BROKER, 42, "num.io.threads", "3", "Dynamic thread count update validation "
-                + "failed for "
-                + "num.io.threads=3, value should be at least half the current value 8");
+        refused(ALL, 42, "num.io.threads", "100", "num.io.threads cannot go from 8 to 100 in one step. Choose a value"
+                + " from 4 to 16.");
+        refused(BROKER, 42, "num.io.threads", "3", "num.io.threads cannot go from 8 to 3 in one step. Choose a value"
+                + " from 4 to 16.");
         refused(BROKER, 42, "leader.replication.throttled.rate", "-4", "Invalid value -4 for "
                 + "configuration leader.replication.throttled.rate: Value must be at least 0");
-        refused(ALL, 42, "log.local.retention.ms", "100000000000", "Invalid value 100000000000 for "
-                + "configuration log.local.retention.ms: Value must not be more than "
-                + "log.retention.ms property value: 604800000");
+        refused(ALL, 42, "log.local.retention.ms", "100000000000", "log.local.retention.ms (100000000000) must not be"
+                + " greater than log.retention.ms (604800000).");
         accepted(ALL, "log.retention.ms", "-7");
         accepted(ALL, "unknown.broker.key", "5");
         accepted(BROKER, "num.network.threads", "6");
         refused(new ConfigResource(ConfigResource.BROKER, "abc"), 42, Map.of(),
-                "Unable to parse broker name as a base 10 number.");
+                "'abc' is not a broker id. Give a number, or no name for all brokers.");
     }
 
     @Test
     void cleanersKeepAMegabyteEachAndGrowByDoublingAtMost() {
         refused(BROKER, 42, Map.of("log.cleaner.threads", "2", "log.cleaner.dedupe.buffer.size",
-                "2097152"), "log.cleaner.dedupe.buffer.size must be at least 1MB per cleaner thread.");
+                "2097152"), "log.cleaner.dedupe.buffer.size must be more than 1 MiB for each cleaner, and"
+                + " log.cleaner.threads is 2.");
         accepted(BROKER, Map.of("log.cleaner.threads", "2", "log.cleaner.dedupe.buffer.size", "2097154"));
-        refused(BROKER, 42, "log.cleaner.threads", "3", "Log cleaner threads cannot be increased to "
-                + "more than double the current value 1");
-        refused(BROKER, 42, "log.cleaner.threads", "0", "Log cleaner threads should be at least 1");
+        refused(BROKER, 42, "log.cleaner.threads", "3", "log.cleaner.threads cannot go from 1 to 3 in one step. Choose"
+                + " a value from 1 to 2.");
+        refused(BROKER, 42, "log.cleaner.threads", "0", "log.cleaner.threads cannot go from 1 to 0 in one step. Choose"
+                + " a value from 1 to 2.");
     }
 
     @Test
     void limitsOfConnectionsAreLegalAndLeaveSome() {
-        refused(ALL, 42, "max.connections", "0", "Invalid max.connections 0");
-        refused(BROKER, 42, "listener.name.a.max.connections", "0", "Invalid max.connections 0");
-        refused(BROKER, 42, "max.connections.per.ip", "0", "max.connections.per.ip can be set to "
-                + "zero only if max.connections.per.ip.overrides property is set.");
+        refused(ALL, 42, "max.connections", "+0",
+                "max.connections must be at least 1, or nobody could connect to raise it again.");
+        refused(BROKER, 42, "listener.name.a.max.connections", "0",
+                "listener.name.a.max.connections must be at least 1, or nobody could connect to raise it again.");
+        refused(BROKER, 42, "max.connections.per.ip", "0", "max.connections.per.ip=0 would let nobody connect. List"
+                + " the hosts that may connect in max.connections.per.ip.overrides.");
         refused(BROKER, 42, "max.connections.per.ip.overrides", "a:1,b", "max.connections.per.ip."
                 + "overrides must be a list of host:number, but contains 'b'");
         accepted(BROKER, "max.connections.per.ip.overrides", "localhost:5, ::1:4");
@@ -164,17 +165,20 @@ class NodeConfigRulesTest {
                 + "configuration consumer.session.timeout.ms: Not a number of type INT");
         accepted(GROUP, "consumer.session.timeout.ms", "50000");
         accepted(GROUP, "share.auto.offset.reset", "by_duration:PT1H");
-        refused(ConfigResource.group(""), 42, Map.of(), "Default group resources are not allowed.");
+        refused(ConfigResource.group(""), 42, Map.of(), "Name a group. The defaults of groups are settings of"
+                + " brokers.");
     }
 
     @Test
     void subscriptionsToMetricsAreChecked() {
-        refused(METRICS, 42, "interval.ms", "10", "Invalid value 10 for interval.ms, interval must "
-                + "be between 100 and 3600000 (1 hour)");
-        refused(METRICS, 42, "foo", "bar", "Unknown client metrics configuration: foo");
-        refused(METRICS, 40, "match", "foo=bar", "Illegal client matching pattern: foo=bar");
+        refused(METRICS, 42, "interval.ms", "10", "interval.ms must be from 100 to 3600000, not 10.");
+        refused(METRICS, 42, "foo", "bar", "A client metrics subscription has no setting foo. Use metrics, interval.ms"
+                + " or match.");
+        refused(METRICS, 40, "match", "foo=bar", "match has the entry 'foo=bar'. Write each entry as name=pattern,"
+                + " with one of the names client_instance_id, client_id, client_software_name,"
+                + " client_software_version, client_source_address, client_source_port.");
         accepted(METRICS, "match", "client_id=a.*");
-        refused(new ConfigResource((byte) 0, "x"), 42, Map.of(), "Unknown resource type 0");
+        refused(new ConfigResource((byte) 0, "x"), 42, Map.of(), "Resources of type 0 have no settings.");
     }
 
     @Test
@@ -192,7 +196,7 @@ class NodeConfigRulesTest {
     }
 
     private void accepted(ConfigResource resource, Map<String, String> after) {
-        assertEquals(Problem.NONE, rules.check(resource, Map.of(), after));
+        assertEquals(Problem.NONE, rules.check(ClusterImage.EMPTY, resource, Map.of(), after));
     }
 
     private void refused(
@@ -204,7 +208,7 @@ class NodeConfigRulesTest {
 
     private void refused(
             ConfigResource resource, int code, Map<String, String> after, String message) {
-        Problem problem = rules.check(resource, Map.of(), after);
+        Problem problem = rules.check(ClusterImage.EMPTY, resource, Map.of(), after);
         assertEquals(message, problem.message());
         assertEquals(code == 40 ? Errors.INVALID_CONFIG : Errors.INVALID_REQUEST, problem.code());
     }

@@ -251,20 +251,22 @@ class NodeSettingsTest {
                 group.consumer.heartbeat.interval.ms=100
                 cordoned.log.dirs=/x
                 """, """
-                log.retention.ms must be unlimited (-1) or, greater than or equal to 1
-                log.roll.ms must be greater than or equal to 1
-                log.roll.jitter.ms must be greater than or equal to 0
-                replica.socket.timeout.ms should always be at least replica.fetch.wait.max.ms to \
-                prevent unnecessary socket timeouts
-                log.cleaner.dedupe.buffer.size must be at least 1MB per cleaner thread.
-                max.connections.per.ip can be set to zero only if max.connections.per.ip.overrides \
-                property is set.
-                Unknown compression type id: 9
-                Disabling the 'classic' protocol is not supported.
+                A retention time of 0 would delete all records. Set log.retention.ms to 1 or more, or to -1 to keep \
+                records for ever.
+                Topics cannot inherit log.roll.jitter.ms. Invalid value -1 for configuration segment.jitter.ms: \
+                Value must be at least 0
+                Topics cannot inherit log.roll.ms. Invalid value 0 for configuration segment.ms: Value must be at \
+                least 1
+                replica.fetch.wait.max.ms must not be greater than replica.socket.timeout.ms, or idle followers would \
+                time out.
+                log.cleaner.dedupe.buffer.size must be more than 1 MiB for each cleaner, and log.cleaner.threads is 1.
+                max.connections.per.ip=0 would let nobody connect. List the hosts that may connect in \
+                max.connections.per.ip.overrides.
+                offsets.topic.compression.codec must be from 0 to 4, not 9.
+                group.coordinator.rebalance.protocols must include classic.
                 group.consumer.heartbeat.interval.ms must be greater than or equal to \
                 group.consumer.min.heartbeat.interval.ms
-                All entries in cordoned.log.dirs must be present in log.dirs or log.dir. \
-                Missing entries : /x""");
+                cordoned.log.dirs names /x, but can name only directories of log.dirs.""");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.base.settings.PropertiesText;
+import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import org.junit.jupiter.api.Test;
 
@@ -102,14 +103,14 @@ class ProtectionTest {
     @Test
     void aRunningNodeTakesNoSuchChange() {
         NodeSettings node = Nodes.development(Map.of());
-        var rules = new NodeConfigRules(node, () -> ConfigLayers.of(node));
+        var rules = new NodeConfigRules(node);
 
         for (Map<String, String> change : List.of(
                 Map.of("listeners", "SSL://h:9094"),
                 Map.of("listener.security.protocol.map", "PLAINTEXT:SSL"),
                 Map.of("ssl.client.auth", "required"),
                 Map.of("listener.name.plaintext.ssl.client.auth", "required"))) {
-            assertEquals(42, rules.check(ConfigResource.broker(1), Map.of(), change).code(),
+            assertEquals(42, rules.check(ClusterImage.EMPTY, ConfigResource.broker(1), Map.of(), change).code(),
                     change.toString());
         }
     }

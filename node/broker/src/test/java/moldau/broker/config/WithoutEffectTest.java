@@ -27,5 +27,7 @@ class WithoutEffectTest {
         assertEquals(List.of(), set(group, "streams.num.warmup.replicas", null));
         assertEquals(List.of("background.threads of all brokers has no effect"),
                 set(ConfigResource.ALL_BROKERS, "background.threads", "12"));
+        assertEquals(List.of("num.io.threads of broker 1 has no effect"),
+                set(ConfigResource.broker(1), "num.io.threads", "12"));
     }
 }

@@ -114,7 +114,7 @@ abstract class MovingReplica {
                     (_, _) -> tuning(), new Components());
             var checkpoints = new CheckpointWriter(dirs, world.work(), shard.loop(),
                     (directory, why) -> failed(directory.disk().dir(), why));
-            upkeep = new LogUpkeep(shard, assigned, checkpoints, RARELY, null);
+            upkeep = new LogUpkeep(shard, assigned, checkpoints, () -> RARELY, null);
             moves.removals(assigned::later);
             moves.listener(new LogMoves.Listener() {
                 @Override

@@ -1,5 +1,6 @@
 package moldau.broker.upkeep;
 
+import static moldau.base.Saturating.NEVER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,6 +41,7 @@ import moldau.log.Workbench;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterFold;
 import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Features;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
@@ -47,6 +49,7 @@ import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.Head;
 import moldau.wire.batch.Rules;
+import moldau.wire.record.ConfigRecord;
 import moldau.wire.record.FeatureLevelRecord;
 import moldau.wire.record.PartitionRecord;
 import moldau.wire.record.RegisterBrokerRecord;
@@ -75,6 +78,9 @@ class CompactorTest {
 
     private double bytesPerSecond = Double.MAX_VALUE;
     private int threads = 1;
+    private int keysMax = 1000;
+    private long backoffMs = 1_000;
+    private long expirationMs = NEVER;
 
     private final class Life {
         private final SimWorld world = host.boot(1);
@@ -105,16 +111,26 @@ class CompactorTest {
             moves.removals(assigned::later);
             var checkpoints = new CheckpointWriter(dirs, world.work(), shard.loop(), failures);
             compacting = new Compactor(shard, assigned, checkpoints, new CleanerSlots(),
-                    () -> new CleanerSlots.Rules(threads, bytesPerSecond, new Cleaning.Limits(1000, 1 << 20)));
-            long never = 1L << 40;
-            var pace = new LogUpkeep.Pace(never, never, never, 1_000, 1_000, never, never, 1_000);
-            upkeep = new LogUpkeep(shard, assigned, checkpoints, pace, compacting);
+                    () -> new CleanerSlots.Rules(threads, bytesPerSecond, new Cleaning.Limits(keysMax, 1 << 20)));
+            upkeep = new LogUpkeep(shard, assigned, checkpoints,
+                    () -> new LogUpkeep.Pace(NEVER, NEVER, NEVER, 1_000, 1_000, 1_000, expirationMs, backoffMs),
+                    compacting);
             on(upkeep::start);
         }
 
         void apply() {
             ClusterDelta delta = metadata.publish();
-            on(() -> assigned.apply(delta, 0, () -> moves.applied(delta)));
+            on(() -> assigned.apply(delta, 0, () -> {
+                moves.applied(delta);
+                upkeep.applied(delta);
+            }));
+        }
+
+        /// The test's fields stand for the dynamic settings. A change of any setting makes the broker read them.
+        void settingsChanged() {
+            metadata.apply(new ConfigRecord(ConfigResource.BROKER, "", "any", "value"));
+            apply();
+            universe.run(5 * SECOND);
         }
 
         void on(Task task) {
@@ -280,6 +296,68 @@ class CompactorTest {
         universe.run(60 * SECOND);
 
         assertEquals(List.of(19L), offsets(partition));
+    }
+
+    @Test
+    void aCleanerThatWasThrottledToAStandstillGoesOnWhenTheLimitIsLifted() {
+        bytesPerSecond = Double.MIN_VALUE;
+        Life life = firstLife();
+        Partition partition = life.await(TOPIC);
+        life.put(partition, 20);
+        assertEquals(20, offsets(partition).size());
+
+        bytesPerSecond = Double.MAX_VALUE;
+        life.settingsChanged();
+
+        assertEquals(List.of(19L), offsets(partition));
+    }
+
+    @Test
+    void aLogWhoseKeysDidNotFitIsCompactedWhenThereIsMoreRoom() {
+        keysMax = 1;
+        Life life = firstLife();
+        Partition partition = life.await(TOPIC);
+        var builder = new BatchBuilder();
+        for (byte key = 0; key < 10; key++) builder.append(1_000, new byte[] {key}, new byte[1]);
+        life.on(() -> partition.append(builder.build(Head.DEFAULT), Origin.CLIENT));
+        life.put(partition, 5);
+        assertEquals(1, life.compacting.figures().uncleanable().size());
+
+        keysMax = 1000;
+        life.settingsChanged();
+
+        assertEquals(List.of(0L, 14L), offsets(partition));
+        assertEquals(List.of(), life.compacting.figures().uncleanable());
+    }
+
+    @Test
+    void aShorterBackoffCountsAtOnce() {
+        backoffMs = NEVER;
+        Life life = firstLife();
+        Partition partition = life.await(TOPIC);
+        life.put(partition, 20);
+        assertEquals(20, offsets(partition).size());
+
+        backoffMs = 1_000;
+        life.settingsChanged();
+
+        assertEquals(List.of(19L), offsets(partition));
+    }
+
+    @Test
+    void aShorterExpirationOfProducerIdsCountsAtOnce() {
+        Life life = firstLife();
+        Partition partition = life.await(TOPIC);
+        var builder = new BatchBuilder();
+        builder.append(1_000, new byte[1], new byte[1]);
+        life.on(() -> partition.append(builder.build(Head.DEFAULT.withProducer(7, (short) 3, 0)), Origin.CLIENT));
+        life.put(partition, 1);
+        assertEquals(3, partition.log().producers().epoch(7));
+
+        expirationMs = 1_000;
+        life.settingsChanged();
+
+        assertEquals(-1, partition.log().producers().epoch(7));
     }
 
     @Test

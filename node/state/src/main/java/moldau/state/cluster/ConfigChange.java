@@ -163,7 +163,7 @@ final class ConfigChange {
         if (problem.isNone()) problem = checkMinIsr(resource, before, after);
         if (problem.isNone()) problem = checkLengths(after);
         if (problem.isNone()) problem = checkCordons(resource, before, after);
-        if (problem.isNone()) problem = scene.rules().check(resource, before, after);
+        if (problem.isNone()) problem = scene.rules().check(scene.image(), resource, before, after);
         if (problem.isNone()) problem = MirrorRules.check(scene.image(), resource, before, after);
         if (problem.isNone()) problem = vet(resource, after, named);
         if (!problem.isNone()) return problem;

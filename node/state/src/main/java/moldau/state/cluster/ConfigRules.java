@@ -23,10 +23,16 @@ public interface ConfigRules {
     /// Whether these configs may stand on this resource: known keys, legal values, values that fit
     /// together, a name that fits the type. That the resource exists, the controller checks.
     ///
+    /// @param image has the settings of the other layers
     /// @param before what is set now; empty for a new topic
     /// @param after what would be set
     /// @return `INVALID_CONFIG` or `INVALID_REQUEST` with a sentence; `Problem.NONE` if they may
-    Problem check(ConfigResource resource, Map<String, String> before, Map<String, String> after);
+    Problem check(ClusterImage image, ConfigResource resource, Map<String, String> before, Map<String, String> after);
+
+    /// Whether a stored value can be used. Another controller may have accepted one that cannot.
+    default boolean isUsable(byte resourceType, String key, String value) {
+        return true;
+    }
 
     /// Whether the value is a list: append and subtract work on lists only.
     boolean isList(byte resourceType, String key);

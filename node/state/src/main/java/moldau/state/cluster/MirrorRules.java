@@ -203,7 +203,7 @@ public final class MirrorRules {
         boolean turns = copies(before) != copies(after);
         String text = isMinNamed ? after.get(TopicMirror.EPOCH_MIN) : null;
         if (!turns && text == null) return;
-        int min = text == null ? 0 : Integer.parseInt(text.strip());
+        int min = text == null ? 0 : Integer.parseInt(text.trim());
         for (int i = 0; i < topic.partitionCount(); i++) {
             PartitionImage was = topic.partition(i);
             int epoch = Math.max(min, was.leaderEpoch() + (turns ? 1 : 0));

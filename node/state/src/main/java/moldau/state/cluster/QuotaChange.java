@@ -133,6 +133,7 @@ final class QuotaChange {
         if (op.remove()) return Problem.NONE;
         if (!(op.value() > 0)) return invalid("Quota " + op.key() + " must be greater than 0");
         if (max == 0) return Problem.NONE;
+        if (Math.rint(op.value()) < 1) return invalid("Quota " + op.key() + " must be at least 1.");
         if (op.value() > max) {
             return invalid("Proposed value for " + op.key() + " is too large for "
                     + (max == Long.MAX_VALUE ? "a LONG." : "an INT."));

@@ -17,22 +17,30 @@ record Scene(ClusterImage image, ConfigRules rules, Random random, int nodeId) {
 
     /// What holds for a topic: its own config, that of this node, that of all brokers, the file.
     private String topicConfig(String topic, String key) {
-        String value = image.config(ConfigResource.topic(topic)).get(key);
-        if (value == null) value = image.config(ConfigResource.broker(nodeId)).get(key);
-        if (value == null) value = image.config(ConfigResource.ALL_BROKERS).get(key);
-        return value != null ? value : rules.staticValue(ConfigResource.TOPIC, key);
+        String value = stored(ConfigResource.topic(topic), key);
+        return value != null ? value : inherited(ConfigResource.TOPIC, key);
     }
 
     /// What holds for a broker setting on this node: its dynamic value, the one of all brokers, or the file's.
     String brokerConfig(String key) {
-        String value = image.config(ConfigResource.broker(nodeId)).get(key);
-        if (value == null) value = image.config(ConfigResource.ALL_BROKERS).get(key);
-        return value != null ? value : rules.staticValue(ConfigResource.BROKER, key);
+        return inherited(ConfigResource.BROKER, key);
+    }
+
+    private String inherited(byte resourceType, String key) {
+        String value = stored(ConfigResource.broker(nodeId), key);
+        if (value == null) value = stored(ConfigResource.ALL_BROKERS, key);
+        return value != null ? value : rules.staticValue(resourceType, key);
+    }
+
+    /// Returns null for a value that is not set or cannot be used. Brokers trim values, and so does this.
+    private String stored(ConfigResource resource, String key) {
+        String value = image.config(resource).get(key);
+        return value != null && rules.isUsable(resource.type(), key, value) ? value.trim() : null;
     }
 
     int minIsr(String topic) {
         String value = topicConfig(topic, MIN_ISR);
-        return value == null ? 1 : Integer.parseInt(value.strip());
+        return value == null ? 1 : Integer.parseInt(value);
     }
 
     boolean isUncleanElectionEnabled(String topic) {
@@ -42,7 +50,8 @@ record Scene(ClusterImage image, ConfigRules rules, Random random, int nodeId) {
     /// Whether this permits unclean elections where they may have been forbidden: partitions that
     /// nobody leads need not wait for the next look at all of them.
     static boolean allowsUnclean(ConfigRecord record) {
-        return record.name().equals(UNCLEAN_ELECTION) && Boolean.parseBoolean(record.value());
+        return record.name().equals(UNCLEAN_ELECTION) && record.value() != null
+                && Boolean.parseBoolean(record.value().trim());
     }
 
     /// Where a broker will put a new replica: known if it has one directory.

@@ -157,7 +157,7 @@ final class TopicCreation {
             return new Problem(Errors.INVALID_CONFIG, "Null value not supported for topic configs: "
                     + String.join(",", nulls));
         }
-        return scene.rules().check(ConfigResource.topic(topic.name()), Map.of(), into);
+        return scene.rules().check(scene.image(), ConfigResource.topic(topic.name()), Map.of(), into);
     }
 
     private Assignments.Assigned placed(CreateTopicsRequest.Topic topic) {

@@ -24,7 +24,7 @@ final class TopicKeeping {
         boolean isPossible = image.metadataVersion() >= Features.METADATA_3_7_IV2 && foreignBroker(image) == null
                 && !TopicCreation.MADE_BY_BROKERS.contains(topic.name());
         String hours = scene.brokerConfig(HOURS);
-        return isPossible && hours != null ? Integer.parseInt(hours.strip()) * HOUR_MS : 0;
+        return isPossible && hours != null ? Integer.parseInt(hours) * HOUR_MS : 0;
     }
 
     /// @return null if all brokers run a release of Moldau that keeps topics

@@ -29,13 +29,13 @@ final class TopicUndeletion {
                     + " runs Apache Kafka or an older release of Moldau, so no topic can be undeleted.");
         }
         Map<String, String> configs = MirrorRules.undeleted(image, topic.name(), KeptTopics.configs(image, topic.id()));
-        Problem invalid = scene.rules().check(ConfigResource.topic(topic.name()), Map.of(), configs);
+        Problem invalid = scene.rules().check(image, ConfigResource.topic(topic.name()), Map.of(), configs);
         if (!invalid.isNone()) return invalid;
         var records = new ArrayList<MetadataRecord>();
         KeptTopics.remove(image, topic.id(), records);
         TopicCreation.addTopic(topic.id(), topic.name(), configs, records);
         int minIsr = configs.containsKey(Scene.MIN_ISR)
-                ? Integer.parseInt(configs.get(Scene.MIN_ISR).strip()) : scene.minIsr(topic.name());
+                ? Integer.parseInt(configs.get(Scene.MIN_ISR).trim()) : scene.minIsr(topic.name());
         List<PartitionImage> partitions = KeptTopics.partitions(image, topic);
         for (int i = 0; i < partitions.size(); i++) {
             PartitionImage was = partitions.get(i);

@@ -296,12 +296,12 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         // If a write fails, a tick tries again.
         keptDeadlineMs = 0;
         List<GroupRecord> moves = keptOffsets.moves();
-        if (!moves.isEmpty()) return Decision.first(moves, () -> topicsDeleted(names));
+        if (!moves.isEmpty()) return Decision.first(moves, () -> topicsDeleted(names)).divisible();
         keptDeadlineMs = NEVER;
         List<GroupRecord> records = deletions.deletedTopics(names);
         return records.size() < GroupLimits.RECORDS_MAX
-                ? Decision.of(records, true)
-                : Decision.first(records, () -> topicsDeleted(names));
+                ? Decision.of(records, true).divisible()
+                : Decision.first(records, () -> topicsDeleted(names)).divisible();
     }
 
     @Override
@@ -382,7 +382,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         if (keptDeadlineMs <= nowMs) {
             keptDeadlineMs = nowMs + GroupLimits.RETRY_MS;
             List<GroupRecord> moves = keptOffsets.moves();
-            if (!moves.isEmpty()) return Decision.later(moves);
+            if (!moves.isEmpty()) return Decision.<GroupRecord, Void>later(moves).divisible();
             keptDeadlineMs = NEVER;
         }
         var turn = new Turn(nowMs, nowMs + wallAheadMs);
@@ -391,8 +391,9 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
             if (turn.recordCount() < GroupLimits.RECORDS_MAX) tick(due, turn, downgraded);
             alarms.watchFrom(due, nowMs + 1);
         }
-        if (expiryDeadlineMs <= nowMs) expire(turn);
-        if (downgraded.isEmpty()) return turn.decision(null);
+        if (downgraded.isEmpty()) {
+            return expiryDeadlineMs <= nowMs ? turn.decisionThen(() -> expire(turn)) : turn.decision(null);
+        }
         return turn.decisionThen(() -> {
             var after = new Turn(turn.nowMs, turn.wallMs);
             for (String each : downgraded) downgrades.begin(each, after);
@@ -413,13 +414,13 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         }
     }
 
-    private void expire(Turn turn) {
+    private Decision<GroupRecord, Void> expire(Turn turn) {
         // A transaction may have committed offsets after their topic was deleted.
         if (!keptOffsets.moves().isEmpty()) keptDeadlineMs = turn.nowMs;
         List<GroupRecord> expired = expiry.expired(turn.wallMs);
         boolean more = expired.size() >= GroupLimits.RECORDS_MAX;
         expiryDeadlineMs = Saturating.plus(turn.nowMs, more ? GroupLimits.RETRY_MS : limits.retentionCheckMs());
-        expired.forEach(turn::write);
+        return Decision.<GroupRecord, Void>later(expired).divisible();
     }
 
     @Override

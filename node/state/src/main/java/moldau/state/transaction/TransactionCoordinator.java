@@ -130,7 +130,7 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
             forgetIdle(records);
             expiryCheckMs = nowMs + again(records, limits.expiryCheckMs());
         }
-        return Decision.later(records);
+        return Decision.<TransactionRecord, Void>later(records).divisible();
     }
 
     private static int again(List<TransactionRecord> records, int intervalMs) {

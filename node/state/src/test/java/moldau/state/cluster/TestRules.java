@@ -30,7 +30,7 @@ final class TestRules implements ConfigRules {
 
     @Override
     public Problem check(
-            ConfigResource resource, Map<String, String> before, Map<String, String> after) {
+            ClusterImage image, ConfigResource resource, Map<String, String> before, Map<String, String> after) {
         for (var entry : after.entrySet()) {
             boolean known = resource.type() != ConfigResource.TOPIC || entry.getKey().startsWith("moldau.")
                     || List.of("cleanup.policy", "retention.ms", Scene.MIN_ISR,
@@ -44,6 +44,11 @@ final class TestRules implements ConfigRules {
             }
         }
         return Problem.NONE;
+    }
+
+    @Override
+    public boolean isUsable(byte resourceType, String key, String value) {
+        return !value.equals("bad");
     }
 
     @Override

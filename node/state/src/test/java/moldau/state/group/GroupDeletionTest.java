@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecords;
 import moldau.wire.Errors;
 import moldau.wire.message.DeleteGroupsRequest;
 import moldau.wire.message.DeleteGroupsResponse;
+import moldau.wire.message.OffsetCommitRequest;
 import moldau.wire.message.OffsetDeleteRequest;
 import moldau.wire.message.OffsetDeleteResponse;
 import org.junit.jupiter.api.Test;
@@ -105,6 +107,35 @@ final class GroupDeletionTest {
 
         assertEquals(true, done.answer());
         assertEquals(5_000, stage.log.endOffset());
+        assertEquals("Dead", stage.state());
+    }
+
+    @Test
+    void moreOffsetsThanFitIntoOneBatchExpireAndSoDoTheGroupsBehindThem() {
+        stage.topics.put("wide", 2_500);
+        var partitions = IntStream.range(0, 2_500)
+                .mapToObj(index -> new OffsetCommitRequest.Partition(index, 7, 5, "")).toList();
+        stage.commit(committing("wide", 0, 7).withTopics(
+                List.of(OffsetCommitRequest.Topic.DEFAULT.withName("wide").withPartitions(partitions))));
+        stage.commit(committing("orders", 0, 7).withGroupId("later"));
+        int committed = stage.log.records.size();
+        stage.log.recordsMax = 300;
+
+        stage.pass(RETENTION_MS + 2 * CHECK_MS + 3 * GroupLimits.RETRY_MS);
+
+        assertEquals("Dead", stage.state());
+        assertEquals(committed + 2_501 + 2, stage.log.records.size(), "a tombstone for each offset and each group");
+    }
+
+    @Test
+    void aGroupWhoseTombstonesDoNotFitIntoOneBatchIsDeleted() {
+        for (int index = 0; index < 3; index++) stage.commit(committing("orders", index, 7));
+        stage.log.recordsMax = 1;
+
+        var request = DeleteGroupsRequest.DEFAULT.withGroupsNames(List.of(Stage.GROUP));
+        Heard<DeleteGroupsResponse> heard = stage.ask(_ -> stage.coordinator.deleteGroups(request));
+
+        assertEquals(Errors.NONE, heard.answer().results().getFirst().errorCode());
         assertEquals("Dead", stage.state());
     }
 

@@ -2,6 +2,7 @@ package moldau.trials.cluster;
 
 import java.util.List;
 import java.util.Map;
+import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.ConfigRules;
 import moldau.state.cluster.Problem;
@@ -39,7 +40,7 @@ final class Settings implements ConfigRules {
 
     @Override
     public Problem check(
-            ConfigResource resource, Map<String, String> before, Map<String, String> after) {
+            ClusterImage image, ConfigResource resource, Map<String, String> before, Map<String, String> after) {
         return Problem.NONE;
     }
 

@@ -34,6 +34,8 @@ final class AlertRules {
                     "A partition is no longer compacted. The node's log says why."),
             warning("InternalError", 0, warned("internal-error"),
                     "A bug has ended a part of the node. The node's log has the stack trace."),
+            warning("SettingIgnored", 0, warned("setting-ignored"),
+                    "A stored setting has a value that the node cannot use. The node's log says which."),
             warning("CertificateEnds", 0, warned("certificate-ends"),
                     "The TLS certificate of listener {{ $labels.subject }} expires within two weeks."),
             warning("BalancerStalled", 0, warned("balancer-stalled"),

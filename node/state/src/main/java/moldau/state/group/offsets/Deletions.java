@@ -61,7 +61,7 @@ public final class Deletions {
             }
             answered.add(new OffsetDeleteResponse.Topic(name, partitions));
         }
-        return Decision.of(records, OffsetDeleteResponse.DEFAULT.withTopics(answered));
+        return inSteps(records, OffsetDeleteResponse.DEFAULT.withTopics(answered));
     }
 
     private static boolean isSubscribed(Group group, String topic) {
@@ -118,10 +118,9 @@ public final class Deletions {
     /// A group may have more offsets than go into one batch. If only the first steps succeed, the
     /// asker gets an error and the group is still there, with fewer offsets.
     private static <A> Decision<GroupRecord, A> inSteps(List<GroupRecord> records, A answer) {
-        if (records.size() <= GroupLimits.RECORDS_MAX) return Decision.of(records, answer);
+        if (records.size() <= GroupLimits.RECORDS_MAX) return Decision.of(records, answer).divisible();
         List<GroupRecord> rest = records.subList(GroupLimits.RECORDS_MAX, records.size());
-        return Decision.first(
-                records.subList(0, GroupLimits.RECORDS_MAX), () -> inSteps(rest, answer));
+        return Decision.first(records.subList(0, GroupLimits.RECORDS_MAX), () -> inSteps(rest, answer)).divisible();
     }
 
     /// Tombstones for offsets of topics that are gone, at most `GroupLimits.RECORDS_MAX`.

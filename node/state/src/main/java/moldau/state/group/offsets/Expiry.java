@@ -38,7 +38,7 @@ public final class Expiry {
         this.offsets = offsets;
     }
 
-    /// Tombstones for all that has expired, about `GroupLimits.RECORDS_MAX` at most.
+    /// Tombstones for all that has expired, about `GroupLimits.RECORDS_MAX` at most. The rest is left for the next call.
     public List<GroupRecord> expired(long wallMs) {
         var records = new ArrayList<GroupRecord>();
         for (Group group : groups.all()) {
@@ -56,6 +56,7 @@ public final class Expiry {
     private void expire(Group group, long wallMs, List<GroupRecord> records) {
         boolean allExpired = !offsets.isPending(group.id());
         for (Map.Entry<Partition, CommittedOffset> each : offsets.of(group.id()).entrySet()) {
+            if (records.size() >= GroupLimits.RECORDS_MAX) return;
             if (isExpired(group, each.getKey(), each.getValue(), wallMs)) {
                 records.add(Deletions.tombstone(group.id(), each.getKey()));
                 count++;

@@ -104,7 +104,7 @@ public final class KeptOffsets {
         waitsForTransaction = false;
         for (String group : offsets.groups()) {
             for (Map.Entry<Partition, CommittedOffset> each : offsets.of(group).entrySet()) {
-                // Both records of a move go into one batch.
+                // A move writes the new offset before it deletes the old, so that half of one loses nothing.
                 if (records.size() + 2 > GroupLimits.RECORDS_MAX) return records;
                 move(group, each.getKey(), each.getValue(), records);
             }
