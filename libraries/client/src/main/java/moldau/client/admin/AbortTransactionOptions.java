@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How a transaction that hangs is ended.
+/// Options for [Admin#abortTransaction].
 public class AbortTransactionOptions extends AbstractOptions<AbortTransactionOptions> {
 }

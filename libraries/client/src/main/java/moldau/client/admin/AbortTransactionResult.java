@@ -2,7 +2,7 @@ package moldau.client.admin;
 
 import moldau.client.common.KafkaFuture;
 
-/// Whether a transaction was ended.
+/// The result of [Admin#abortTransaction].
 public class AbortTransactionResult {
     private final KafkaFuture<Void> future;
 

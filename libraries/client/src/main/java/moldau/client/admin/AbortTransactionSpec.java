@@ -2,6 +2,6 @@ package moldau.client.admin;
 
 import moldau.client.TopicPartition;
 
-/// A transaction that is open in a partition and that nobody else will end.
+/// Identifies a hanging transaction in one partition.
 public record AbortTransactionSpec(
         TopicPartition topicPartition, long producerId, short producerEpoch, int coordinatorEpoch) {}

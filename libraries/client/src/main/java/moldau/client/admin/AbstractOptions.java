@@ -1,8 +1,9 @@
 package moldau.client.admin;
 
-/// How a call is made. The older subclasses repeat [#timeoutMs(Integer)], since compiled programs look for it there.
+/// The options that all calls share. Older subclasses repeat [#timeoutMs(Integer)], because compiled programs link to
+/// it there.
 public abstract class AbstractOptions<T extends AbstractOptions<T>> {
-    /// Null for `default.api.timeout.ms`.
+    /// The call's timeout, or null for `default.api.timeout.ms`.
     protected Integer timeoutMs;
 
     @SuppressWarnings("unchecked")

@@ -2,11 +2,11 @@ package moldau.client.admin;
 
 import java.util.Optional;
 
-/// How a controller is made a voter.
+/// Options for [Admin#addRaftVoter].
 public class AddRaftVoterOptions extends AbstractOptions<AddRaftVoterOptions> {
     private Optional<String> clusterId = Optional.empty();
 
-    /// The call is refused by any other cluster.
+    /// Sets the expected cluster id. Any other cluster rejects the call.
     public AddRaftVoterOptions setClusterId(Optional<String> clusterId) {
         this.clusterId = clusterId;
         return this;

@@ -2,7 +2,7 @@ package moldau.client.admin;
 
 import moldau.client.common.KafkaFuture;
 
-/// Whether a controller has become a voter.
+/// The result of [Admin#addRaftVoter].
 public class AddRaftVoterResult {
     private final KafkaFuture<Void> future;
 

@@ -22,8 +22,9 @@ import moldau.client.common.quota.ClientQuotaAlteration;
 import moldau.client.common.quota.ClientQuotaFilter;
 import moldau.client.consumer.OffsetAndMetadata;
 
-/// Administers a cluster. Each call returns at once, with futures of what it comes to; its exceptions are those of
-/// `moldau.client.common.errors`. Callable from any thread. Below it is [moldau.client.Admin], whose calls block.
+/// Administers a cluster. Each call returns at once, with futures of its results. They fail with the exceptions of
+/// `moldau.client.common.errors`. An admin client is thread-safe. [moldau.client.Admin] is the same engine with
+/// blocking calls.
 ///
 /// ```java
 /// try (Admin admin = Admin.create(settings)) {
@@ -44,7 +45,7 @@ public interface Admin extends AutoCloseable {
         close(Duration.ofMillis(Long.MAX_VALUE));
     }
 
-    /// Waits so long for the calls that are under way; those that are left fail with a `TimeoutException`.
+    /// Closes the client. Calls that have not finished within `timeout` fail with a `TimeoutException`.
     void close(Duration timeout);
 
     default CreateTopicsResult createTopics(Collection<NewTopic> newTopics) {
@@ -119,7 +120,7 @@ public interface Admin extends AutoCloseable {
         return listConsumerGroups(new ListConsumerGroupsOptions());
     }
 
-    /// As [#listGroups], of groups of consumers only.
+    /// Lists only the groups of consumers. [#listGroups] lists all types.
     ListConsumerGroupsResult listConsumerGroups(ListConsumerGroupsOptions options);
 
     default DescribeConsumerGroupsResult describeConsumerGroups(Collection<String> groupIds) {
@@ -142,7 +143,7 @@ public interface Admin extends AutoCloseable {
         return alterConsumerGroupOffsets(groupId, offsets, new AlterConsumerGroupOffsetsOptions());
     }
 
-    /// Commits for a group that has no members now.
+    /// Commits offsets for a group that has no members.
     AlterConsumerGroupOffsetsResult alterConsumerGroupOffsets(
             String groupId, Map<TopicPartition, OffsetAndMetadata> offsets, AlterConsumerGroupOffsetsOptions options);
 
@@ -164,7 +165,9 @@ public interface Admin extends AutoCloseable {
         return electLeaders(electionType, partitions, new ElectLeadersOptions());
     }
 
-    /// @param partitions null for all
+    /// Elects leaders.
+    ///
+    /// @param partitions null for all partitions
     ElectLeadersResult electLeaders(
             ElectionType electionType, Set<TopicPartition> partitions, ElectLeadersOptions options);
 
@@ -198,7 +201,9 @@ public interface Admin extends AutoCloseable {
         return alterPartitionReassignments(reassignments, new AlterPartitionReassignmentsOptions());
     }
 
-    /// @param reassignments where each partition is to be; empty calls a move off
+    /// Starts or cancels reassignments.
+    ///
+    /// @param reassignments the target replicas of each partition; an empty optional cancels its reassignment
     AlterPartitionReassignmentsResult alterPartitionReassignments(
             Map<TopicPartition, Optional<NewPartitionReassignment>> reassignments,
             AlterPartitionReassignmentsOptions options);
@@ -220,7 +225,9 @@ public interface Admin extends AutoCloseable {
         return listPartitionReassignments(Optional.empty(), options);
     }
 
-    /// @param partitions empty for all
+    /// Lists the reassignments that are in progress.
+    ///
+    /// @param partitions empty for all partitions
     ListPartitionReassignmentsResult listPartitionReassignments(
             Optional<Set<TopicPartition>> partitions, ListPartitionReassignmentsOptions options);
 
@@ -260,14 +267,14 @@ public interface Admin extends AutoCloseable {
         return describeProducers(partitions, new DescribeProducersOptions());
     }
 
-    /// Producers that partitions remember.
+    /// Describes the producers that each partition remembers.
     DescribeProducersResult describeProducers(Collection<TopicPartition> partitions, DescribeProducersOptions options);
 
     default DescribeTransactionsResult describeTransactions(Collection<String> transactionalIds) {
         return describeTransactions(transactionalIds, new DescribeTransactionsOptions());
     }
 
-    /// What coordinators know of these.
+    /// Describes transactional ids, as their coordinators see them.
     DescribeTransactionsResult describeTransactions(
             Collection<String> transactionalIds, DescribeTransactionsOptions options);
 
@@ -275,7 +282,7 @@ public interface Admin extends AutoCloseable {
         return abortTransaction(spec, new AbortTransactionOptions());
     }
 
-    /// Ends what hangs in one partition.
+    /// Aborts a hanging transaction in one partition.
     AbortTransactionResult abortTransaction(AbortTransactionSpec spec, AbortTransactionOptions options);
 
     default FenceProducersResult fenceProducers(Collection<String> transactionalIds) {
@@ -292,7 +299,9 @@ public interface Admin extends AutoCloseable {
         return describeUserScramCredentials(users, new DescribeUserScramCredentialsOptions());
     }
 
-    /// @param users null or none for all
+    /// Describes SCRAM credentials.
+    ///
+    /// @param users null or empty for all users
     DescribeUserScramCredentialsResult describeUserScramCredentials(
             List<String> users, DescribeUserScramCredentialsOptions options);
 
@@ -306,14 +315,16 @@ public interface Admin extends AutoCloseable {
         return forceTerminateTransaction(transactionalId, new TerminateTransactionOptions());
     }
 
-    /// Aborts what a producer has open, and shuts it out.
+    /// Aborts the open transaction of a transactional id, and fences its producer.
     TerminateTransactionResult forceTerminateTransaction(String transactionalId, TerminateTransactionOptions options);
 
     default ListConfigResourcesResult listConfigResources() {
         return listConfigResources(Set.of(), new ListConfigResourcesOptions());
     }
 
-    /// @param configResourceTypes none for all
+    /// Lists the resources that have settings.
+    ///
+    /// @param configResourceTypes empty for all types
     ListConfigResourcesResult listConfigResources(
             Set<ConfigResource.Type> configResourceTypes, ListConfigResourcesOptions options);
 
@@ -340,7 +351,7 @@ public interface Admin extends AutoCloseable {
         return describeClassicGroups(groupIds, new DescribeClassicGroupsOptions());
     }
 
-    /// Also groups that are not of consumers, such as Connect's.
+    /// Describes classic groups of any protocol type, such as those of Kafka Connect.
     DescribeClassicGroupsResult describeClassicGroups(
             Collection<String> groupIds, DescribeClassicGroupsOptions options);
 
@@ -348,11 +359,11 @@ public interface Admin extends AutoCloseable {
         return describeStreamsGroups(groupIds, new DescribeStreamsGroupsOptions());
     }
 
-    /// Groups of the protocol `streams`, which brokers of Apache Kafka have. Ours refuse the call.
+    /// Describes streams groups (KIP-1071).
     DescribeStreamsGroupsResult describeStreamsGroups(
             Collection<String> groupIds, DescribeStreamsGroupsOptions options);
 
-    /// Takes members out that will not come back, so that their partitions are given to others at once.
+    /// Removes members from a group, so that their partitions are reassigned at once.
     RemoveMembersFromConsumerGroupResult removeMembersFromConsumerGroup(
             String groupId, RemoveMembersFromConsumerGroupOptions options);
 
@@ -421,7 +432,7 @@ public interface Admin extends AutoCloseable {
         return alterReplicaLogDirs(replicaAssignment, new AlterReplicaLogDirsOptions());
     }
 
-    /// Moves replicas between the directories of their brokers; done when the moves have begun.
+    /// Moves replicas between the log directories of their brokers. The futures complete when the moves have begun.
     AlterReplicaLogDirsResult alterReplicaLogDirs(
             Map<TopicPartitionReplica, String> replicaAssignment, AlterReplicaLogDirsOptions options);
 
@@ -442,7 +453,7 @@ public interface Admin extends AutoCloseable {
         return updateFeatures(featureUpdates, new UpdateFeaturesOptions());
     }
 
-    /// Changes all of the levels, or none.
+    /// Changes the levels of features. Either all changes succeed or none does.
     UpdateFeaturesResult updateFeatures(Map<String, FeatureUpdate> featureUpdates, UpdateFeaturesOptions options);
 
     default DescribeMetadataQuorumResult describeMetadataQuorum() {
@@ -455,7 +466,7 @@ public interface Admin extends AutoCloseable {
         return addRaftVoter(voterId, voterDirectoryId, endpoints, new AddRaftVoterOptions());
     }
 
-    /// Makes a controller that runs and reads along a voter.
+    /// Makes a controller a voter. It must be running as an observer.
     AddRaftVoterResult addRaftVoter(
             int voterId, Uuid voterDirectoryId, Set<RaftVoterEndpoint> endpoints, AddRaftVoterOptions options);
 
@@ -469,21 +480,21 @@ public interface Admin extends AutoCloseable {
         return unregisterBroker(brokerId, new UnregisterBrokerOptions());
     }
 
-    /// Strikes off a broker that is gone for good. Its replicas are not moved.
+    /// Unregisters a broker that is permanently gone. Its replicas are not moved.
     UnregisterBrokerResult unregisterBroker(int brokerId, UnregisterBrokerOptions options);
 
     default UnregisterControllerResult unregisterController(int controllerId) {
         return unregisterController(controllerId, new UnregisterControllerOptions());
     }
 
-    /// Strikes off a controller that is gone for good, and is no voter.
+    /// Unregisters a controller that is permanently gone and is not a voter.
     UnregisterControllerResult unregisterController(int controllerId, UnregisterControllerOptions options);
 
     default CreateDelegationTokenResult createDelegationToken() {
         return createDelegationToken(new CreateDelegationTokenOptions());
     }
 
-    /// The caller has to have logged in, and not with a token.
+    /// Creates a delegation token. The caller must be authenticated, and not with a token.
     CreateDelegationTokenResult createDelegationToken(CreateDelegationTokenOptions options);
 
     default RenewDelegationTokenResult renewDelegationToken(byte[] hmac) {
@@ -504,14 +515,14 @@ public interface Admin extends AutoCloseable {
 
     DescribeDelegationTokenResult describeDelegationToken(DescribeDelegationTokenOptions options);
 
-    /// Has a metric of the program's pushed to brokers along with the client's, if `enable.metrics.push` is set.
+    /// Offers one of the program's metrics to brokers that collect telemetry, if `enable.metrics.push` is on.
     void registerMetricForSubscription(KafkaMetric metric);
 
     void unregisterMetricFromSubscription(KafkaMetric metric);
 
-    /// The id by which brokers tell this client's telemetry from that of others.
+    /// Returns the id under which brokers collect this client's metrics.
     ///
-    /// @throws IllegalStateException unless `enable.metrics.push` is set
+    /// @throws IllegalStateException unless `enable.metrics.push` is on
     Uuid clientInstanceId(Duration timeout);
 
     Map<MetricName, ? extends Metric> metrics();

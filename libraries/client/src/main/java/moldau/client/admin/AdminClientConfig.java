@@ -13,7 +13,7 @@ import moldau.client.config.ClientDefaults;
 import moldau.client.config.ClientKeys;
 import moldau.client.config.ConnectionSettings;
 
-/// The settings of an admin client: their names, and values that have been checked against each other.
+/// The names of the admin client's settings, and a validated set of values.
 public final class AdminClientConfig extends AbstractConfig {
     public static final String BOOTSTRAP_SERVERS_CONFIG = ClientKeys.BOOTSTRAP_SERVERS;
     public static final String BOOTSTRAP_CONTROLLERS_CONFIG = ClientKeys.BOOTSTRAP_CONTROLLERS;
@@ -77,7 +77,7 @@ public final class AdminClientConfig extends AbstractConfig {
         return changes;
     }
 
-    /// All names that the client knows.
+    /// Returns the names of all admin client settings.
     public static Set<String> configNames() {
         return new TreeSet<>(DEFINITION.names());
     }

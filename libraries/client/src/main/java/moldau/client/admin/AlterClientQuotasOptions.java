@@ -1,10 +1,10 @@
 package moldau.client.admin;
 
-/// How quotas are changed.
+/// Options for [Admin#alterClientQuotas].
 public class AlterClientQuotasOptions extends AbstractOptions<AlterClientQuotasOptions> {
     private boolean validateOnly;
 
-    /// Whether it is only said what would be wrong.
+    /// Sets whether the request is only checked, without being carried out.
     public AlterClientQuotasOptions validateOnly(boolean validateOnly) {
         this.validateOnly = validateOnly;
         return this;

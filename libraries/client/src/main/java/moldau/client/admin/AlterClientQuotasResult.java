@@ -4,7 +4,7 @@ import java.util.Map;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.quota.ClientQuotaEntity;
 
-/// What became of the changes to each entity's quotas.
+/// The result of [Admin#alterClientQuotas].
 public class AlterClientQuotasResult {
     private final Map<ClientQuotaEntity, KafkaFuture<Void>> futures;
 

@@ -1,24 +1,24 @@
 package moldau.client.admin;
 
-/// A change of one config.
+/// A change of one setting.
 ///
-/// @param configEntry its value is not looked at if the config is to be deleted
+/// @param configEntry the setting; its value is ignored for a deletion
 public record AlterConfigOp(ConfigEntry configEntry, OpType opType) {
-    /// What is done with the value.
+    /// The kind of change.
     public enum OpType {
         SET,
-        /// Goes back to the default.
+        /// Restores the default.
         DELETE,
-        /// Adds to a list.
+        /// Adds items to a list.
         APPEND,
-        /// Takes out of a list.
+        /// Removes items from a list.
         SUBTRACT;
 
         public byte id() {
             return (byte) ordinal();
         }
 
-        /// Null if there is none such.
+        /// Returns the type with this id, or null if there is none.
         public static OpType forId(byte id) {
             return id >= 0 && id < values().length ? values()[id] : null;
         }

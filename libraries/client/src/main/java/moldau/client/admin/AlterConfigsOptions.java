@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// How configs are changed.
+/// Options for [Admin#incrementalAlterConfigs].
 public class AlterConfigsOptions extends AbstractOptions<AlterConfigsOptions> {
     private boolean validateOnly;
 

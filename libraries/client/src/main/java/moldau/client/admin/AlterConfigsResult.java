@@ -4,7 +4,7 @@ import java.util.Map;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.config.ConfigResource;
 
-/// What became of the resources whose configs were to change.
+/// The result of [Admin#incrementalAlterConfigs].
 public class AlterConfigsResult {
     private final Map<ConfigResource, KafkaFuture<Void>> futures;
 

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How offsets are committed for a group.
+/// Options for [Admin#alterConsumerGroupOffsets].
 public class AlterConsumerGroupOffsetsOptions extends AbstractOptions<AlterConsumerGroupOffsetsOptions> {
 }

@@ -4,7 +4,7 @@ import java.util.Map;
 import moldau.client.TopicPartition;
 import moldau.client.common.KafkaFuture;
 
-/// What became of offsets that were to be committed for a group.
+/// The result of [Admin#alterConsumerGroupOffsets].
 public class AlterConsumerGroupOffsetsResult {
     private final Map<TopicPartition, KafkaFuture<Void>> futures;
 
@@ -12,7 +12,9 @@ public class AlterConsumerGroupOffsetsResult {
         this.futures = futures;
     }
 
-    /// @throws IllegalArgumentException if the partition was not asked for
+    /// Returns the result of one partition.
+    ///
+    /// @throws IllegalArgumentException if the partition was not in the request
     public KafkaFuture<Void> partitionResult(TopicPartition partition) {
         return Answers.asked(futures, partition);
     }

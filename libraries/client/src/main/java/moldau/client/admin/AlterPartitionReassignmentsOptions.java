@@ -1,10 +1,10 @@
 package moldau.client.admin;
 
-/// How partitions are moved.
+/// Options for [Admin#alterPartitionReassignments].
 public class AlterPartitionReassignmentsOptions extends AbstractOptions<AlterPartitionReassignmentsOptions> {
     private boolean allowReplicationFactorChange = true;
 
-    /// Whether a partition may get another number of replicas.
+    /// Sets whether a reassignment may change the replication factor.
     public AlterPartitionReassignmentsOptions allowReplicationFactorChange(boolean allowReplicationFactorChange) {
         this.allowReplicationFactorChange = allowReplicationFactorChange;
         return this;

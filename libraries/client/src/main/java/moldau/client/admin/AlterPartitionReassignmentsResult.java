@@ -4,7 +4,7 @@ import java.util.Map;
 import moldau.client.TopicPartition;
 import moldau.client.common.KafkaFuture;
 
-/// What became of partitions that were to be moved.
+/// The result of [Admin#alterPartitionReassignments].
 public class AlterPartitionReassignmentsResult {
     private final Map<TopicPartition, KafkaFuture<Void>> futures;
 

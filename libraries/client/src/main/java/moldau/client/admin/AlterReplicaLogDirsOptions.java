@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How replicas are moved between directories.
+/// Options for [Admin#alterReplicaLogDirs].
 public class AlterReplicaLogDirsOptions extends AbstractOptions<AlterReplicaLogDirsOptions> {
 }

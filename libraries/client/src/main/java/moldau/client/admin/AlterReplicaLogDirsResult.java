@@ -4,7 +4,7 @@ import java.util.Map;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.TopicPartitionReplica;
 
-/// Whether the move of each replica has begun.
+/// The result of [Admin#alterReplicaLogDirs].
 public class AlterReplicaLogDirsResult {
     private final Map<TopicPartitionReplica, KafkaFuture<Void>> futures;
 

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How a share group is put to other offsets.
+/// Options for [Admin#alterShareGroupOffsets].
 public class AlterShareGroupOffsetsOptions extends AbstractOptions<AlterShareGroupOffsetsOptions> {
 }

@@ -4,7 +4,7 @@ import java.util.Map;
 import moldau.client.TopicPartition;
 import moldau.client.common.KafkaFuture;
 
-/// What became of the offsets that a share group was to be put to.
+/// The result of [Admin#alterShareGroupOffsets].
 public class AlterShareGroupOffsetsResult {
     private final Map<TopicPartition, KafkaFuture<Void>> futures;
 
@@ -12,7 +12,9 @@ public class AlterShareGroupOffsetsResult {
         this.futures = futures;
     }
 
-    /// @throws IllegalArgumentException if the partition was not asked for
+    /// Returns the result of one partition.
+    ///
+    /// @throws IllegalArgumentException if the partition was not in the request
     public KafkaFuture<Void> partitionResult(TopicPartition partition) {
         return Answers.asked(futures, partition);
     }

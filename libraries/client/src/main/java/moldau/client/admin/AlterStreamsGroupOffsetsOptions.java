@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How offsets are committed for a streams group.
+/// Options for [Admin#alterStreamsGroupOffsets].
 public class AlterStreamsGroupOffsetsOptions extends AbstractOptions<AlterStreamsGroupOffsetsOptions> {
 }

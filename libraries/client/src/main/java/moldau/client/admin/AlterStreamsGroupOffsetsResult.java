@@ -4,7 +4,7 @@ import java.util.Map;
 import moldau.client.TopicPartition;
 import moldau.client.common.KafkaFuture;
 
-/// What became of offsets that were to be committed for a streams group.
+/// The result of [Admin#alterStreamsGroupOffsets].
 public class AlterStreamsGroupOffsetsResult {
     private final Map<TopicPartition, KafkaFuture<Void>> futures;
 
@@ -12,7 +12,9 @@ public class AlterStreamsGroupOffsetsResult {
         this.futures = futures;
     }
 
-    /// @throws IllegalArgumentException if it was not asked for
+    /// Returns the result of one partition.
+    ///
+    /// @throws IllegalArgumentException if the partition was not in the request
     public KafkaFuture<Void> partitionResult(TopicPartition partition) {
         return Answers.asked(futures, partition);
     }

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How log-ins are changed.
+/// Options for [Admin#alterUserScramCredentials].
 public class AlterUserScramCredentialsOptions extends AbstractOptions<AlterUserScramCredentialsOptions> {
 }

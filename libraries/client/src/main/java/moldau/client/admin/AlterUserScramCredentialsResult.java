@@ -3,16 +3,16 @@ package moldau.client.admin;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// What became of the log-ins that were to be changed.
+/// The result of [Admin#alterUserScramCredentials].
 public class AlterUserScramCredentialsResult {
     private final Map<String, KafkaFuture<Void>> futures;
 
-    /// @param futures by user
+    /// Creates a result from the future of each user.
     public AlterUserScramCredentialsResult(Map<String, KafkaFuture<Void>> futures) {
         this.futures = futures;
     }
 
-    /// By user.
+    /// Returns the result of each user.
     public Map<String, KafkaFuture<Void>> values() {
         return futures;
     }

@@ -6,11 +6,11 @@ import moldau.client.common.ClassicGroupState;
 import moldau.client.common.Node;
 import moldau.client.common.acl.AclOperation;
 
-/// What a classic group is, be it of consumers or of others.
+/// Describes a classic group of any protocol type.
 ///
-/// @param protocol of whom the group is, such as `consumer` or `connect`
-/// @param protocolData what its members have agreed on: the assignor, for consumers
-/// @param authorizedOperations null if they were not asked for
+/// @param protocol the protocol type, such as `consumer` or `connect`
+/// @param protocolData the protocol that the members have agreed on; for consumers, the assignor
+/// @param authorizedOperations null unless they were requested
 public record ClassicGroupDescription(
         String groupId, String protocol, String protocolData, Collection<MemberDescription> members,
         ClassicGroupState state, Node coordinator, Set<AclOperation> authorizedOperations) {
@@ -19,7 +19,7 @@ public record ClassicGroupDescription(
         this(groupId, protocol, protocolData, members, state, coordinator, Set.of());
     }
 
-    /// Whether it only has offsets, which somebody commits who is no member.
+    /// Returns whether the group only stores offsets, which are committed without membership.
     public boolean isSimpleConsumerGroup() {
         return protocol.isEmpty();
     }

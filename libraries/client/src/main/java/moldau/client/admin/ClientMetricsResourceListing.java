@@ -1,4 +1,4 @@
 package moldau.client.admin;
 
-/// A subscription to clients' metrics in a list.
+/// A subscription to client metrics, as it is listed.
 public record ClientMetricsResourceListing(String name) {}

@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// The configs of one resource.
+/// The settings of one resource.
 public class Config {
     private final Map<String, ConfigEntry> entries = new LinkedHashMap<>();
 
@@ -16,7 +16,7 @@ public class Config {
         return entries.values();
     }
 
-    /// Null if there is no such config.
+    /// Returns the setting with this name, or null if there is none.
     public ConfigEntry get(String name) {
         return entries.get(name);
     }

@@ -3,11 +3,11 @@ package moldau.client.admin;
 import java.util.List;
 import java.util.Objects;
 
-/// One config of a resource.
+/// One setting of a resource.
 ///
-/// @param value null if it is a secret
-/// @param synonyms where else a value is given, the one that counts first
-/// @param documentation null if it was not asked for
+/// @param value null if the setting is a secret
+/// @param synonyms all sources of a value, in order of precedence
+/// @param documentation null unless it was requested
 public record ConfigEntry(
         String name, String value, ConfigSource source, boolean isSensitive, boolean isReadOnly,
         List<ConfigSynonym> synonyms, ConfigType type, String documentation) {
@@ -30,7 +30,7 @@ public record ConfigEntry(
                 + type + ", documentation=" + documentation + ")";
     }
 
-    /// Where a value is given.
+    /// Where a setting's value comes from.
     public enum ConfigSource {
         DYNAMIC_TOPIC_CONFIG(1),
         DYNAMIC_BROKER_LOGGER_CONFIG(6),
@@ -54,7 +54,7 @@ public record ConfigEntry(
         }
     }
 
-    /// What a value has to be.
+    /// The type of a setting's value.
     public enum ConfigType {
         UNKNOWN,
         BOOLEAN,
@@ -72,6 +72,6 @@ public record ConfigEntry(
         }
     }
 
-    /// A value that is given somewhere.
+    /// The value that one source has for a setting.
     public record ConfigSynonym(String name, String value, ConfigSource source) {}
 }

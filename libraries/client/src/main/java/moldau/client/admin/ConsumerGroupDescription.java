@@ -11,11 +11,11 @@ import moldau.client.common.GroupType;
 import moldau.client.common.Node;
 import moldau.client.common.acl.AclOperation;
 
-/// What a group is.
+/// Describes a group of consumers.
 ///
-/// @param groupEpoch of what its members want; empty in a classic group
-/// @param targetAssignmentEpoch of what they wanted when partitions were given out; empty in a classic group
-/// @param authorizedOperations null if they were not asked for
+/// @param groupEpoch empty in a classic group
+/// @param targetAssignmentEpoch the group epoch of the target assignment; empty in a classic group
+/// @param authorizedOperations null unless they were requested
 public record ConsumerGroupDescription(
         String groupId, boolean isSimpleConsumerGroup, Collection<MemberDescription> members, String partitionAssignor,
         GroupType type, GroupState groupState, Node coordinator, Set<AclOperation> authorizedOperations,
@@ -26,7 +26,7 @@ public record ConsumerGroupDescription(
         partitionAssignor = Objects.toString(partitionAssignor, "");
     }
 
-    /// @deprecated states are a [GroupState]
+    /// @deprecated Use the form with [GroupState].
     @Deprecated
     public ConsumerGroupDescription(String groupId, boolean isSimpleConsumerGroup,
             Collection<MemberDescription> members,
@@ -34,7 +34,7 @@ public record ConsumerGroupDescription(
         this(groupId, isSimpleConsumerGroup, members, partitionAssignor, state, coordinator, Set.of());
     }
 
-    /// @deprecated states are a [GroupState]
+    /// @deprecated Use the form with [GroupState].
     @Deprecated
     public ConsumerGroupDescription(String groupId, boolean isSimpleConsumerGroup,
             Collection<MemberDescription> members,
@@ -44,7 +44,7 @@ public record ConsumerGroupDescription(
                 authorizedOperations);
     }
 
-    /// @deprecated states are a [GroupState]
+    /// @deprecated Use the form with [GroupState].
     @Deprecated
     public ConsumerGroupDescription(String groupId, boolean isSimpleConsumerGroup,
             Collection<MemberDescription> members,
@@ -54,7 +54,7 @@ public record ConsumerGroupDescription(
                 coordinator, authorizedOperations, Optional.empty(), Optional.empty());
     }
 
-    /// @deprecated states are a [GroupState]
+    /// @deprecated Use the form with [GroupState].
     @Deprecated
     public ConsumerGroupState state() {
         return ConsumerGroupState.parse(groupState.toString());

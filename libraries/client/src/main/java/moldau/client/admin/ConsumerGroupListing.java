@@ -5,9 +5,9 @@ import moldau.client.common.ConsumerGroupState;
 import moldau.client.common.GroupState;
 import moldau.client.common.GroupType;
 
-/// A group of consumers in a list.
+/// A group of consumers, as it is listed.
 ///
-/// @param isSimpleConsumerGroup whether it only has offsets, which somebody commits who is no member
+/// @param isSimpleConsumerGroup whether the group only stores offsets, which are committed without membership
 public record ConsumerGroupListing(
         String groupId, Optional<GroupState> groupState, Optional<GroupType> type, boolean isSimpleConsumerGroup) {
     public ConsumerGroupListing(String groupId, boolean isSimpleConsumerGroup) {
@@ -18,13 +18,13 @@ public record ConsumerGroupListing(
         this(groupId, groupState, Optional.empty(), isSimpleConsumerGroup);
     }
 
-    /// @deprecated states are a [GroupState]
+    /// @deprecated Use the form with [GroupState].
     @Deprecated
     public ConsumerGroupListing(String groupId, boolean isSimpleConsumerGroup, Optional<ConsumerGroupState> state) {
         this(groupId, isSimpleConsumerGroup, state, Optional.empty());
     }
 
-    /// @deprecated states are a [GroupState]
+    /// @deprecated Use the form with [GroupState].
     @Deprecated
     public ConsumerGroupListing(
             String groupId, boolean isSimpleConsumerGroup, Optional<ConsumerGroupState> state,
@@ -32,7 +32,7 @@ public record ConsumerGroupListing(
         this(groupId, state.map(it -> GroupState.parse(it.toString())), type, isSimpleConsumerGroup);
     }
 
-    /// @deprecated states are a [GroupState]
+    /// @deprecated Use the form with [GroupState].
     @Deprecated
     public Optional<ConsumerGroupState> state() {
         return groupState.map(it -> ConsumerGroupState.parse(it.toString()));

@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// How rules are made.
+/// Options for [Admin#createAcls].
 public class CreateAclsOptions extends AbstractOptions<CreateAclsOptions> {
     @Override
     public CreateAclsOptions timeoutMs(Integer timeoutMs) {

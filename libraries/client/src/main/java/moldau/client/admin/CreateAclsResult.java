@@ -4,7 +4,7 @@ import java.util.Map;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.acl.AclBinding;
 
-/// What became of the rules that were to be made.
+/// The result of [Admin#createAcls].
 public class CreateAclsResult {
     private final Map<AclBinding, KafkaFuture<Void>> futures;
 

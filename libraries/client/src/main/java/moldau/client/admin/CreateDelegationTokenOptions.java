@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 import moldau.client.common.security.auth.KafkaPrincipal;
 
-/// Whose a new token is, and how long it lasts.
+/// Options for [Admin#createDelegationToken].
 public class CreateDelegationTokenOptions extends AbstractOptions<CreateDelegationTokenOptions> {
     private List<KafkaPrincipal> renewers = List.of();
     private Optional<KafkaPrincipal> owner = Optional.empty();
     private long maxLifetimeMs = -1;
 
-    /// Who may renew it besides its owner.
+    /// Sets who may renew the token, besides its owner.
     public CreateDelegationTokenOptions renewers(List<KafkaPrincipal> renewers) {
         this.renewers = renewers;
         return this;
@@ -20,7 +20,7 @@ public class CreateDelegationTokenOptions extends AbstractOptions<CreateDelegati
         return renewers;
     }
 
-    /// The caller, if none is named.
+    /// Sets the token's owner. The default is the caller.
     public CreateDelegationTokenOptions owner(KafkaPrincipal owner) {
         this.owner = Optional.of(owner);
         return this;
@@ -30,7 +30,7 @@ public class CreateDelegationTokenOptions extends AbstractOptions<CreateDelegati
         return owner;
     }
 
-    /// How long it can be renewed; -1 for as long as the cluster allows.
+    /// Sets for how long the token can be renewed. -1 takes the cluster's maximum.
     public CreateDelegationTokenOptions maxLifetimeMs(long maxLifetimeMs) {
         this.maxLifetimeMs = maxLifetimeMs;
         return this;
@@ -40,13 +40,13 @@ public class CreateDelegationTokenOptions extends AbstractOptions<CreateDelegati
         return maxLifetimeMs;
     }
 
-    /// @deprecated misspelt: [#maxLifetimeMs(long)]
+    /// @deprecated The name is misspelled. Use [#maxLifetimeMs(long)].
     @Deprecated
     public CreateDelegationTokenOptions maxlifeTimeMs(long maxLifetimeMs) {
         return maxLifetimeMs(maxLifetimeMs);
     }
 
-    /// @deprecated misspelt: [#maxLifetimeMs()]
+    /// @deprecated The name is misspelled. Use [#maxLifetimeMs()].
     @Deprecated
     public long maxlifeTimeMs() {
         return maxLifetimeMs;

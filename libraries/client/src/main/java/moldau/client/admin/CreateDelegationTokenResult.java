@@ -3,7 +3,7 @@ package moldau.client.admin;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.security.token.delegation.DelegationToken;
 
-/// A new token.
+/// The result of [Admin#createDelegationToken].
 public class CreateDelegationTokenResult {
     private final KafkaFuture<DelegationToken> future;
 

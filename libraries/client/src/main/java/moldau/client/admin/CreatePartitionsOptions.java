@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// How partitions are added.
+/// Options for [Admin#createPartitions].
 public class CreatePartitionsOptions extends AbstractOptions<CreatePartitionsOptions> {
     private boolean validateOnly;
     private boolean retryOnQuotaViolation = true;

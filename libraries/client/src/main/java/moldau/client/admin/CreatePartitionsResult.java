@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// What became of the topics that were to get more partitions.
+/// The result of [Admin#createPartitions].
 public class CreatePartitionsResult {
     private final Map<String, KafkaFuture<Void>> futures;
 

@@ -1,11 +1,11 @@
 package moldau.client.admin;
 
-/// How topics are made.
+/// Options for [Admin#createTopics].
 public class CreateTopicsOptions extends AbstractOptions<CreateTopicsOptions> {
     private boolean validateOnly;
     private boolean retryOnQuotaViolation = true;
 
-    /// Whether it is only said what would be wrong.
+    /// Sets whether the request is only checked, without being carried out.
     public CreateTopicsOptions validateOnly(boolean validateOnly) {
         this.validateOnly = validateOnly;
         return this;

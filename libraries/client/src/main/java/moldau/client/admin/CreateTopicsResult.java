@@ -7,7 +7,7 @@ import moldau.client.common.KafkaFuture;
 import moldau.client.common.Uuid;
 import moldau.client.common.errors.ApiException;
 
-/// What became of the topics that were to be made.
+/// The result of [Admin#createTopics].
 public class CreateTopicsResult {
     private final Map<String, KafkaFuture<TopicMetadataAndConfig>> futures;
 
@@ -15,7 +15,7 @@ public class CreateTopicsResult {
         this.futures = futures;
     }
 
-    /// A topic as it was made. Where that is not told, each method throws why.
+    /// The id, size and settings of a new topic. If the broker did not return them, each method throws the reason.
     public static final class TopicMetadataAndConfig {
         private final Made made;
         private final ApiException untold;

@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// How rules are deleted.
+/// Options for [Admin#deleteAcls].
 public class DeleteAclsOptions extends AbstractOptions<DeleteAclsOptions> {
     @Override
     public DeleteAclsOptions timeoutMs(Integer timeoutMs) {

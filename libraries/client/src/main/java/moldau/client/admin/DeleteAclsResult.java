@@ -9,7 +9,7 @@ import moldau.client.common.acl.AclBinding;
 import moldau.client.common.acl.AclBindingFilter;
 import moldau.client.common.errors.ApiException;
 
-/// What became of the rules that were to be deleted.
+/// The result of [Admin#deleteAcls].
 public class DeleteAclsResult {
     private final Map<AclBindingFilter, KafkaFuture<FilterResults>> futures;
 
@@ -17,17 +17,19 @@ public class DeleteAclsResult {
         this.futures = futures;
     }
 
-    /// @param exception why the rule is still there; null if it is gone
+    /// The result of deleting one ACL.
+    ///
+    /// @param exception null on success
     public record FilterResult(AclBinding binding, ApiException exception) {}
 
-    /// What a filter matched.
+    /// The ACLs that one filter matched.
     public record FilterResults(List<FilterResult> values) {}
 
     public Map<AclBindingFilter, KafkaFuture<FilterResults>> values() {
         return futures;
     }
 
-    /// All that were deleted.
+    /// Returns all ACLs that were deleted.
     public KafkaFuture<Collection<AclBinding>> all() {
         return Answers.together(futures).thenApply(all -> {
             var deleted = new ArrayList<AclBinding>();

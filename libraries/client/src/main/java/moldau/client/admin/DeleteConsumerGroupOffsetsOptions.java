@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How committed offsets are forgotten.
+/// Options for [Admin#deleteConsumerGroupOffsets].
 public class DeleteConsumerGroupOffsetsOptions extends AbstractOptions<DeleteConsumerGroupOffsetsOptions> {
 }

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How groups are deleted.
+/// Options for [Admin#deleteConsumerGroups].
 public class DeleteConsumerGroupsOptions extends AbstractOptions<DeleteConsumerGroupsOptions> {
 }

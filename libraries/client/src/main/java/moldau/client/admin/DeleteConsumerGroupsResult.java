@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// What became of the groups that were to be deleted.
+/// The result of [Admin#deleteConsumerGroups].
 public class DeleteConsumerGroupsResult {
     private final Map<String, KafkaFuture<Void>> futures;
 

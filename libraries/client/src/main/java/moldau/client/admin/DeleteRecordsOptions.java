@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How records are deleted.
+/// Options for [Admin#deleteRecords].
 public class DeleteRecordsOptions extends AbstractOptions<DeleteRecordsOptions> {
 }

@@ -4,7 +4,7 @@ import java.util.Map;
 import moldau.client.TopicPartition;
 import moldau.client.common.KafkaFuture;
 
-/// Where each partition begins now.
+/// The result of [Admin#deleteRecords].
 public class DeleteRecordsResult {
     private final Map<TopicPartition, KafkaFuture<DeletedRecords>> futures;
 

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How a share group is made to forget topics.
+/// Options for [Admin#deleteShareGroupOffsets].
 public class DeleteShareGroupOffsetsOptions extends AbstractOptions<DeleteShareGroupOffsetsOptions> {
 }

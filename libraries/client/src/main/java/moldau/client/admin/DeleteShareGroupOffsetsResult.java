@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// What became of the topics that a share group was to forget.
+/// The result of [Admin#deleteShareGroupOffsets].
 public class DeleteShareGroupOffsetsResult {
     private final Map<String, KafkaFuture<Void>> futures;
 
@@ -11,7 +11,9 @@ public class DeleteShareGroupOffsetsResult {
         this.futures = futures;
     }
 
-    /// @throws IllegalArgumentException if the topic was not asked for
+    /// Returns the result of one topic.
+    ///
+    /// @throws IllegalArgumentException if the topic was not in the request
     public KafkaFuture<Void> topicResult(String topic) {
         return Answers.asked(futures, topic);
     }

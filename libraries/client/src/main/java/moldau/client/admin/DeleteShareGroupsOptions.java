@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How share groups are deleted.
+/// Options for [Admin#deleteShareGroups].
 public class DeleteShareGroupsOptions extends AbstractOptions<DeleteShareGroupsOptions> {
 }

@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// What became of the share groups that were to be deleted.
+/// The result of [Admin#deleteShareGroups].
 public class DeleteShareGroupsResult {
     private final Map<String, KafkaFuture<Void>> futures;
 

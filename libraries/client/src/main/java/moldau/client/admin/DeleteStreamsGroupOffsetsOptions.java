@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How offsets of a streams group are forgotten.
+/// Options for [Admin#deleteStreamsGroupOffsets].
 public class DeleteStreamsGroupOffsetsOptions extends AbstractOptions<DeleteStreamsGroupOffsetsOptions> {
 }

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How streams groups are deleted.
+/// Options for [Admin#deleteStreamsGroups].
 public class DeleteStreamsGroupsOptions extends AbstractOptions<DeleteStreamsGroupsOptions> {
 }

@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// How topics are deleted.
+/// Options for [Admin#deleteTopics].
 public class DeleteTopicsOptions extends AbstractOptions<DeleteTopicsOptions> {
     private boolean retryOnQuotaViolation = true;
 

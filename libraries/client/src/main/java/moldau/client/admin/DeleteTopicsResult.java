@@ -4,12 +4,12 @@ import java.util.Map;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.Uuid;
 
-/// What became of the topics that were to be deleted, by what they were named by.
+/// The result of [Admin#deleteTopics].
 public class DeleteTopicsResult {
     private final Map<Uuid, KafkaFuture<Void>> byId;
     private final Map<String, KafkaFuture<Void>> byName;
 
-    /// One of them is null.
+    /// Creates a result either by id or by name. The other map must be null.
     protected DeleteTopicsResult(Map<Uuid, KafkaFuture<Void>> byId, Map<String, KafkaFuture<Void>> byName) {
         if ((byId == null) == (byName == null)) {
             throw new IllegalArgumentException("Topics must be given either by id or by name.");

@@ -1,4 +1,6 @@
 package moldau.client.admin;
 
-/// @param lowWatermark where the partition begins now
+/// The result of a deletion in one partition.
+///
+/// @param lowWatermark the partition's new start offset
 public record DeletedRecords(long lowWatermark) {}

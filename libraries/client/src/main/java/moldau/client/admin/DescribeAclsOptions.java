@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// How rules are asked for.
+/// Options for [Admin#describeAcls].
 public class DescribeAclsOptions extends AbstractOptions<DescribeAclsOptions> {
     @Override
     public DescribeAclsOptions timeoutMs(Integer timeoutMs) {

@@ -4,7 +4,7 @@ import java.util.Collection;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.acl.AclBinding;
 
-/// Rules that were asked for.
+/// The result of [Admin#describeAcls].
 public class DescribeAclsResult {
     private final KafkaFuture<Collection<AclBinding>> future;
 

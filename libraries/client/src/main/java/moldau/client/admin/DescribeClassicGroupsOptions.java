@@ -1,10 +1,10 @@
 package moldau.client.admin;
 
-/// How classic groups are described.
+/// Options for [Admin#describeClassicGroups].
 public class DescribeClassicGroupsOptions extends AbstractOptions<DescribeClassicGroupsOptions> {
     private boolean includeAuthorizedOperations;
 
-    /// Whether it is told what the caller may do with each group.
+    /// Sets whether to include the caller's permissions on each group.
     public DescribeClassicGroupsOptions includeAuthorizedOperations(boolean includeAuthorizedOperations) {
         this.includeAuthorizedOperations = includeAuthorizedOperations;
         return this;

@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// What each classic group is.
+/// The result of [Admin#describeClassicGroups].
 public class DescribeClassicGroupsResult {
     private final Map<String, KafkaFuture<ClassicGroupDescription>> futures;
 

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How quotas are looked for.
+/// Options for [Admin#describeClientQuotas].
 public class DescribeClientQuotasOptions extends AbstractOptions<DescribeClientQuotasOptions> {
 }

@@ -4,7 +4,7 @@ import java.util.Map;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.quota.ClientQuotaEntity;
 
-/// Quotas by entity and key.
+/// The result of [Admin#describeClientQuotas].
 public class DescribeClientQuotasResult {
     private final KafkaFuture<Map<ClientQuotaEntity, Map<String, Double>>> future;
 

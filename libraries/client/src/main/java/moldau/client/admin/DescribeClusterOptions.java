@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// How the cluster is described.
+/// Options for [Admin#describeCluster].
 public class DescribeClusterOptions extends AbstractOptions<DescribeClusterOptions> {
     private boolean includeAuthorizedOperations;
     private boolean includeFencedBrokers;
@@ -14,7 +14,7 @@ public class DescribeClusterOptions extends AbstractOptions<DescribeClusterOptio
         return includeAuthorizedOperations;
     }
 
-    /// Whether brokers that are registered and away are named, too.
+    /// Sets whether to include fenced brokers.
     public DescribeClusterOptions includeFencedBrokers(boolean includeFencedBrokers) {
         this.includeFencedBrokers = includeFencedBrokers;
         return this;

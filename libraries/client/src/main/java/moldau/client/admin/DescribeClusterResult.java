@@ -6,7 +6,7 @@ import moldau.client.common.KafkaFuture;
 import moldau.client.common.Node;
 import moldau.client.common.acl.AclOperation;
 
-/// What the cluster is.
+/// The result of [Admin#describeCluster].
 public class DescribeClusterResult {
     private final KafkaFuture<Collection<Node>> nodes;
     private final KafkaFuture<Node> controller;
@@ -25,7 +25,7 @@ public class DescribeClusterResult {
         return nodes;
     }
 
-    /// The broker that passes on what is for the controller; null if none does.
+    /// Returns a broker that forwards requests to the controller, or null if there is none.
     public KafkaFuture<Node> controller() {
         return controller;
     }
@@ -34,7 +34,7 @@ public class DescribeClusterResult {
         return clusterId;
     }
 
-    /// Null if they were not asked for.
+    /// Returns the caller's permissions on the cluster, or null unless they were requested.
     public KafkaFuture<Set<AclOperation>> authorizedOperations() {
         return authorizedOperations;
     }

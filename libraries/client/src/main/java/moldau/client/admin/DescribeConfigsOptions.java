@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// What is said of configs.
+/// Options for [Admin#describeConfigs].
 public class DescribeConfigsOptions extends AbstractOptions<DescribeConfigsOptions> {
     private boolean includeSynonyms;
     private boolean includeDocumentation;

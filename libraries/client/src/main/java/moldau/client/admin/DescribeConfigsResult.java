@@ -4,7 +4,7 @@ import java.util.Map;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.config.ConfigResource;
 
-/// The configs of each resource.
+/// The result of [Admin#describeConfigs].
 public class DescribeConfigsResult {
     private final Map<ConfigResource, KafkaFuture<Config>> futures;
 

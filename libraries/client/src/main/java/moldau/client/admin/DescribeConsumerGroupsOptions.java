@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// How groups are described.
+/// Options for [Admin#describeConsumerGroups].
 public class DescribeConsumerGroupsOptions extends AbstractOptions<DescribeConsumerGroupsOptions> {
     private boolean includeAuthorizedOperations;
 

@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// What each group is.
+/// The result of [Admin#describeConsumerGroups].
 public class DescribeConsumerGroupsResult {
     private final Map<String, KafkaFuture<ConsumerGroupDescription>> futures;
 

@@ -3,11 +3,11 @@ package moldau.client.admin;
 import java.util.List;
 import moldau.client.common.security.auth.KafkaPrincipal;
 
-/// Whose tokens are wanted.
+/// Options for [Admin#describeDelegationToken].
 public class DescribeDelegationTokenOptions extends AbstractOptions<DescribeDelegationTokenOptions> {
     private List<KafkaPrincipal> owners;
 
-    /// Null for all that the caller may see.
+    /// Selects tokens by their owners. Null selects all tokens that the caller may see.
     public DescribeDelegationTokenOptions owners(List<KafkaPrincipal> owners) {
         this.owners = owners;
         return this;

@@ -4,7 +4,7 @@ import java.util.List;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.security.token.delegation.DelegationToken;
 
-/// The tokens that were asked for.
+/// The result of [Admin#describeDelegationToken].
 public class DescribeDelegationTokenResult {
     private final KafkaFuture<List<DelegationToken>> future;
 

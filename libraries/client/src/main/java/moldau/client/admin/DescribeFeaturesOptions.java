@@ -2,11 +2,11 @@ package moldau.client.admin;
 
 import java.util.OptionalInt;
 
-/// Who is asked about features.
+/// Options for [Admin#describeFeatures].
 public class DescribeFeaturesOptions extends AbstractOptions<DescribeFeaturesOptions> {
     private OptionalInt nodeId = OptionalInt.empty();
 
-    /// The node whose software is meant; any if none is named.
+    /// Selects the node whose supported features are returned. The default is any node.
     public DescribeFeaturesOptions nodeId(int nodeId) {
         this.nodeId = OptionalInt.of(nodeId);
         return this;

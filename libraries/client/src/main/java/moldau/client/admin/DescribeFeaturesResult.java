@@ -2,7 +2,7 @@ package moldau.client.admin;
 
 import moldau.client.common.KafkaFuture;
 
-/// The features of a cluster.
+/// The result of [Admin#describeFeatures].
 public class DescribeFeaturesResult {
     private final KafkaFuture<FeatureMetadata> future;
 

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How directories are described.
+/// Options for [Admin#describeLogDirs].
 public class DescribeLogDirsOptions extends AbstractOptions<DescribeLogDirsOptions> {
 }

@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// What each broker has in its directories.
+/// The result of [Admin#describeLogDirs].
 public class DescribeLogDirsResult {
     private final Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> futures;
 
@@ -11,7 +11,7 @@ public class DescribeLogDirsResult {
         this.futures = futures;
     }
 
-    /// By broker and path.
+    /// Returns the log directories by broker and path.
     public Map<Integer, KafkaFuture<Map<String, LogDirDescription>>> descriptions() {
         return futures;
     }

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How the quorum is described.
+/// Options for [Admin#describeMetadataQuorum].
 public class DescribeMetadataQuorumOptions extends AbstractOptions<DescribeMetadataQuorumOptions> {
 }

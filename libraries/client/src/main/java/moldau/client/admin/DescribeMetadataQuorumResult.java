@@ -2,7 +2,7 @@ package moldau.client.admin;
 
 import moldau.client.common.KafkaFuture;
 
-/// Who keeps the metadata of a cluster.
+/// The result of [Admin#describeMetadataQuorum].
 public class DescribeMetadataQuorumResult {
     private final KafkaFuture<QuorumInfo> future;
 

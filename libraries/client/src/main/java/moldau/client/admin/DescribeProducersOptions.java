@@ -2,11 +2,11 @@ package moldau.client.admin;
 
 import java.util.OptionalInt;
 
-/// Which broker is asked for producers.
+/// Options for [Admin#describeProducers].
 public class DescribeProducersOptions extends AbstractOptions<DescribeProducersOptions> {
     private OptionalInt brokerId = OptionalInt.empty();
 
-    /// Asks this broker in place of the leader.
+    /// Sends the request to this broker instead of the leader.
     public DescribeProducersOptions brokerId(int brokerId) {
         this.brokerId = OptionalInt.of(brokerId);
         return this;

@@ -5,7 +5,7 @@ import java.util.Map;
 import moldau.client.TopicPartition;
 import moldau.client.common.KafkaFuture;
 
-/// Producers that partitions remember.
+/// The result of [Admin#describeProducers].
 public class DescribeProducersResult {
     private final Map<TopicPartition, KafkaFuture<PartitionProducerState>> futures;
 
@@ -13,7 +13,7 @@ public class DescribeProducersResult {
         this.futures = futures;
     }
 
-    /// Those of one partition.
+    /// The producers of one partition.
     public record PartitionProducerState(List<ProducerState> activeProducers) {}
 
     public KafkaFuture<PartitionProducerState> partitionResult(TopicPartition partition) {

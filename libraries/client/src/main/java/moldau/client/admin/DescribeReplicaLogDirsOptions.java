@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How replicas are looked for in directories.
+/// Options for [Admin#describeReplicaLogDirs].
 public class DescribeReplicaLogDirsOptions extends AbstractOptions<DescribeReplicaLogDirsOptions> {
 }

@@ -4,7 +4,7 @@ import java.util.Map;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.TopicPartitionReplica;
 
-/// In which directory each replica is.
+/// The result of [Admin#describeReplicaLogDirs].
 public class DescribeReplicaLogDirsResult {
     private final Map<TopicPartitionReplica, KafkaFuture<ReplicaLogDirInfo>> futures;
 
@@ -20,7 +20,8 @@ public class DescribeReplicaLogDirsResult {
         return Answers.together(futures);
     }
 
-    /// Where a replica is and where it is being moved to: null, with the lag -1, for what there is not.
+    /// The current directory of a replica, and the one that it is moving to. A directory that does not apply is null,
+    /// with a lag of -1.
     public record ReplicaLogDirInfo(String getCurrentReplicaLogDir, long getCurrentReplicaOffsetLag,
             String getFutureReplicaLogDir, long getFutureReplicaOffsetLag) {}
 }

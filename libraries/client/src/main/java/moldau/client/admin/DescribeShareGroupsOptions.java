@@ -1,10 +1,10 @@
 package moldau.client.admin;
 
-/// How share groups are described.
+/// Options for [Admin#describeShareGroups].
 public class DescribeShareGroupsOptions extends AbstractOptions<DescribeShareGroupsOptions> {
     private boolean includeAuthorizedOperations;
 
-    /// Whether it is told what the caller may do with each group.
+    /// Sets whether to include the caller's permissions on each group.
     public DescribeShareGroupsOptions includeAuthorizedOperations(boolean includeAuthorizedOperations) {
         this.includeAuthorizedOperations = includeAuthorizedOperations;
         return this;

@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// What each share group is.
+/// The result of [Admin#describeShareGroups].
 public class DescribeShareGroupsResult {
     private final Map<String, KafkaFuture<ShareGroupDescription>> futures;
 

@@ -1,11 +1,11 @@
 package moldau.client.admin;
 
-/// How streams groups are described.
+/// Options for [Admin#describeStreamsGroups].
 public class DescribeStreamsGroupsOptions extends AbstractOptions<DescribeStreamsGroupsOptions> {
     private boolean includeAuthorizedOperations;
     private boolean includeTopologyDescription;
 
-    /// Whether it is told what the caller may do with each group.
+    /// Sets whether to include the caller's permissions on each group.
     public DescribeStreamsGroupsOptions includeAuthorizedOperations(boolean includeAuthorizedOperations) {
         this.includeAuthorizedOperations = includeAuthorizedOperations;
         return this;
@@ -15,7 +15,7 @@ public class DescribeStreamsGroupsOptions extends AbstractOptions<DescribeStream
         return includeAuthorizedOperations;
     }
 
-    /// Whether the nodes of the topology are wanted too.
+    /// Sets whether to include the nodes of the topology.
     public DescribeStreamsGroupsOptions includeTopologyDescription(boolean includeTopologyDescription) {
         this.includeTopologyDescription = includeTopologyDescription;
         return this;

@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// What each streams group is.
+/// The result of [Admin#describeStreamsGroups].
 public class DescribeStreamsGroupsResult {
     private final Map<String, KafkaFuture<StreamsGroupDescription>> futures;
 

@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// How topics are described.
+/// Options for [Admin#describeTopics].
 public class DescribeTopicsOptions extends AbstractOptions<DescribeTopicsOptions> {
     private boolean includeAuthorizedOperations;
     private int partitionSizeLimitPerResponse = 2_000;

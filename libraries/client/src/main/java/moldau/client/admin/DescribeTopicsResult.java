@@ -4,12 +4,12 @@ import java.util.Map;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.Uuid;
 
-/// What each topic is, by what it was named by.
+/// The result of [Admin#describeTopics].
 public class DescribeTopicsResult {
     private final Map<Uuid, KafkaFuture<TopicDescription>> byId;
     private final Map<String, KafkaFuture<TopicDescription>> byName;
 
-    /// One of them is null.
+    /// Creates a result either by id or by name. The other map must be null.
     protected DescribeTopicsResult(
             Map<Uuid, KafkaFuture<TopicDescription>> byId, Map<String, KafkaFuture<TopicDescription>> byName) {
         if ((byId == null) == (byName == null)) {

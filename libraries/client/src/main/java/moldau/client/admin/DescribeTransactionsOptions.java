@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How transactions are asked for.
+/// Options for [Admin#describeTransactions].
 public class DescribeTransactionsOptions extends AbstractOptions<DescribeTransactionsOptions> {
 }

@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// What became of transactional ids.
+/// The result of [Admin#describeTransactions].
 public class DescribeTransactionsResult {
     private final Map<String, KafkaFuture<TransactionDescription>> futures;
 

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How log-ins are asked for.
+/// Options for [Admin#describeUserScramCredentials].
 public class DescribeUserScramCredentialsOptions extends AbstractOptions<DescribeUserScramCredentialsOptions> {
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.errors.ResourceNotFoundException;
 
-/// How users can log in.
+/// The result of [Admin#describeUserScramCredentials].
 public class DescribeUserScramCredentialsResult {
     private final KafkaFuture<Map<String, UserScramCredentialsDescription>> future;
 
@@ -13,7 +13,7 @@ public class DescribeUserScramCredentialsResult {
         this.future = future;
     }
 
-    /// By user.
+    /// Returns the credentials by user.
     public KafkaFuture<Map<String, UserScramCredentialsDescription>> all() {
         return future;
     }
@@ -22,7 +22,7 @@ public class DescribeUserScramCredentialsResult {
         return future.thenApply(all -> List.copyOf(all.keySet()));
     }
 
-    /// Fails with a ResourceNotFoundException if the user cannot log in.
+    /// Returns one user's credentials. The future fails with a `ResourceNotFoundException` if the user has none.
     public KafkaFuture<UserScramCredentialsDescription> description(String userName) {
         return future.thenApply(all -> {
             UserScramCredentialsDescription found = all.get(userName);

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How leaders are elected.
+/// Options for [Admin#electLeaders].
 public class ElectLeadersOptions extends AbstractOptions<ElectLeadersOptions> {
 }

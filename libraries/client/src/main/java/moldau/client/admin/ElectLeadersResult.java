@@ -5,7 +5,7 @@ import java.util.Optional;
 import moldau.client.TopicPartition;
 import moldau.client.common.KafkaFuture;
 
-/// What became of elections.
+/// The result of [Admin#electLeaders].
 public final class ElectLeadersResult {
     private final KafkaFuture<Map<TopicPartition, Optional<Throwable>>> future;
 
@@ -13,7 +13,7 @@ public final class ElectLeadersResult {
         this.future = future;
     }
 
-    /// By partition, why nobody was elected.
+    /// Returns the error of each partition, which is empty if a leader was elected.
     public KafkaFuture<Map<TopicPartition, Optional<Throwable>>> partitions() {
         return future;
     }

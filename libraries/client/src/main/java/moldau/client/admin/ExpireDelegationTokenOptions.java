@@ -1,10 +1,10 @@
 package moldau.client.admin;
 
-/// When a token ends.
+/// Options for [Admin#expireDelegationToken].
 public class ExpireDelegationTokenOptions extends AbstractOptions<ExpireDelegationTokenOptions> {
     private long expiryTimePeriodMs = -1;
 
-    /// From now on; -1 ends it at once.
+    /// Sets how long from now the token expires. -1 expires it at once.
     public ExpireDelegationTokenOptions expiryTimePeriodMs(long expiryTimePeriodMs) {
         this.expiryTimePeriodMs = expiryTimePeriodMs;
         return this;

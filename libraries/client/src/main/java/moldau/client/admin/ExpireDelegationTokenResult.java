@@ -2,7 +2,7 @@ package moldau.client.admin;
 
 import moldau.client.common.KafkaFuture;
 
-/// When a token ends, or has ended.
+/// The result of [Admin#expireDelegationToken].
 public class ExpireDelegationTokenResult {
     private final KafkaFuture<Long> future;
 

@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// The level that a feature is to have; 0 turns it off.
+/// The new level of a feature. Level 0 turns the feature off.
 public record FeatureUpdate(short maxVersionLevel, UpgradeType upgradeType) {
     public FeatureUpdate {
         if (maxVersionLevel < 0) {
@@ -12,7 +12,7 @@ public record FeatureUpdate(short maxVersionLevel, UpgradeType upgradeType) {
         }
     }
 
-    /// Which way the level may go, and whether metadata may be lost by it.
+    /// Whether the level may be lowered, and whether that may lose metadata.
     public enum UpgradeType {
         UNKNOWN, UPGRADE, SAFE_DOWNGRADE, UNSAFE_DOWNGRADE;
 

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How producers are shut out.
+/// Options for [Admin#fenceProducers].
 public class FenceProducersOptions extends AbstractOptions<FenceProducersOptions> {
 }

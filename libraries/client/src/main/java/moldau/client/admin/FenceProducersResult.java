@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// What became of the producers that were to be shut out.
+/// The result of [Admin#fenceProducers].
 public class FenceProducersResult {
     private final Map<String, KafkaFuture<Next>> futures;
 
@@ -15,7 +15,7 @@ public class FenceProducersResult {
     /// What the next producer of a transactional id would go on with.
     record Next(long producerId, short epoch) {}
 
-    /// By transactional id.
+    /// Returns the result of each transactional id.
     public Map<String, KafkaFuture<Void>> fencedProducers() {
         var done = new LinkedHashMap<String, KafkaFuture<Void>>();
         futures.forEach((id, future) -> done.put(id, future.thenApply(_ -> null)));

@@ -21,7 +21,7 @@ import moldau.client.common.quota.ClientQuotaAlteration;
 import moldau.client.common.quota.ClientQuotaFilter;
 import moldau.client.consumer.OffsetAndMetadata;
 
-/// An [Admin] that passes each call on to another, for subclasses that send some of them elsewhere.
+/// An [Admin] that forwards every call to another one. A subclass can redirect some of the calls.
 public class ForwardingAdmin implements Admin {
     private final Admin admin;
 

@@ -4,10 +4,10 @@ import java.util.Optional;
 import moldau.client.common.GroupState;
 import moldau.client.common.GroupType;
 
-/// A group in a list.
+/// A group, as it is listed.
 public record GroupListing(
         String groupId, Optional<GroupType> type, String protocol, Optional<GroupState> groupState) {
-    /// Whether it only has offsets, which somebody commits who is no member.
+    /// Returns whether the group only stores offsets, which are committed without membership.
     public boolean isSimpleConsumerGroup() {
         return type.filter(GroupType.CLASSIC::equals).isPresent() && protocol.isEmpty();
     }

@@ -31,7 +31,7 @@ import moldau.client.engine.metrics.ClientRegistry;
 import moldau.client.engine.metrics.LinkMetrics;
 import moldau.client.engine.metrics.TelemetryPush;
 
-/// [Admin] on top of the client whose calls block. The calls are in classes by subject; [Questions] runs them.
+/// Implements [Admin] with the blocking client. The calls are in one class for each subject, and [Questions] runs them.
 public class KafkaAdminClient extends AdminClient {
     private static final AtomicInteger UNNAMED = new AtomicInteger();
 

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How subscriptions to clients' metrics are listed.
+/// Options for [Admin#listClientMetricsResources].
 public class ListClientMetricsResourcesOptions extends AbstractOptions<ListClientMetricsResourcesOptions> {
 }

@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Collection;
 import moldau.client.common.KafkaFuture;
 
-/// The subscriptions to clients' metrics.
+/// The result of [Admin#listClientMetricsResources].
 public class ListClientMetricsResourcesResult {
     private final KafkaFuture<Collection<ClientMetricsResourceListing>> future;
 

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How resources that have configs are listed.
+/// Options for [Admin#listConfigResources].
 public class ListConfigResourcesOptions extends AbstractOptions<ListConfigResourcesOptions> {
 }

@@ -4,7 +4,7 @@ import java.util.Collection;
 import moldau.client.common.KafkaFuture;
 import moldau.client.common.config.ConfigResource;
 
-/// The resources that have configs.
+/// The result of [Admin#listConfigResources].
 public class ListConfigResourcesResult {
     private final KafkaFuture<Collection<ConfigResource>> future;
 

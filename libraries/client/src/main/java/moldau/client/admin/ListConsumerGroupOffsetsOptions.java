@@ -1,10 +1,10 @@
 package moldau.client.admin;
 
-/// How committed offsets are asked for.
+/// Options for [Admin#listConsumerGroupOffsets].
 public class ListConsumerGroupOffsetsOptions extends AbstractOptions<ListConsumerGroupOffsetsOptions> {
     private boolean requireStable;
 
-    /// Whether transactions that are just committing offsets are waited for.
+    /// Sets whether to wait for transactions that are committing offsets.
     public ListConsumerGroupOffsetsOptions requireStable(boolean requireStable) {
         this.requireStable = requireStable;
         return this;

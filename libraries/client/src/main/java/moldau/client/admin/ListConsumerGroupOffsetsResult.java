@@ -5,7 +5,7 @@ import moldau.client.TopicPartition;
 import moldau.client.common.KafkaFuture;
 import moldau.client.consumer.OffsetAndMetadata;
 
-/// What each group has committed.
+/// The result of [Admin#listConsumerGroupOffsets].
 public class ListConsumerGroupOffsetsResult {
     private final Map<String, KafkaFuture<Map<TopicPartition, OffsetAndMetadata>>> futures;
 
@@ -13,7 +13,7 @@ public class ListConsumerGroupOffsetsResult {
         this.futures = futures;
     }
 
-    /// Of the only group that was asked for.
+    /// Returns the offsets of the only group in the request.
     public KafkaFuture<Map<TopicPartition, OffsetAndMetadata>> partitionsToOffsetAndMetadata() {
         if (futures.size() != 1) {
             throw new IllegalStateException("Offsets of several groups were requested. Pass the group id.");

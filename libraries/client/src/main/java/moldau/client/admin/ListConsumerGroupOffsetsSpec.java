@@ -3,11 +3,11 @@ package moldau.client.admin;
 import java.util.Collection;
 import moldau.client.TopicPartition;
 
-/// Of which partitions a group's offsets are wanted.
+/// Selects the partitions whose committed offsets are listed.
 public class ListConsumerGroupOffsetsSpec {
     private Collection<TopicPartition> topicPartitions;
 
-    /// @param topicPartitions null for all
+    /// Selects partitions. Null selects all.
     public ListConsumerGroupOffsetsSpec topicPartitions(Collection<TopicPartition> topicPartitions) {
         this.topicPartitions = topicPartitions;
         return this;

@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Collection;
 import moldau.client.common.KafkaFuture;
 
-/// The groups of consumers in the cluster.
+/// The result of [Admin#listConsumerGroups].
 public class ListConsumerGroupsResult {
     private final KafkaFuture<Collection<ConsumerGroupListing>> all;
 
@@ -15,12 +15,12 @@ public class ListConsumerGroupsResult {
         return all;
     }
 
-    /// Those that could be had: all or none, as here nobody is asked twice.
+    /// Returns the groups that were listed. The result is empty if any broker failed.
     public KafkaFuture<Collection<ConsumerGroupListing>> valid() {
         return Found.orNone(all);
     }
 
-    /// Why groups could not be had.
+    /// Returns the errors of the listing.
     public KafkaFuture<Collection<Throwable>> errors() {
         return Found.why(all);
     }

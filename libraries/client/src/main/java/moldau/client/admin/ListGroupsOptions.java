@@ -4,13 +4,13 @@ import java.util.Set;
 import moldau.client.common.GroupState;
 import moldau.client.common.GroupType;
 
-/// Which groups are listed.
+/// Options for [Admin#listGroups].
 public class ListGroupsOptions extends AbstractOptions<ListGroupsOptions> {
     private Set<GroupState> groupStates = Set.of();
     private Set<String> protocolTypes = Set.of();
     private Set<GroupType> types = Set.of();
 
-    /// Groups of consumers, of both protocols.
+    /// Lists only groups of consumers, with either protocol.
     public static ListGroupsOptions forConsumerGroups() {
         return new ListGroupsOptions().withTypes(Set.of(GroupType.CLASSIC, GroupType.CONSUMER))
                 .withProtocolTypes(Set.of("", "consumer"));
@@ -24,19 +24,19 @@ public class ListGroupsOptions extends AbstractOptions<ListGroupsOptions> {
         return new ListGroupsOptions().withTypes(Set.of(GroupType.STREAMS));
     }
 
-    /// @param groupStates none for all
+    /// Lists only groups in these states. An empty set lists all.
     public ListGroupsOptions inGroupStates(Set<GroupState> groupStates) {
         this.groupStates = groupStates == null ? Set.of() : Set.copyOf(groupStates);
         return this;
     }
 
-    /// @param protocolTypes none for all
+    /// Lists only groups with these protocol types. An empty set lists all.
     public ListGroupsOptions withProtocolTypes(Set<String> protocolTypes) {
         this.protocolTypes = protocolTypes == null ? Set.of() : Set.copyOf(protocolTypes);
         return this;
     }
 
-    /// @param types none for all
+    /// Lists only groups of these types. An empty set lists all.
     public ListGroupsOptions withTypes(Set<GroupType> types) {
         this.types = types == null ? Set.of() : Set.copyOf(types);
         return this;

@@ -2,7 +2,7 @@ package moldau.client.admin;
 
 import moldau.client.common.IsolationLevel;
 
-/// How offsets are looked up.
+/// Options for [Admin#listOffsets].
 public class ListOffsetsOptions extends AbstractOptions<ListOffsetsOptions> {
     private final IsolationLevel isolationLevel;
 
@@ -10,7 +10,7 @@ public class ListOffsetsOptions extends AbstractOptions<ListOffsetsOptions> {
         this(IsolationLevel.READ_UNCOMMITTED);
     }
 
-    /// @param isolationLevel whether the end is that of what is committed
+    /// Creates options with an isolation level. With `READ_COMMITTED`, a partition ends at its last stable offset.
     public ListOffsetsOptions(IsolationLevel isolationLevel) {
         this.isolationLevel = isolationLevel;
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import moldau.client.TopicPartition;
 import moldau.client.common.KafkaFuture;
 
-/// The offset found in each partition.
+/// The result of [Admin#listOffsets].
 public class ListOffsetsResult {
     private final Map<TopicPartition, KafkaFuture<ListOffsetsResultInfo>> futures;
 
@@ -13,10 +13,14 @@ public class ListOffsetsResult {
         this.futures = futures;
     }
 
-    /// @param offset -1 if there is none such
+    /// The result for one partition.
+    ///
+    /// @param offset -1 if no record matches
     public record ListOffsetsResultInfo(long offset, long timestamp, Optional<Integer> leaderEpoch) {}
 
-    /// @throws IllegalArgumentException if the partition was not asked for
+    /// Returns the result of one partition.
+    ///
+    /// @throws IllegalArgumentException if the partition was not in the request
     public KafkaFuture<ListOffsetsResultInfo> partitionResult(TopicPartition partition) {
         return Answers.asked(futures, partition);
     }

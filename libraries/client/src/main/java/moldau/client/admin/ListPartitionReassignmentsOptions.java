@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How moves are asked for.
+/// Options for [Admin#listPartitionReassignments].
 public class ListPartitionReassignmentsOptions extends AbstractOptions<ListPartitionReassignmentsOptions> {
 }

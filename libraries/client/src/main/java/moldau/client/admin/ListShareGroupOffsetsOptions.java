@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How the offsets of share groups are asked for.
+/// Options for [Admin#listShareGroupOffsets].
 public class ListShareGroupOffsetsOptions extends AbstractOptions<ListShareGroupOffsetsOptions> {
 }

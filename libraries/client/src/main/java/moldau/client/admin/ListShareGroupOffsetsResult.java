@@ -4,7 +4,7 @@ import java.util.Map;
 import moldau.client.TopicPartition;
 import moldau.client.common.KafkaFuture;
 
-/// How far share groups are; null for a partition with which a group has not begun.
+/// The result of [Admin#listShareGroupOffsets]. A partition in which a group has no start offset maps to null.
 public class ListShareGroupOffsetsResult {
     private final Map<String, KafkaFuture<Map<TopicPartition, SharePartitionOffsetInfo>>> futures;
 
@@ -12,7 +12,9 @@ public class ListShareGroupOffsetsResult {
         this.futures = futures;
     }
 
-    /// @throws IllegalArgumentException if the group was not asked for
+    /// Returns the offsets of one group.
+    ///
+    /// @throws IllegalArgumentException if the group was not in the request
     public KafkaFuture<Map<TopicPartition, SharePartitionOffsetInfo>> partitionsToOffsetInfo(String groupId) {
         return Answers.asked(futures, groupId);
     }

@@ -4,11 +4,11 @@ import java.util.Collection;
 import java.util.Objects;
 import moldau.client.TopicPartition;
 
-/// Which offsets of a share group are wanted.
+/// Selects the partitions whose start offsets are listed.
 public class ListShareGroupOffsetsSpec {
     private Collection<TopicPartition> topicPartitions;
 
-    /// @param topicPartitions null for all
+    /// Selects partitions. Null selects all.
     public ListShareGroupOffsetsSpec topicPartitions(Collection<TopicPartition> topicPartitions) {
         this.topicPartitions = topicPartitions;
         return this;

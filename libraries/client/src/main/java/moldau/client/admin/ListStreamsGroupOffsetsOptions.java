@@ -1,10 +1,10 @@
 package moldau.client.admin;
 
-/// How offsets of streams groups are read.
+/// Options for [Admin#listStreamsGroupOffsets].
 public class ListStreamsGroupOffsetsOptions extends AbstractOptions<ListStreamsGroupOffsetsOptions> {
     private boolean requireStable;
 
-    /// Whether transactions are waited for that are just committing offsets.
+    /// Sets whether to wait for transactions that are committing offsets.
     public ListStreamsGroupOffsetsOptions requireStable(boolean requireStable) {
         this.requireStable = requireStable;
         return this;

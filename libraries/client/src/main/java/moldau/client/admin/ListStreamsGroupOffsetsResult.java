@@ -5,7 +5,7 @@ import moldau.client.TopicPartition;
 import moldau.client.common.KafkaFuture;
 import moldau.client.consumer.OffsetAndMetadata;
 
-/// What each streams group has committed.
+/// The result of [Admin#listStreamsGroupOffsets].
 public class ListStreamsGroupOffsetsResult {
     private final Map<String, KafkaFuture<Map<TopicPartition, OffsetAndMetadata>>> futures;
 
@@ -13,7 +13,9 @@ public class ListStreamsGroupOffsetsResult {
         this.futures = futures;
     }
 
-    /// @throws IllegalArgumentException if it was not asked for
+    /// Returns the offsets of one group.
+    ///
+    /// @throws IllegalArgumentException if the group was not in the request
     public KafkaFuture<Map<TopicPartition, OffsetAndMetadata>> partitionsToOffsetAndMetadata(String groupId) {
         return Answers.asked(futures, groupId);
     }

@@ -3,11 +3,11 @@ package moldau.client.admin;
 import java.util.Collection;
 import moldau.client.TopicPartition;
 
-/// Which offsets of a streams group are wanted.
+/// Selects the partitions whose committed offsets are listed.
 public class ListStreamsGroupOffsetsSpec {
     private Collection<TopicPartition> topicPartitions;
 
-    /// @param topicPartitions null for all
+    /// Selects partitions. Null selects all.
     public ListStreamsGroupOffsetsSpec topicPartitions(Collection<TopicPartition> topicPartitions) {
         this.topicPartitions = topicPartitions;
         return this;

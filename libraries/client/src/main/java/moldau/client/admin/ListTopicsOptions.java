@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// Which topics are listed.
+/// Options for [Admin#listTopics].
 public class ListTopicsOptions extends AbstractOptions<ListTopicsOptions> {
     private boolean listInternal;
 

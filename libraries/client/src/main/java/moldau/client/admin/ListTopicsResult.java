@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import moldau.client.common.KafkaFuture;
 
-/// The topics of the cluster.
+/// The result of [Admin#listTopics].
 public class ListTopicsResult {
     private final KafkaFuture<Map<String, TopicListing>> future;
 

@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Collection;
 import java.util.Set;
 
-/// Which transactional ids are listed: all that fit everything said here.
+/// Options for [Admin#listTransactions]. A transactional id is listed if it passes all filters.
 public class ListTransactionsOptions extends AbstractOptions<ListTransactionsOptions> {
     private Set<TransactionState> states = Set.of();
     private Set<Long> producerIds = Set.of();
@@ -20,13 +20,13 @@ public class ListTransactionsOptions extends AbstractOptions<ListTransactionsOpt
         return this;
     }
 
-    /// Those that have been open for longer.
+    /// Lists only transactions that have been open for longer than this.
     public ListTransactionsOptions filterOnDuration(long durationMs) {
         this.durationMs = durationMs;
         return this;
     }
 
-    /// @param pattern of RE2, for the whole id
+    /// Lists only ids that completely match this regular expression, in RE2 syntax.
     public ListTransactionsOptions filterOnTransactionalIdPattern(String pattern) {
         this.pattern = pattern;
         return this;

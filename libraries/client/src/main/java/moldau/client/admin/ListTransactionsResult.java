@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// Transactional ids, by the broker that coordinates them.
+/// The result of [Admin#listTransactions].
 public class ListTransactionsResult {
     private final KafkaFuture<Map<Integer, KafkaFuture<Collection<TransactionListing>>>> future;
 

@@ -5,7 +5,7 @@ import java.util.OptionalLong;
 import moldau.client.TopicPartition;
 import moldau.client.common.errors.ApiException;
 
-/// What a broker has in one of its directories.
+/// Describes one log directory of a broker.
 public class LogDirDescription {
     private final ApiException error;
     private final Map<TopicPartition, ReplicaInfo> replicaInfos;
@@ -22,9 +22,11 @@ public class LogDirDescription {
         this(error, replicaInfos, totalBytes, usableBytes, false);
     }
 
-    /// @param error why it cannot be used; null if it can
-    /// @param totalBytes of its disk; -1 if the broker does not tell
-    /// @param isCordoned whether it gets no new partitions
+    /// Creates a description.
+    ///
+    /// @param error null unless the directory is unusable
+    /// @param totalBytes the size of its disk, or -1 if the broker does not report it
+    /// @param isCordoned whether it takes no new replicas
     public LogDirDescription(ApiException error, Map<TopicPartition, ReplicaInfo> replicaInfos, long totalBytes,
             long usableBytes, boolean isCordoned) {
         this.error = error;

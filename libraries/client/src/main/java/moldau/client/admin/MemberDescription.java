@@ -4,10 +4,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/// What a member of a group is.
+/// Describes a member of a group.
 ///
-/// @param targetAssignment what it is to have; empty in a classic group
-/// @param upgraded whether it speaks the protocol of consumer groups; empty in a classic group
+/// @param targetAssignment empty in a classic group
+/// @param upgraded whether the member uses the consumer group protocol; empty in a classic group
 public record MemberDescription(
         String consumerId, Optional<String> groupInstanceId, Optional<String> rackId, String clientId, String host,
         MemberAssignment assignment, Optional<MemberAssignment> targetAssignment, Optional<Integer> memberEpoch,
@@ -19,7 +19,7 @@ public record MemberDescription(
         assignment = assignment == null ? new MemberAssignment(Set.of()) : assignment;
     }
 
-    /// @deprecated it leaves out what newer brokers tell
+    /// @deprecated This constructor lacks the fields that newer brokers report.
     @Deprecated
     public MemberDescription(String memberId, Optional<String> groupInstanceId, String clientId, String host,
             MemberAssignment assignment, Optional<MemberAssignment> targetAssignment, Optional<Integer> memberEpoch,
@@ -28,7 +28,7 @@ public record MemberDescription(
                 upgraded);
     }
 
-    /// @deprecated it leaves out what newer brokers tell
+    /// @deprecated This constructor lacks the fields that newer brokers report.
     @Deprecated
     public MemberDescription(String memberId, Optional<String> groupInstanceId, String clientId, String host,
             MemberAssignment assignment, Optional<MemberAssignment> targetAssignment) {
@@ -36,7 +36,7 @@ public record MemberDescription(
                 Optional.empty());
     }
 
-    /// @deprecated it leaves out what newer brokers tell
+    /// @deprecated This constructor lacks the fields that newer brokers report.
     @Deprecated
     public MemberDescription(
             String memberId, Optional<String> groupInstanceId, String clientId, String host,
@@ -44,7 +44,7 @@ public record MemberDescription(
         this(memberId, groupInstanceId, clientId, host, assignment, Optional.empty());
     }
 
-    /// @deprecated it leaves out what newer brokers tell
+    /// @deprecated This constructor lacks the fields that newer brokers report.
     @Deprecated
     public MemberDescription(String memberId, String clientId, String host, MemberAssignment assignment) {
         this(memberId, Optional.empty(), clientId, host, assignment);

@@ -2,7 +2,9 @@ package moldau.client.admin;
 
 import java.util.List;
 
-/// @param targetReplicas the brokers that are to have a partition, the preferred leader first
+/// The target of a reassignment.
+///
+/// @param targetReplicas the brokers of the partition, with the preferred leader first
 public record NewPartitionReassignment(List<Integer> targetReplicas) {
     public NewPartitionReassignment {
         if (targetReplicas.isEmpty()) {

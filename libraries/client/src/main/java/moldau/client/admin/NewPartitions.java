@@ -2,7 +2,7 @@ package moldau.client.admin;
 
 import java.util.List;
 
-/// How many partitions a topic is to have.
+/// The new number of partitions of a topic.
 public class NewPartitions {
     private final int totalCount;
     private final List<List<Integer>> assignments;
@@ -16,7 +16,9 @@ public class NewPartitions {
         return new NewPartitions(totalCount, null);
     }
 
-    /// @param newAssignments brokers of each partition that is added
+    /// Raises the number of partitions to `totalCount`.
+    ///
+    /// @param newAssignments the brokers of each new partition
     public static NewPartitions increaseTo(int totalCount, List<List<Integer>> newAssignments) {
         return new NewPartitions(totalCount, newAssignments);
     }
@@ -25,7 +27,7 @@ public class NewPartitions {
         return totalCount;
     }
 
-    /// Null if the cluster is to choose.
+    /// Returns the brokers of each new partition, or null if the cluster chooses them.
     public List<List<Integer>> assignments() {
         return assignments;
     }

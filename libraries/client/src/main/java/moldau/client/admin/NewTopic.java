@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/// A topic to be made. Without a number of partitions or replicas, or with -1, it gets the cluster's default.
+/// A topic to create. If its number of partitions or its replication factor is missing or -1, the cluster's default
+/// applies.
 public class NewTopic {
     private final String name;
     private final int numPartitions;
@@ -21,7 +22,9 @@ public class NewTopic {
         this(name, numPartitions.orElse(-1), replicationFactor.orElse((short) -1), null);
     }
 
-    /// @param replicasAssignments brokers by partition, the preferred leader first
+    /// Creates a topic with explicit replicas.
+    ///
+    /// @param replicasAssignments the brokers of each partition, with the preferred leader first
     public NewTopic(String name, Map<Integer, List<Integer>> replicasAssignments) {
         this(name, -1, (short) -1, Map.copyOf(replicasAssignments));
     }
@@ -46,7 +49,7 @@ public class NewTopic {
         return replicationFactor;
     }
 
-    /// Null if the cluster is to choose.
+    /// Returns the brokers of each partition, or null if the cluster chooses them.
     public Map<Integer, List<Integer>> replicasAssignments() {
         return replicasAssignments;
     }
@@ -56,7 +59,7 @@ public class NewTopic {
         return this;
     }
 
-    /// Null for none.
+    /// Returns the topic's settings, or null if it has none.
     public Map<String, String> configs() {
         return configs;
     }

@@ -1,38 +1,38 @@
 package moldau.client.admin;
 
-/// Which offset of a partition is wanted.
+/// Selects which offset of a partition to look up.
 public class OffsetSpec {
-    /// After the last record that can be read.
+    /// Selects the offset after the last readable record.
     public static OffsetSpec latest() {
         return new LatestSpec();
     }
 
-    /// Of the first record that is still there.
+    /// Selects the first offset of the log.
     public static OffsetSpec earliest() {
         return new EarliestSpec();
     }
 
-    /// Of the first record that is as late.
+    /// Selects the first record at or after this time.
     public static OffsetSpec forTimestamp(long timestamp) {
         return new TimestampSpec(timestamp);
     }
 
-    /// Of the record with the latest time.
+    /// Selects the record with the largest timestamp.
     public static OffsetSpec maxTimestamp() {
         return new MaxTimestampSpec();
     }
 
-    /// The first that is on the broker's own disk (KIP-405).
+    /// Selects the first offset on the broker's own disk (KIP-405).
     public static OffsetSpec earliestLocal() {
         return new EarliestLocalSpec();
     }
 
-    /// The last that is in the remote storage (KIP-1005).
+    /// Selects the last offset in remote storage (KIP-1005).
     public static OffsetSpec latestTiered() {
         return new LatestTieredSpec();
     }
 
-    /// The first that is not in the remote storage yet (KIP-1023).
+    /// Selects the first offset that is not in remote storage yet (KIP-1023).
     public static OffsetSpec earliestPendingUpload() {
         return new EarliestPendingUploadSpec();
     }

@@ -2,8 +2,8 @@ package moldau.client.admin;
 
 import java.util.List;
 
-/// A move that is under way.
+/// A reassignment that is in progress.
 ///
-/// @param replicas all brokers that have the partition now or are to have it
+/// @param replicas the current and the future replicas together
 public record PartitionReassignment(
         List<Integer> replicas, List<Integer> addingReplicas, List<Integer> removingReplicas) {}

@@ -3,10 +3,10 @@ package moldau.client.admin;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 
-/// What a partition remembers of a producer.
+/// A producer's state in one partition.
 ///
-/// @param coordinatorEpoch of who ended its last transaction
-/// @param currentTransactionStartOffset where the transaction begins that it has open
+/// @param coordinatorEpoch the epoch of the coordinator that ended its last transaction
+/// @param currentTransactionStartOffset the first offset of its open transaction
 public record ProducerState(
         long producerId, int producerEpoch, int lastSequence, long lastTimestamp, OptionalInt coordinatorEpoch,
         OptionalLong currentTransactionStartOffset) {}

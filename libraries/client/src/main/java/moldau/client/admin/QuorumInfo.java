@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.OptionalLong;
 import moldau.client.common.Uuid;
 
-/// Who leads, votes on and reads the metadata of a cluster, and how far each is.
+/// The leader, voters and observers of the controller quorum, with their offsets.
 public record QuorumInfo(int leaderId, long leaderEpoch, long highWatermark, List<ReplicaState> voters,
         List<ReplicaState> observers, Map<Integer, Node> nodes) {
-    /// How far one node is. The times are the leader's, and empty if it does not know them.
+    /// The progress of one node. The times are from the leader's clock, and are empty if they are unknown.
     public record ReplicaState(int replicaId, Uuid replicaDirectoryId, long logEndOffset,
             OptionalLong lastFetchTimestamp, OptionalLong lastCaughtUpTimestamp) {}
 
-    /// Where a voter listens.
+    /// A voter's listeners.
     public record Node(int nodeId, List<RaftVoterEndpoint> endpoints) {}
 }

@@ -5,7 +5,7 @@ import java.util.Objects;
 
 /// A listener of a controller.
 ///
-/// @param listener its name, in upper case
+/// @param listener the listener's name, in upper case
 public record RaftVoterEndpoint(String listener, String host, int port) {
     public RaftVoterEndpoint {
         if (listener == null || listener.isEmpty() || !listener.equals(listener.trim().toUpperCase(Locale.ROOT))) {
@@ -15,7 +15,7 @@ public record RaftVoterEndpoint(String listener, String host, int port) {
         Objects.requireNonNull(host, "host");
     }
 
-    /// @deprecated [#listener] says the same
+    /// @deprecated Use [#listener].
     @Deprecated
     public String name() {
         return listener;

@@ -1,8 +1,8 @@
 package moldau.client.admin;
 
-/// Records from the beginning of a partition.
+/// Selects the records to delete from the start of a partition.
 public record RecordsToDelete(long beforeOffset) {
-    /// @param offset the first that stays; -1: everything committed goes
+    /// Selects all records before an offset. -1 selects everything below the high watermark.
     public static RecordsToDelete beforeOffset(long offset) {
         return new RecordsToDelete(offset);
     }

@@ -3,12 +3,12 @@ package moldau.client.admin;
 import java.util.Collection;
 import java.util.Set;
 
-/// Which members are taken out of a group, and why.
+/// Options for [Admin#removeMembersFromConsumerGroup].
 public class RemoveMembersFromConsumerGroupOptions extends AbstractOptions<RemoveMembersFromConsumerGroupOptions> {
     private final Set<MemberToRemove> members;
     private String reason;
 
-    /// All of them.
+    /// Creates options that remove all members.
     public RemoveMembersFromConsumerGroupOptions() {
         members = Set.of();
     }
@@ -21,7 +21,7 @@ public class RemoveMembersFromConsumerGroupOptions extends AbstractOptions<Remov
         this.members = Set.copyOf(members);
     }
 
-    /// For the coordinator's log.
+    /// Sets a reason for the coordinator's log.
     public void reason(String reason) {
         this.reason = reason;
     }

@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// Whether members have been taken out of their group.
+/// The result of [Admin#removeMembersFromConsumerGroup].
 public class RemoveMembersFromConsumerGroupResult {
     private final KafkaFuture<Void> all;
     private final Map<MemberToRemove, KafkaFuture<Void>> named;
@@ -17,7 +17,9 @@ public class RemoveMembersFromConsumerGroupResult {
         return all;
     }
 
-    /// @throws IllegalArgumentException if the member was not named
+    /// Returns the result of one member.
+    ///
+    /// @throws IllegalArgumentException if the member was not in the request
     public KafkaFuture<Void> memberResult(MemberToRemove member) {
         return Answers.asked(named, member);
     }

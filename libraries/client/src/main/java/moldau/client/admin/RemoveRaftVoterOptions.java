@@ -2,11 +2,11 @@ package moldau.client.admin;
 
 import java.util.Optional;
 
-/// How a controller loses its vote.
+/// Options for [Admin#removeRaftVoter].
 public class RemoveRaftVoterOptions extends AbstractOptions<RemoveRaftVoterOptions> {
     private Optional<String> clusterId = Optional.empty();
 
-    /// The call is refused by any other cluster.
+    /// Sets the expected cluster id. Any other cluster rejects the call.
     public RemoveRaftVoterOptions setClusterId(Optional<String> clusterId) {
         this.clusterId = clusterId;
         return this;

@@ -2,7 +2,7 @@ package moldau.client.admin;
 
 import moldau.client.common.KafkaFuture;
 
-/// Whether a controller has lost its vote.
+/// The result of [Admin#removeRaftVoter].
 public class RemoveRaftVoterResult {
     private final KafkaFuture<Void> future;
 

@@ -1,10 +1,10 @@
 package moldau.client.admin;
 
-/// For how long a token is renewed.
+/// Options for [Admin#renewDelegationToken].
 public class RenewDelegationTokenOptions extends AbstractOptions<RenewDelegationTokenOptions> {
     private long renewTimePeriodMs = -1;
 
-    /// From now on; -1 for the cluster's default.
+    /// Sets for how long from now the token is valid. -1 takes the cluster's default.
     public RenewDelegationTokenOptions renewTimePeriodMs(long renewTimePeriodMs) {
         this.renewTimePeriodMs = renewTimePeriodMs;
         return this;

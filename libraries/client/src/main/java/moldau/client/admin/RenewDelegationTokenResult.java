@@ -2,7 +2,7 @@ package moldau.client.admin;
 
 import moldau.client.common.KafkaFuture;
 
-/// Until when a renewed token lasts.
+/// The result of [Admin#renewDelegationToken].
 public class RenewDelegationTokenResult {
     private final KafkaFuture<Long> future;
 

@@ -1,6 +1,4 @@
 package moldau.client.admin;
 
-/// What is told of a log-in.
-///
-/// @param iterations how much work it is
+/// The mechanism of a SCRAM credential, and its number of hash iterations.
 public record ScramCredentialInfo(ScramMechanism mechanism, int iterations) {}

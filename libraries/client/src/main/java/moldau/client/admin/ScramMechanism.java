@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// How somebody proves to know a password, without saying it.
+/// The SCRAM mechanisms.
 public enum ScramMechanism {
     UNKNOWN,
     SCRAM_SHA_256,
@@ -10,7 +10,7 @@ public enum ScramMechanism {
         return type > 0 && type < values().length ? values()[type] : UNKNOWN;
     }
 
-    /// By its name in the protocol, such as `SCRAM-SHA-256`.
+    /// Returns the mechanism with this name, such as `SCRAM-SHA-256`.
     public static ScramMechanism fromMechanismName(String name) {
         for (ScramMechanism each : values()) if (each.mechanismName().equals(name)) return each;
         return UNKNOWN;

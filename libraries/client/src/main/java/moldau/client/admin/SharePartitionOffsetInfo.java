@@ -2,8 +2,8 @@ package moldau.client.admin;
 
 import java.util.Optional;
 
-/// How far a share group is with a partition.
+/// A share group's progress in one partition.
 ///
-/// @param startOffset all records before it are finished
-/// @param lag how many records are not
+/// @param startOffset the offset before which all records are finished
+/// @param lag the number of unfinished records
 public record SharePartitionOffsetInfo(long startOffset, Optional<Integer> leaderEpoch, Optional<Long> lag) {}

@@ -7,9 +7,9 @@ import moldau.client.common.GroupState;
 import moldau.client.common.Node;
 import moldau.client.common.acl.AclOperation;
 
-/// What a group of the protocol `streams` is.
+/// Describes a streams group.
 ///
-/// @param authorizedOperations null if they were not asked for
+/// @param authorizedOperations null unless they were requested
 public record StreamsGroupDescription(
         String groupId, int groupEpoch, int targetAssignmentEpoch, int topologyEpoch,
         Collection<StreamsGroupSubtopologyDescription> subtopologies,

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// What a member of a streams group is.
+/// Describes a member of a streams group.
 public record StreamsGroupMemberDescription(
         String memberId, int memberEpoch, Optional<String> instanceId, Optional<String> rackId, String clientId,
         String clientHost, int topologyEpoch, String processId, Optional<Endpoint> userEndpoint,
         Map<String, String> clientTags, List<TaskOffset> taskOffsets, List<TaskOffset> taskEndOffsets,
         StreamsGroupMemberAssignment assignment, StreamsGroupMemberAssignment targetAssignment, boolean isClassic) {
-    /// Where it answers queries.
+    /// The address at which a member answers queries.
     public record Endpoint(String host, int port) {}
 
     /// The sum of the offsets of a task's changelogs.

@@ -7,6 +7,6 @@ import java.util.Map;
 public record StreamsGroupSubtopologyDescription(
         String subtopologyId, List<String> sourceTopics, List<String> repartitionSinkTopics,
         Map<String, TopicInfo> stateChangelogTopics, Map<String, TopicInfo> repartitionSourceTopics) {
-    /// How an internal topic is made.
+    /// The size and settings of an internal topic.
     public record TopicInfo(int partitions, int replicationFactor, Map<String, String> topicConfigs) {}
 }

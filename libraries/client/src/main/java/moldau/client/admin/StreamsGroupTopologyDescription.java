@@ -7,13 +7,13 @@ import java.util.Set;
 /// The nodes of a streams group's topology.
 public record StreamsGroupTopologyDescription(
         Collection<Subtopology> subtopologies, Collection<GlobalStore> globalStores) {
-    /// Nodes that records pass between without a topic.
+    /// A group of nodes that are connected without a topic.
     public record Subtopology(String id, Collection<Node> nodes) {}
 
-    /// What fills a store that every instance has whole.
+    /// The source and the processor of a global store.
     public record GlobalStore(Source source, Processor processor) {}
 
-    /// A step, and its neighbours by name.
+    /// A node of the topology, with the names of its neighbors.
     public interface Node {
         String name();
 
@@ -28,7 +28,9 @@ public record StreamsGroupTopologyDescription(
     public record Processor(String name, Set<String> stores, Set<String> successors, Set<String> predecessors)
             implements Node {}
 
-    /// @param topic empty if each record chooses its own
+    /// A node that writes to a topic.
+    ///
+    /// @param topic empty if the topic is chosen for each record
     public record Sink(String name, Optional<String> topic, Set<String> successors, Set<String> predecessors)
             implements Node {}
 }

@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// Whether the nodes of a topology could be had.
+/// Whether a topology's description is available.
 public enum StreamsGroupTopologyDescriptionStatus {
     NOT_REQUESTED, NOT_STORED, ERROR, AVAILABLE;
 

@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// The levels of a feature that a node's software knows.
+/// The levels of a feature that a node supports.
 public record SupportedVersionRange(short minVersion, short maxVersion) {
     public SupportedVersionRange {
         check(minVersion, maxVersion);

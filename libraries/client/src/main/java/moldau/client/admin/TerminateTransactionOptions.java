@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How what a producer has open is ended.
+/// Options for [Admin#forceTerminateTransaction].
 public class TerminateTransactionOptions extends AbstractOptions<TerminateTransactionOptions> {
 }

@@ -2,7 +2,7 @@ package moldau.client.admin;
 
 import moldau.client.common.KafkaFuture;
 
-/// Whether what a producer had open was ended.
+/// The result of [Admin#forceTerminateTransaction].
 public class TerminateTransactionResult {
     private final KafkaFuture<Void> future;
 

@@ -6,9 +6,9 @@ import moldau.client.common.TopicPartitionInfo;
 import moldau.client.common.Uuid;
 import moldau.client.common.acl.AclOperation;
 
-/// What a topic is.
+/// Describes a topic.
 ///
-/// @param authorizedOperations null if they were not asked for
+/// @param authorizedOperations null unless they were requested
 public record TopicDescription(
         String name, boolean isInternal, List<TopicPartitionInfo> partitions, Set<AclOperation> authorizedOperations,
         Uuid topicId) {

@@ -1,4 +1,4 @@
 package moldau.client.admin;
 
-/// A transactional id and what it is at.
+/// A transactional id with its state, as it is listed.
 public record TransactionListing(String transactionalId, long producerId, TransactionState state) {}

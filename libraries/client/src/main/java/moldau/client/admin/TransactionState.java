@@ -1,6 +1,6 @@
 package moldau.client.admin;
 
-/// How far a transaction is.
+/// The state of a transaction.
 public enum TransactionState {
     ONGOING("Ongoing"),
     PREPARE_ABORT("PrepareAbort"),
@@ -17,7 +17,7 @@ public enum TransactionState {
         this.text = text;
     }
 
-    /// By its name in the protocol.
+    /// Returns the state with this name in the protocol.
     public static TransactionState parse(String name) {
         for (TransactionState each : values()) if (each.text.equals(name)) return each;
         return UNKNOWN;

@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How a broker is struck off.
+/// Options for [Admin#unregisterBroker].
 public class UnregisterBrokerOptions extends AbstractOptions<UnregisterBrokerOptions> {
 }

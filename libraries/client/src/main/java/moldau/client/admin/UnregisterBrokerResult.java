@@ -2,7 +2,7 @@ package moldau.client.admin;
 
 import moldau.client.common.KafkaFuture;
 
-/// Whether a broker has been struck off.
+/// The result of [Admin#unregisterBroker].
 public class UnregisterBrokerResult {
     private final KafkaFuture<Void> future;
 

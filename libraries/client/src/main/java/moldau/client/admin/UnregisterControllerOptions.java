@@ -1,5 +1,5 @@
 package moldau.client.admin;
 
-/// How a controller is struck off.
+/// Options for [Admin#unregisterController].
 public class UnregisterControllerOptions extends AbstractOptions<UnregisterControllerOptions> {
 }

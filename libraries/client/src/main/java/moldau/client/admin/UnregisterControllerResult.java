@@ -2,7 +2,7 @@ package moldau.client.admin;
 
 import moldau.client.common.KafkaFuture;
 
-/// Whether a controller has been struck off.
+/// The result of [Admin#unregisterController].
 public class UnregisterControllerResult {
     private final KafkaFuture<Void> future;
 

@@ -1,10 +1,10 @@
 package moldau.client.admin;
 
-/// How levels of features are changed.
+/// Options for [Admin#updateFeatures].
 public class UpdateFeaturesOptions extends AbstractOptions<UpdateFeaturesOptions> {
     private boolean validateOnly;
 
-    /// Whether it is only said what would be wrong.
+    /// Sets whether the request is only checked, without being carried out.
     public UpdateFeaturesOptions validateOnly(boolean validateOnly) {
         this.validateOnly = validateOnly;
         return this;

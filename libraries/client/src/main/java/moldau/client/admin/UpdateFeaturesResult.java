@@ -3,7 +3,7 @@ package moldau.client.admin;
 import java.util.Map;
 import moldau.client.common.KafkaFuture;
 
-/// What became of the change to each feature.
+/// The result of [Admin#updateFeatures].
 public class UpdateFeaturesResult {
     private final Map<String, KafkaFuture<Void>> futures;
 

@@ -2,7 +2,7 @@ package moldau.client.admin;
 
 import java.util.Objects;
 
-/// A change of how a user can log in.
+/// A change of a user's SCRAM credentials.
 public abstract class UserScramCredentialAlteration {
     protected final String user;
 

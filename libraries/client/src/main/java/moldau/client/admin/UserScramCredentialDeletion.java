@@ -2,7 +2,7 @@ package moldau.client.admin;
 
 import java.util.Objects;
 
-/// The user can no longer log in that way.
+/// Deletes a user's credential for one mechanism.
 public class UserScramCredentialDeletion extends UserScramCredentialAlteration {
     private final ScramMechanism mechanism;
 

@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Objects;
 
-/// The user can log in with a password, or another one. It does not leave this process, only what is made from it.
+/// Sets or replaces a user's password. Only a salted hash is sent, and the password never leaves this process.
 public class UserScramCredentialUpsertion extends UserScramCredentialAlteration {
     private static final int SALT_BYTES = 26;
 

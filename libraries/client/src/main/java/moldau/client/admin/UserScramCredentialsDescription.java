@@ -2,5 +2,5 @@ package moldau.client.admin;
 
 import java.util.List;
 
-/// How a user can log in.
+/// The SCRAM credentials of one user.
 public record UserScramCredentialsDescription(String name, List<ScramCredentialInfo> credentialInfos) {}

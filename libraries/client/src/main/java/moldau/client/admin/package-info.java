@@ -1,2 +1,2 @@
-/// Administration as programs written for Kafka know it: [moldau.client.admin.Admin].
+/// Kafka's admin API. Start with [moldau.client.admin.Admin].
 package moldau.client.admin;

@@ -1,10 +1,10 @@
 package moldau.client.common;
 
-/// What a group of the classic protocol is doing.
+/// The state of a classic group.
 public enum ClassicGroupState {
     UNKNOWN, PREPARING_REBALANCE, COMPLETING_REBALANCE, STABLE, DEAD, EMPTY;
 
-    /// By its name in the protocol, in any case.
+    /// Returns the state with this name, ignoring case.
     public static ClassicGroupState parse(String name) {
         for (ClassicGroupState each : values()) if (each.toString().equalsIgnoreCase(name)) return each;
         return UNKNOWN;

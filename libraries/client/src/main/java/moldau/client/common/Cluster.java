@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import moldau.client.TopicPartition;
 
-/// The brokers and partitions that a client knows of, as of one moment.
+/// A snapshot of the brokers and partitions that a client knows.
 public final class Cluster {
     private final String clusterId;
     private final Map<Integer, Node> nodes = new TreeMap<>();
@@ -64,12 +64,12 @@ public final class Cluster {
         byTopic.replaceAll((_, all) -> List.copyOf(all));
     }
 
-    /// One that knows nothing.
+    /// Returns a cluster without brokers or topics.
     public static Cluster empty() {
         return new Cluster(null, List.of(), List.of(), Set.of(), Set.of());
     }
 
-    /// One that knows only where to ask. Its nodes have negative ids.
+    /// Returns a cluster that has only bootstrap addresses. Its nodes have negative ids.
     public static Cluster bootstrap(List<InetSocketAddress> addresses) {
         var nodes = new ArrayList<Node>();
         for (var each : addresses) nodes.add(new Node(-1 - nodes.size(), each.getHostString(), each.getPort()));
@@ -82,7 +82,7 @@ public final class Cluster {
         return isBootstrap;
     }
 
-    /// A copy that has these partitions too.
+    /// Returns a copy that also has these partitions.
     public Cluster withPartitions(Map<TopicPartition, PartitionInfo> more) {
         var all = new HashMap<>(partitions);
         all.putAll(more);
@@ -90,7 +90,7 @@ public final class Cluster {
                 controller, topicIds);
     }
 
-    /// The broker, if it has a replica of the partition that can be read.
+    /// Returns the broker, if it has an online replica of the partition.
     public Optional<Node> nodeIfOnline(TopicPartition partition, int id) {
         PartitionInfo known = partitions.get(partition);
         return Optional.ofNullable(nodes.get(id)).filter(node -> known != null
@@ -107,13 +107,13 @@ public final class Cluster {
         return nodes.get(id);
     }
 
-    /// Who leads the partition, or null.
+    /// Returns the partition's leader, or null.
     public Node leaderFor(TopicPartition partition) {
         PartitionInfo known = partitions.get(partition);
         return known == null ? null : known.leader();
     }
 
-    /// What is known of the partition, or null.
+    /// Returns the partition's metadata, or null.
     public PartitionInfo partition(TopicPartition partition) {
         return partitions.get(partition);
     }
@@ -122,18 +122,18 @@ public final class Cluster {
         return byTopic.getOrDefault(topic, List.of());
     }
 
-    /// How many partitions the topic has; null if it is not known.
+    /// Returns the topic's number of partitions, or null if that is unknown.
     public Integer partitionCountForTopic(String topic) {
         List<PartitionInfo> known = byTopic.get(topic);
         return known == null ? null : known.size();
     }
 
-    /// Those with a leader.
+    /// Returns the topic's partitions that have a leader.
     public List<PartitionInfo> availablePartitionsForTopic(String topic) {
         return partitionsForTopic(topic).stream().filter(each -> each.leader() != null).toList();
     }
 
-    /// Those that this broker leads.
+    /// Returns the partitions that this broker leads.
     public List<PartitionInfo> partitionsForNode(int nodeId) {
         return partitions.values().stream()
                 .filter(each -> each.leader() != null && each.leader().id() == nodeId).toList();
@@ -168,12 +168,12 @@ public final class Cluster {
         return topicIds.values();
     }
 
-    /// [Uuid#ZERO_UUID] if it is not known.
+    /// Returns the topic's id, or [Uuid#ZERO_UUID] if it is unknown.
     public Uuid topicId(String topic) {
         return topicIds.getOrDefault(topic, Uuid.ZERO_UUID);
     }
 
-    /// Null if it is not known.
+    /// Returns the topic's name, or null if it is unknown.
     public String topicName(Uuid topicId) {
         for (var each : topicIds.entrySet()) if (each.getValue().equals(topicId)) return each.getKey();
         return null;

@@ -1,4 +1,4 @@
 package moldau.client.common;
 
-/// Which cluster a client is connected to.
+/// Identifies the cluster that a client is connected to.
 public record ClusterResource(String clusterId) {}

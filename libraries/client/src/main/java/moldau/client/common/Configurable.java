@@ -2,7 +2,7 @@ package moldau.client.common;
 
 import java.util.Map;
 
-/// Something that a setting names and that is then told all settings.
+/// A class that is named in a setting, and that receives all settings after it is created.
 public interface Configurable {
     void configure(Map<String, ?> configs);
 }

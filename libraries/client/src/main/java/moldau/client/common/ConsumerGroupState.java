@@ -1,13 +1,13 @@
 package moldau.client.common;
 
-/// What a group of consumers is doing.
+/// The state of a group of consumers.
 ///
-/// @deprecated [GroupState] is for groups of all types
+/// @deprecated Use [GroupState], which covers all types of groups.
 @Deprecated
 public enum ConsumerGroupState {
     UNKNOWN, PREPARING_REBALANCE, COMPLETING_REBALANCE, STABLE, DEAD, EMPTY, ASSIGNING, RECONCILING;
 
-    /// By its name in the protocol, in any case.
+    /// Returns the state with this name, ignoring case.
     public static ConsumerGroupState parse(String name) {
         for (ConsumerGroupState each : values()) if (each.toString().equalsIgnoreCase(name)) return each;
         return UNKNOWN;

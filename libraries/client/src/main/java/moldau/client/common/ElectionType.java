@@ -1,10 +1,10 @@
 package moldau.client.common;
 
-/// Who may be elected.
+/// Which replicas an election may choose.
 public enum ElectionType {
-    /// The replica that is named first.
+    /// Only the first replica of the assignment.
     PREFERRED(0),
-    /// Anybody, though records may be lost with it.
+    /// Any running replica, even if that loses records.
     UNCLEAN(1);
 
     public final byte value;

@@ -3,11 +3,11 @@ package moldau.client.common;
 import java.util.Optional;
 import moldau.client.common.security.auth.SecurityProtocol;
 
-/// Where a listener of a broker is reached.
+/// The address of a broker's listener.
 ///
-/// @param listener its name; null where a client does not know it
+/// @param listener the listener's name, or null if it is unknown
 public record Endpoint(String listener, SecurityProtocol securityProtocol, String host, int port) {
-    /// @deprecated [#listener] says the same
+    /// @deprecated Use [#listener].
     @Deprecated
     public Optional<String> listenerName() {
         return Optional.ofNullable(listener);

@@ -2,7 +2,7 @@ package moldau.client.common;
 
 import java.util.Set;
 
-/// What a group is doing.
+/// The state of a group.
 public enum GroupState {
     UNKNOWN("Unknown"),
     PREPARING_REBALANCE("PreparingRebalance"),
@@ -20,13 +20,13 @@ public enum GroupState {
         this.text = text;
     }
 
-    /// By its name in the protocol, in any case.
+    /// Returns the state with this name, ignoring case.
     public static GroupState parse(String name) {
         for (GroupState each : values()) if (each.text.equalsIgnoreCase(name)) return each;
         return UNKNOWN;
     }
 
-    /// Those that a group of that type can be in.
+    /// Returns the states that a group of this type can have.
     public static Set<GroupState> groupStatesForType(GroupType type) {
         return switch (type) {
             case CLASSIC -> Set.of(PREPARING_REBALANCE, COMPLETING_REBALANCE, STABLE, DEAD, EMPTY);

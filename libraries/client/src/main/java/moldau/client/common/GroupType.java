@@ -1,6 +1,6 @@
 package moldau.client.common;
 
-/// Which protocol a group keeps.
+/// The protocol of a group.
 public enum GroupType {
     UNKNOWN("Unknown"),
     CONSUMER("Consumer"),
@@ -14,7 +14,7 @@ public enum GroupType {
         this.text = text;
     }
 
-    /// By its name in the protocol, in any case.
+    /// Returns the type with this name, ignoring case.
     public static GroupType parse(String name) {
         for (GroupType each : values()) if (each.text.equalsIgnoreCase(name)) return each;
         return UNKNOWN;

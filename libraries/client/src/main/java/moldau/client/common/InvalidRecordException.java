@@ -2,7 +2,7 @@ package moldau.client.common;
 
 import moldau.client.common.errors.InvalidConfigurationException;
 
-/// The broker refuses the record as it is: a compacted topic needs keys, for example.
+/// The broker rejected a record as invalid, for example because a compacted topic requires keys.
 public class InvalidRecordException extends InvalidConfigurationException {
     private static final long serialVersionUID = 1L;
 

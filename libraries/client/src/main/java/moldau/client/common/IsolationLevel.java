@@ -2,7 +2,7 @@ package moldau.client.common;
 
 import java.util.Locale;
 
-/// Whether records of transactions that go on, or were aborted, are seen.
+/// Whether a reader sees the records of open and aborted transactions.
 public enum IsolationLevel {
     READ_UNCOMMITTED((byte) 0),
     READ_COMMITTED((byte) 1);

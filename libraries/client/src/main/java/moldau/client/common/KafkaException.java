@@ -1,6 +1,6 @@
 package moldau.client.common;
 
-/// What clients throw; all their other exceptions extend it.
+/// The superclass of the exceptions that the clients throw.
 public class KafkaException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

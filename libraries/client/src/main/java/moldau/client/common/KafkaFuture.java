@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/// What an administrator's call will come to. A future that follows from another fails, or is cancelled, as that is.
+/// The future result of an admin call. A future that is derived from another one fails or is cancelled with it.
 public class KafkaFuture<T> implements Future<T> {
     private final GuardedFuture<T> answer = new GuardedFuture<>();
 
@@ -35,14 +35,14 @@ public class KafkaFuture<T> implements Future<T> {
         return future;
     }
 
-    /// One that comes to what a stage comes to.
+    /// Returns a future that completes as the stage does.
     public static <U> KafkaFuture<U> of(CompletionStage<U> stage) {
         var future = new KafkaFuture<U>();
         stage.whenComplete((value, why) -> future.settle(value, bare(why)));
         return future;
     }
 
-    /// Completes when all have, and fails if one does.
+    /// Returns a future that completes when all have completed, and fails if one of them fails.
     public static KafkaFuture<Void> allOf(KafkaFuture<?>... futures) {
         return of(CompletableFuture.allOf(Stream.of(futures).map(each -> each.toCompletionStage().toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new)));
@@ -64,7 +64,8 @@ public class KafkaFuture<T> implements Future<T> {
         return next;
     }
 
-    /// What the action throws counts only if this future has not failed.
+    /// Runs the action when this future completes. An exception from the action fails the result, unless this future
+    /// has failed.
     public KafkaFuture<T> whenComplete(BiConsumer<? super T, ? super Throwable> action) {
         var next = new KafkaFuture<T>();
         answer.whenComplete((value, why) -> {
@@ -125,7 +126,7 @@ public class KafkaFuture<T> implements Future<T> {
         return thrown.getCause() instanceof CancellationException original ? original : thrown;
     }
 
-    /// What it came to, or `valueIfAbsent` while that is not known.
+    /// Returns the result, or `valueIfAbsent` if the future has not completed.
     public T getNow(T valueIfAbsent) throws InterruptedException, ExecutionException {
         return answer.isDone() ? get() : valueIfAbsent;
     }

@@ -4,6 +4,6 @@ package moldau.client.common;
 public interface Metric {
     MetricName metricName();
 
-    /// Mostly a [Double]; some metrics are texts.
+    /// Returns the value, which is a [Double] for most metrics and a string for some.
     Object metricValue();
 }

@@ -3,7 +3,7 @@ package moldau.client.common;
 import java.util.Map;
 import java.util.Objects;
 
-/// What is measured: a name in a group, told from others of its kind by tags.
+/// Identifies a metric by its name, its group and its tags.
 public final class MetricName {
     private final String name;
     private final String group;
@@ -34,7 +34,7 @@ public final class MetricName {
         return description;
     }
 
-    /// Names are the same whatever their descriptions say.
+    /// Compares names, groups and tags, and ignores descriptions.
     @Override
     public boolean equals(Object other) {
         return this == other || other instanceof MetricName that

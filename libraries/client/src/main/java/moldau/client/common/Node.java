@@ -2,7 +2,7 @@ package moldau.client.common;
 
 import java.util.Objects;
 
-/// A broker and where it listens.
+/// A broker and its address.
 public class Node {
     private static final Node NONE = new Node(-1, "", -1);
 
@@ -38,7 +38,7 @@ public class Node {
         return NONE;
     }
 
-    /// Whether nothing is known of it but, at most, its id.
+    /// Returns whether the node's address is unknown.
     public boolean isEmpty() {
         return host == null || host.isEmpty() || port < 0;
     }
@@ -63,7 +63,7 @@ public class Node {
         return rack != null;
     }
 
-    /// Where it stands, or null.
+    /// Returns the broker's rack, or null.
     public String rack() {
         return rack;
     }

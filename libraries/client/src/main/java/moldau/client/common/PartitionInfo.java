@@ -39,7 +39,7 @@ public class PartitionInfo {
         return partition;
     }
 
-    /// The broker to write to, or null while there is none.
+    /// Returns the leader, or null if the partition has none.
     public Node leader() {
         return leader;
     }

@@ -2,11 +2,11 @@ package moldau.client.common;
 
 import java.util.List;
 
-/// Who leads and keeps a partition.
+/// The leader and the replicas of a partition.
 ///
 /// @param leader null if there is none
-/// @param elr replicas that may lead although they are not in sync (KIP-966); null if the broker does not tell
-/// @param lastKnownElr as `elr`, of before
+/// @param elr the eligible leader replicas (KIP-966), or null if the broker does not report them
+/// @param lastKnownElr the last known eligible leader replicas, or null likewise
 public record TopicPartitionInfo(
         int partition, Node leader, List<Node> replicas, List<Node> isr, List<Node> elr, List<Node> lastKnownElr) {
     public TopicPartitionInfo(int partition, Node leader, List<Node> replicas, List<Node> isr) {

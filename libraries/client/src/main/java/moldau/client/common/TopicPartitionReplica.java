@@ -3,7 +3,7 @@ package moldau.client.common;
 import java.io.Serializable;
 import java.util.Objects;
 
-/// One broker's copy of a partition.
+/// The replica of a partition on one broker.
 public record TopicPartitionReplica(String topic, int partition, int brokerId) implements Serializable {
     public TopicPartitionReplica {
         Objects.requireNonNull(topic, "topic");

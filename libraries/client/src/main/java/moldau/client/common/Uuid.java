@@ -12,9 +12,9 @@ public class Uuid implements Comparable<Uuid> {
     public static final Uuid ONE_UUID = new Uuid(0, 1);
     /// The topic that holds the cluster's metadata.
     public static final Uuid METADATA_TOPIC_ID = ONE_UUID;
-    /// None.
+    /// Stands for no id.
     public static final Uuid ZERO_UUID = new Uuid(0, 0);
-    /// Ids that nothing new gets.
+    /// The ids that are never generated.
     public static final Set<Uuid> RESERVED = Set.of(ZERO_UUID, ONE_UUID);
 
     private static final int TEXT_LENGTH = 22;
@@ -27,7 +27,7 @@ public class Uuid implements Comparable<Uuid> {
         this.low = leastSigBits;
     }
 
-    /// A new id, which does not begin with a dash: commands would take it for an option.
+    /// Returns a random id. It does not start with a dash, which commands would take for an option.
     public static Uuid randomUuid() {
         while (true) {
             UUID random = UUID.randomUUID();

@@ -1,2 +1,2 @@
-/// Names that programs written for Kafka's clients know, so that only their imports change.
+/// The common types of Kafka's client API, under their usual names.
 package moldau.client.common;

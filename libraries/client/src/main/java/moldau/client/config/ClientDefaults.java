@@ -1,7 +1,7 @@
 package moldau.client.config;
 
-/// The defaults that programs know as constants, such as `ConsumerConfig.DEFAULT_FETCH_MAX_BYTES`. All others stand
-/// in the tables.
+/// The defaults that are also public constants, such as `ConsumerConfig.DEFAULT_FETCH_MAX_BYTES`. All other defaults
+/// are in the tables of settings.
 public final class ClientDefaults {
     public static final boolean ALLOW_AUTO_CREATE_TOPICS = true;
     public static final long BOOTSTRAP_RESOLVE_TIMEOUT_MS = 0;

@@ -1,7 +1,7 @@
 package moldau.client.config;
 
-/// The keys of the clients' settings. The tables declare them, and `ProducerConfig` and its siblings offer them to
-/// programs, which need constants for their annotations and switches.
+/// The names of the clients' settings. The tables of settings use them, and classes such as `ProducerConfig` expose
+/// them as constants for annotations and switches.
 public final class ClientKeys {
     public static final String ACKS = "acks";
     public static final String ALLOW_AUTO_CREATE_TOPICS = "allow.auto.create.topics";

@@ -10,8 +10,8 @@ import java.util.List;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 
-/// What every client has: how it finds, reaches and waits for brokers. Where a client has another
-/// default, its own table says so; the handles here work with every client's settings.
+/// The settings that all clients share: bootstrap servers, connections and timeouts. A client's own table can override
+/// a default. These constants work with the settings of every client.
 public final class ConnectionSettings {
     public static final SettingTable TABLE = new SettingTable();
 

@@ -19,8 +19,8 @@ import moldau.client.common.config.ConfigVariables;
 import moldau.client.common.config.NamedClass;
 import moldau.client.common.config.types.Password;
 
-/// The settings that a program gives to a typed client: any objects, and classes to load. Those below it
-/// want texts.
+/// The settings that a program passes to a client with Kafka's API. They can be any objects, and can name classes. The
+/// engine takes only strings.
 public final class Given {
     /// The text by which the plug-ins of a connection find the objects among the settings: see [#withObjects].
     private static final String TICKET = "moldau.given.objects";
@@ -30,17 +30,17 @@ public final class Given {
 
     private final Map<String, Object> values;
 
-    /// @param values a map or `Properties`
+    /// Wraps a map or `Properties`.
     public Given(Map<?, ?> values) {
         this.values = ConfigVariables.resolve(ConfigDef.byName(values));
     }
 
-    /// As they were given, with the variables of config providers filled in.
+    /// Returns the given values, with the variables of config providers resolved.
     public Map<String, Object> values() {
         return values;
     }
 
-    /// Texts by name, without those that stay above.
+    /// Returns the settings as strings, except for the named ones.
     public Map<String, String> texts(String... without) {
         var texts = new TreeMap<String, String>();
         values.forEach((name, value) -> {
@@ -50,9 +50,10 @@ public final class Given {
         return attach(texts, values);
     }
 
-    /// Lets [#withObjects] find the objects that some texts were made of, if these name a plug-in for connections.
+    /// Remembers the original objects of these strings for [#withObjects], if the strings name a plug-in for
+    /// connections.
     ///
-    /// @return the texts
+    /// @return the strings
     public static Map<String, String> attach(Map<String, String> texts, Map<String, Object> objects) {
         if (texts.containsKey(SecurityKeys.SSL_ENGINE_FACTORY_CLASS)
                 || texts.containsKey(SecurityKeys.SASL_CLIENT_CALLBACK_HANDLER_CLASS)
@@ -64,8 +65,8 @@ public final class Given {
         return texts;
     }
 
-    /// What [#texts] were made of. Frameworks hand objects to their own plug-ins through the settings, as Spring does
-    /// with its keys, and the engine between them knows texts only.
+    /// Returns the objects from which [#texts] were made. Frameworks such as Spring pass objects to their own plug-ins
+    /// through the settings, and the engine in between handles only strings.
     public static Map<String, Object> withObjects(Map<String, String> texts) {
         var all = new HashMap<String, Object>(texts);
         all.putAll(BY_TICKET.getOrDefault(all.remove(TICKET), Map.of()));
@@ -81,7 +82,7 @@ public final class Given {
         };
     }
 
-    /// The value of one setting, or its default.
+    /// Returns the value of a setting, or its default.
     public <T> T get(Setting<T> setting) {
         Object value = values.get(setting.key());
         return value == null ? setting.preset() : switch (setting.read(text(value))) {
@@ -95,9 +96,9 @@ public final class Given {
         return value != null && !value.toString().isBlank();
     }
 
-    /// What is given, or a new object of the class that is named. The caller configures it.
+    /// Returns the given object, or a new instance of the named class. The caller configures it.
     ///
-    /// @throws ConfigException if nothing is given
+    /// @throws ConfigException if the setting is missing
     public <T> T one(String name, Class<T> kind) {
         if (!has(name)) {
             throw ConfigDef.missing(name);
@@ -105,7 +106,7 @@ public final class Given {
         return made(name, values.get(name), kind);
     }
 
-    /// New objects of all classes in a list, configured; none if nothing is given.
+    /// Creates and configures an instance of each class in a list. The result is empty if the setting is missing.
     public <T> List<T> all(String name, Class<T> kind) {
         var all = new ArrayList<T>();
         if (!has(name)) return all;

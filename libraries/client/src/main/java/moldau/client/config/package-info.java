@@ -1,2 +1,2 @@
-/// The settings of our clients, under the names Kafka's users know.
+/// The settings of the clients, under Kafka's names.
 package moldau.client.config;

@@ -2,9 +2,9 @@ package moldau.client.common.acl;
 
 import java.util.Objects;
 
-/// Who may do what from where, or may not.
+/// The part of an ACL that allows or denies an operation to a principal on a host.
 ///
-/// @param principal as `User:alice`; `User:*` for everybody
+/// @param principal such as `User:alice`, or `User:*` for all users
 /// @param host an address, or `*`
 public record AccessControlEntry(
         String principal, String host, AclOperation operation, AclPermissionType permissionType) {
@@ -19,7 +19,7 @@ public record AccessControlEntry(
         }
     }
 
-    /// Matches this alone.
+    /// Returns a filter that matches only this entry.
     public AccessControlEntryFilter toFilter() {
         return new AccessControlEntryFilter(principal, host, operation, permissionType);
     }

@@ -2,10 +2,10 @@ package moldau.client.common.acl;
 
 import java.util.Objects;
 
-/// Which entries are wanted.
+/// A filter for ACL entries.
 ///
-/// @param principal null for any
-/// @param host null for any
+/// @param principal null matches any
+/// @param host null matches any
 public record AccessControlEntryFilter(
         String principal, String host, AclOperation operation, AclPermissionType permissionType) {
     public static final AccessControlEntryFilter ANY =
@@ -31,7 +31,7 @@ public record AccessControlEntryFilter(
         return findIndefiniteField() == null;
     }
 
-    /// What of it leaves a choice; null if nothing does.
+    /// Describes a field that can match more than one value, or returns null if there is none.
     public String findIndefiniteField() {
         if (principal == null) return "There is no principal";
         if (host == null) return "There is no host";

@@ -3,14 +3,14 @@ package moldau.client.common.acl;
 import java.util.Objects;
 import moldau.client.common.resource.ResourcePattern;
 
-/// One rule: who may do what with which resources.
+/// An ACL, which consists of a resource pattern and an entry.
 public record AclBinding(ResourcePattern pattern, AccessControlEntry entry) {
     public AclBinding {
         Objects.requireNonNull(pattern, "pattern");
         Objects.requireNonNull(entry, "entry");
     }
 
-    /// Matches this alone.
+    /// Returns a filter that matches only this ACL.
     public AclBindingFilter toFilter() {
         return new AclBindingFilter(pattern.toFilter(), entry.toFilter());
     }

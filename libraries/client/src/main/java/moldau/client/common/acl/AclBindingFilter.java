@@ -3,7 +3,7 @@ package moldau.client.common.acl;
 import java.util.Objects;
 import moldau.client.common.resource.ResourcePatternFilter;
 
-/// Which rules are wanted.
+/// A filter for ACLs.
 public record AclBindingFilter(ResourcePatternFilter patternFilter, AccessControlEntryFilter entryFilter) {
     public static final AclBindingFilter ANY =
             new AclBindingFilter(ResourcePatternFilter.ANY, AccessControlEntryFilter.ANY);
@@ -25,7 +25,7 @@ public record AclBindingFilter(ResourcePatternFilter patternFilter, AccessContro
         return findIndefiniteField() == null;
     }
 
-    /// What of it leaves a choice; null if nothing does.
+    /// Describes a field that can match more than one value, or returns null if there is none.
     public String findIndefiniteField() {
         String open = patternFilter.findIndefiniteField();
         return open != null ? open : entryFilter.findIndefiniteField();

@@ -1,6 +1,6 @@
 package moldau.client.common.acl;
 
-/// What somebody may do, or not.
+/// The operations that an ACL can allow or deny.
 public enum AclOperation {
     UNKNOWN,
     ANY,
@@ -19,7 +19,7 @@ public enum AclOperation {
     DESCRIBE_TOKENS,
     TWO_PHASE_COMMIT;
 
-    /// By its name, in any case.
+    /// Returns the operation with this name, ignoring case.
     public static AclOperation fromString(String name) {
         for (AclOperation each : values()) if (each.name().equalsIgnoreCase(name)) return each;
         return UNKNOWN;

@@ -1,13 +1,13 @@
 package moldau.client.common.acl;
 
-/// Whether a rule allows or forbids.
+/// Whether an ACL allows or denies.
 public enum AclPermissionType {
     UNKNOWN,
     ANY,
     DENY,
     ALLOW;
 
-    /// By its name, in any case.
+    /// Returns the type with this name, ignoring case.
     public static AclPermissionType fromString(String name) {
         for (AclPermissionType each : values()) if (each.name().equalsIgnoreCase(name)) return each;
         return UNKNOWN;

@@ -1,2 +1,2 @@
-/// What clients may do.
+/// Access control lists (ACLs), and filters for them.
 package moldau.client.common.acl;

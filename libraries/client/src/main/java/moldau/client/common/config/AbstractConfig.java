@@ -14,7 +14,7 @@ import moldau.client.common.KafkaException;
 import moldau.client.common.config.types.Password;
 import org.slf4j.LoggerFactory;
 
-/// Settings that have been parsed and checked by a [ConfigDef]. It notes which of them were ever asked for.
+/// Settings that a [ConfigDef] has parsed and validated. It tracks which of them are used.
 public class AbstractConfig {
     /// A system property that lists the classes which settings may name as providers.
     public static final String AUTOMATIC_CONFIG_PROVIDERS_PROPERTY = "org.apache.kafka.automatic.config.providers";
@@ -34,7 +34,9 @@ public class AbstractConfig {
         this(definition, originals, Map.of(), doLog);
     }
 
-    /// @param configProviderProps names and settings of providers; if empty, they are looked for in `originals`
+    /// Parses settings with variables.
+    ///
+    /// @param configProviderProps the names and settings of config providers; if empty, they are taken from `originals`
     public AbstractConfig(ConfigDef definition, Map<?, ?> originals, Map<String, ?> configProviderProps,
             boolean doLog) {
         this.definition = definition;
@@ -49,14 +51,14 @@ public class AbstractConfig {
         if (doLog) LoggerFactory.getLogger(getClass()).debug("Settings: {}", new TreeMap<>(values));
     }
 
-    /// Lets a subclass change what was given, before it is parsed.
+    /// Lets a subclass change the given values before they are parsed.
     protected Map<String, Object> preProcessParsedConfig(Map<String, Object> parsedValues) {
         return parsedValues;
     }
 
     /// Lets a subclass check values against each other.
     ///
-    /// @return the values that are to be different
+    /// @return the values to override
     protected Map<String, Object> postProcessParsedConfig(Map<String, Object> parsedValues) {
         return Map.of();
     }
@@ -109,19 +111,19 @@ public class AbstractConfig {
         return (Class<?>) get(key);
     }
 
-    /// Null for a setting that is not defined.
+    /// Looks up a setting's definition, and returns null if the setting is not defined.
     public ConfigDef.Type typeOf(String key) {
         ConfigDef.ConfigKey defined = definition.configKeys().get(key);
         return defined == null ? null : defined.type;
     }
 
-    /// Null for a setting that is not defined.
+    /// Looks up a setting's definition, and returns null if the setting is not defined.
     public String documentationOf(String key) {
         ConfigDef.ConfigKey defined = definition.configKeys().get(key);
         return defined == null ? null : defined.documentation;
     }
 
-    /// What was given and never asked for.
+    /// Returns the settings that were given and never read.
     public Set<String> unused() {
         var unused = new HashSet<>(originals.keySet());
         unused.removeAll(used);
@@ -134,7 +136,7 @@ public class AbstractConfig {
                 unused);
     }
 
-    /// A copy of what was given, with variables filled in.
+    /// Returns a copy of the given settings, with variables resolved.
     public Map<String, Object> originals() {
         return new NotingMap(originals, "", false);
     }
@@ -145,7 +147,9 @@ public class AbstractConfig {
         return copy;
     }
 
-    /// @throws ClassCastException if a value is no text
+    /// Returns the given settings as strings.
+    ///
+    /// @throws ClassCastException if a value is not a string
     @SuppressWarnings("unchecked")
     public Map<String, String> originalsStrings() {
         originals.forEach((name, value) -> {
@@ -168,7 +172,8 @@ public class AbstractConfig {
         return found;
     }
 
-    /// All values, where `PREFIX.name` and `PREFIX.word.name` win over `name`. The latter is found as `word.name`.
+    /// Returns all values, with `PREFIX.name` overriding `name`. A setting `PREFIX.word.name` is returned as
+    /// `word.name`.
     public Map<String, Object> valuesWithPrefixOverride(String prefix) {
         var found = new NotingMap(values, prefix, true);
         originalsWithPrefix(prefix).forEach((name, value) -> {
@@ -179,7 +184,7 @@ public class AbstractConfig {
         return found;
     }
 
-    /// Only the values with the prefix if there are any, and else all.
+    /// Returns only the values with the prefix if there are any, and otherwise all values.
     public Map<String, Object> valuesWithPrefixAllOrNothing(String prefix) {
         Map<String, Object> prefixed = originalsWithPrefix(prefix);
         if (prefixed.isEmpty()) return new NotingMap(values, "", true);
@@ -191,7 +196,7 @@ public class AbstractConfig {
         return found;
     }
 
-    /// A copy of the values of all defined settings, given or not.
+    /// Returns a copy of the values of all defined settings, including defaults.
     public Map<String, ?> values() {
         return new NotingMap(values, "", false);
     }
@@ -207,8 +212,8 @@ public class AbstractConfig {
         return getConfiguredInstance(key, t, Map.of());
     }
 
-    /// A new object of the class that the setting names, told all settings if it is [Configurable]; null if none is
-    /// named.
+    /// Creates an instance of the class that a setting names, and configures it if it is [Configurable]. It returns
+    /// null if the setting names no class.
     public <T> T getConfiguredInstance(String key, Class<T> t, Map<String, Object> configOverrides) {
         Class<?> named = getClass(key);
         return named == null ? null : made(named, t, originals(configOverrides));
@@ -222,7 +227,7 @@ public class AbstractConfig {
         return getConfiguredInstances(getList(key), t, configOverrides);
     }
 
-    /// If one cannot be made, those before it are closed.
+    /// Creates and configures an instance of each class. If one fails, the earlier ones are closed.
     public <T> List<T> getConfiguredInstances(List<String> classNames, Class<T> t,
             Map<String, Object> configOverrides) {
         var made = new ArrayList<T>();

@@ -1,6 +1,6 @@
 package moldau.client.common.config;
 
-/// Hears that a provider's values have changed.
+/// Is notified when a config provider's values change.
 public interface ConfigChangeCallback {
     void onChange(String path, ConfigData data);
 }

@@ -20,7 +20,7 @@ public class ConfigData {
         return data;
     }
 
-    /// For how many milliseconds they hold; null if for ever.
+    /// Returns for how many milliseconds the values are valid, or null if they do not expire.
     public Long ttl() {
         return ttl;
     }

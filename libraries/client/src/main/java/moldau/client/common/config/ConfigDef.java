@@ -17,14 +17,14 @@ import java.util.stream.Collectors;
 import moldau.base.settings.SecuritySettings;
 import moldau.client.common.config.types.Password;
 
-/// The settings that something has: their names, types, defaults and limits.
+/// The definitions of settings: their names, types, defaults and limits.
 ///
 /// ```java
 /// var definition = new ConfigDef().define("retries", Type.INT, 3, Range.atLeast(0), Importance.LOW, "How often.");
 /// int retries = new AbstractConfig(definition, properties).getInt("retries");
 /// ```
 public class ConfigDef {
-    /// The default of a setting that has to be given.
+    /// The default of a required setting.
     public static final Object NO_DEFAULT_VALUE = new Object();
 
     private final Map<String, ConfigKey> keys = new LinkedHashMap<>();
@@ -62,8 +62,10 @@ public class ConfigDef {
         return this;
     }
 
-    /// @param dependents the settings whose recommendations follow this one's value
-    /// @param alternativeString what a manual shows in the place of the default
+    /// Defines a setting.
+    ///
+    /// @param dependents the settings whose recommended values depend on this one
+    /// @param alternativeString the text that documentation shows instead of the default
     public ConfigDef define(String name, Type type, Object defaultValue, Validator validator, Importance importance,
             String documentation, String group, int orderInGroup, Width width, String displayName,
             List<String> dependents, Recommender recommender, String alternativeString) {
@@ -173,7 +175,7 @@ public class ConfigDef {
         return defineInternal(name, type, defaultValue, null, importance, "");
     }
 
-    /// Defines a setting that no manual shows.
+    /// Defines a setting that is left out of the documentation.
     public ConfigDef defineInternal(String name, Type type, Object defaultValue, Validator validator,
             Importance importance, String documentation) {
         return define(new ConfigKey(name, type, defaultValue, validator, importance, documentation, "", -1, Width.NONE,
@@ -188,7 +190,7 @@ public class ConfigDef {
         return TableDefinitions.add(this, SecuritySettings.TABLE, key -> key.startsWith("sasl."));
     }
 
-    /// Takes in all settings of `child`, under a prefix.
+    /// Adds all settings of `child`, with a prefix.
     public void embed(String keyPrefix, String groupPrefix, int startingOrd, ConfigDef child) {
         int order = startingOrd;
         for (ConfigKey key : child.keys.values()) {
@@ -203,9 +205,9 @@ public class ConfigDef {
         }
     }
 
-    /// The values of all defined settings, each of its type.
+    /// Returns the typed values of all defined settings.
     ///
-    /// @throws ConfigException for the first that is wrong or missing
+    /// @throws ConfigException for the first setting that is invalid or missing
     public Map<String, Object> parse(Map<?, ?> props) {
         for (String name : undefinedDependents()) throw new ConfigException(undefined(name));
         var values = new HashMap<String, Object>();
@@ -224,7 +226,7 @@ public class ConfigDef {
         return value;
     }
 
-    /// What a program gave, with the defaults of a `Properties`.
+    /// Returns the given values by name, including the defaults of a `Properties`.
     public static Map<String, Object> byName(Map<?, ?> given) {
         var named = new HashMap<String, Object>();
         if (given instanceof Properties properties) {
@@ -239,7 +241,7 @@ public class ConfigDef {
         return named;
     }
 
-    /// For a setting that has to be given and is not.
+    /// Returns the exception for a required setting that is missing.
     public static ConfigException missing(String name) {
         return new ConfigException("The setting \"" + name + "\" has no default and has to be given.");
     }
@@ -257,7 +259,7 @@ public class ConfigDef {
         return new ArrayList<>(validateAll(props).values());
     }
 
-    /// Unlike [#parse], it goes on after a mistake.
+    /// Validates all settings. Unlike [#parse], it continues after an error.
     public Map<String, ConfigValue> validateAll(Map<String, String> props) {
         return new ConfigValidation(this, props).run();
     }
@@ -266,12 +268,12 @@ public class ConfigDef {
         return ConfigTypes.parse(name, value, type);
     }
 
-    /// Passwords stay hidden.
+    /// Converts a value to a string. Passwords stay hidden.
     public static String convertToString(Object parsedValue, Type type) {
         return ConfigTypes.text(parsedValue, type);
     }
 
-    /// Texts from which the same values are parsed again, so with passwords in the open. Nulls are left out.
+    /// Converts values to strings that parse to the same values, so passwords are visible. Null values are left out.
     public static Map<String, String> convertToStringMapWithPasswordValues(Map<String, ?> configs) {
         var texts = new HashMap<String, String>();
         configs.forEach((name, value) -> {
@@ -323,7 +325,7 @@ public class ConfigDef {
         return new ConfigManual(this).rstByGroups();
     }
 
-    /// What a setting's value is.
+    /// The type of a setting's value.
     public enum Type {
         BOOLEAN, STRING, INT, SHORT, LONG, DOUBLE, LIST, CLASS, PASSWORD;
 
@@ -338,20 +340,22 @@ public class ConfigDef {
     /// How wide a setting's field is in a form.
     public enum Width { NONE, SHORT, MEDIUM, LONG }
 
-    /// Says what a form offers for a setting, given the values of the others.
+    /// Recommends values for a setting, given the values of the others.
     public interface Recommender {
         List<Object> validValues(String name, Map<String, Object> parsedConfig);
 
         boolean visible(String name, Map<String, Object> parsedConfig);
     }
 
-    /// Says which values a setting takes.
+    /// Checks the value of a setting.
     public interface Validator {
-        /// @throws ConfigException for any other
+        /// Checks a value.
+        ///
+        /// @throws ConfigException if it is invalid
         void ensureValid(String name, Object value);
     }
 
-    /// One setting.
+    /// The definition of one setting.
     public static class ConfigKey {
         public final String name;
         public final Type type;
@@ -404,7 +408,7 @@ public class ConfigDef {
         }
     }
 
-    /// Numbers between bounds, which count as within.
+    /// Accepts numbers within inclusive bounds.
     public static class Range extends DescribedValidator implements Validator {
         private Range(Number min, Number max) {
             super(min == null ? max == null ? "[...]" : "[...," + max + "]"
@@ -420,7 +424,7 @@ public class ConfigDef {
         }
     }
 
-    /// One of some words.
+    /// Accepts one of the given strings.
     public static class ValidString extends DescribedValidator implements Validator {
         private ValidString(List<String> words) {
             super(words.toString(), ValueChecks.oneOf(words));
@@ -431,7 +435,7 @@ public class ConfigDef {
         }
     }
 
-    /// One of some words, in upper or lower case.
+    /// Accepts one of the given strings, ignoring case.
     public static class CaseInsensitiveValidString extends DescribedValidator implements Validator {
         private CaseInsensitiveValidString(List<String> words) {
             super("(case insensitive) " + words, ValueChecks.oneOfIgnoringCase(words));
@@ -442,7 +446,7 @@ public class ConfigDef {
         }
     }
 
-    /// A list without empty or repeated items, perhaps of some words only.
+    /// Accepts lists without empty or repeated items, and can restrict the items to given strings.
     public static class ValidList extends DescribedValidator implements Validator {
         private ValidList(List<String> words, boolean mayBeEmpty, boolean mayBeNull) {
             super(words.isEmpty() ? "" : words.toString(), ValueChecks.items(words, mayBeEmpty, mayBeNull));
@@ -464,7 +468,7 @@ public class ConfigDef {
         }
     }
 
-    /// A list that is not too long.
+    /// Accepts lists up to a maximum size.
     public static class ListSize extends DescribedValidator implements Validator {
         private ListSize(int most) {
             super("a list of at most " + most + " items",
@@ -476,21 +480,21 @@ public class ConfigDef {
         }
     }
 
-    /// Anything but null.
+    /// Accepts any value except null.
     public static class NonNullValidator extends DescribedValidator implements Validator {
         public NonNullValidator() {
             super("non-null string", value -> value == null ? "it needs a value" : null);
         }
     }
 
-    /// A text with at least one character, or null.
+    /// Accepts null and strings that are not empty.
     public static class NonEmptyString extends DescribedValidator implements Validator {
         public NonEmptyString() {
             super("non-empty string", value -> "".equals(value) ? ValueChecks.EMPTY : null);
         }
     }
 
-    /// A text with at least one character, all of them printable, or null.
+    /// Accepts null and strings that are not empty and have no control characters.
     public static class NonEmptyStringWithoutControlChars extends DescribedValidator implements Validator {
         public NonEmptyStringWithoutControlChars() {
             super("a string of printable characters", ValueChecks::printable);
@@ -526,7 +530,7 @@ public class ConfigDef {
         }
     }
 
-    /// What all of some validators take.
+    /// Accepts the values that all of its validators accept.
     public static class CompositeValidator implements Validator {
         private final List<Validator> validators;
 

@@ -2,7 +2,7 @@ package moldau.client.common.config;
 
 import moldau.client.common.KafkaException;
 
-/// A setting has a value that it cannot have, or has none and needs one.
+/// A setting has an invalid value, or a required setting is missing.
 public class ConfigException extends KafkaException {
     private static final long serialVersionUID = 1L;
 

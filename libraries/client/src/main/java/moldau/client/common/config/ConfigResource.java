@@ -2,9 +2,9 @@ package moldau.client.common.config;
 
 import java.util.Objects;
 
-/// Something that has configs.
+/// A resource that has settings, such as a topic or a broker.
 ///
-/// @param name empty for the defaults of all of its type
+/// @param name empty for the defaults of all resources of this type
 public record ConfigResource(Type type, String name) {
     public ConfigResource {
         Objects.requireNonNull(type, "A resource needs a type.");
@@ -15,7 +15,7 @@ public record ConfigResource(Type type, String name) {
         return name.isEmpty();
     }
 
-    /// What has configs.
+    /// The types of resources that have settings.
     public enum Type {
         GROUP(32),
         CLIENT_METRICS(16),

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.client.common.config.provider.ConfigProvider;
 
-/// Fills in variables of the form `${provider:path:key}` or `${provider:key}`. Those that nobody knows stay.
+/// Resolves variables of the form `${provider:path:key}` or `${provider:key}`. Unknown variables stay as they are.
 public class ConfigTransformer {
     public static final Pattern DEFAULT_PATTERN = Pattern.compile("\\$\\{([^}]*?):(([^}]*?):)?([^}]*?)\\}");
 
@@ -25,7 +25,7 @@ public class ConfigTransformer {
         providers = configProviders;
     }
 
-    /// Each provider is asked once for each path.
+    /// Resolves all variables. Each provider is called once for each path.
     public ConfigTransformerResult transform(Map<String, String> configs) {
         var wanted = new HashMap<Place, Set<String>>();
         configs.values().stream().filter(Objects::nonNull).flatMap(text -> DEFAULT_PATTERN.matcher(text).results())

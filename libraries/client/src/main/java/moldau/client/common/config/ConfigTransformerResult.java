@@ -16,7 +16,7 @@ public class ConfigTransformerResult {
         return data;
     }
 
-    /// For how many milliseconds the values of each path hold.
+    /// Returns for how many milliseconds the values of each path are valid.
     public Map<String, Long> ttls() {
         return ttls;
     }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// What validating has found out about one setting.
+/// The result of validating one setting.
 public class ConfigValue {
     private final String name;
     private final List<String> errors;

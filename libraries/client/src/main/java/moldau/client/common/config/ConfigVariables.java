@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import moldau.client.common.config.provider.ConfigProvider;
 
-/// Fills in the variables of a client's settings by the providers that these name.
+/// Resolves the variables in a client's settings, with the config providers that those settings name.
 public final class ConfigVariables {
     private static final String PROVIDERS = AbstractConfig.CONFIG_PROVIDERS_CONFIG;
 
     private ConfigVariables() {
     }
 
-    /// The settings, whose texts have their variables filled in.
+    /// Returns the settings with their variables resolved.
     public static Map<String, Object> resolve(Map<String, ?> settings) {
         return resolve(settings, Map.of());
     }
@@ -56,7 +56,7 @@ public final class ConfigVariables {
         }
     }
 
-    /// The settings that have a prefix, without it.
+    /// Returns the settings that start with a prefix, with the prefix removed.
     public static Map<String, Object> under(String prefix, Map<String, ?> settings) {
         var parameters = new HashMap<String, Object>();
         settings.forEach((name, value) -> {

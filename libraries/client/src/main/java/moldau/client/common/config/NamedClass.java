@@ -5,8 +5,8 @@ import java.util.Map;
 import moldau.client.common.KafkaException;
 import org.slf4j.LoggerFactory;
 
-/// A class that a program names in its own settings: a serde, a handler. Only clients and streams
-/// come here, which run inside of that program; a broker never runs what a setting names.
+/// Loads a class that a program names in its own settings, such as a serde or a handler. Only clients and Streams use
+/// it, because they run inside that program. Brokers do not.
 public final class NamedClass {
     private static final String APACHE = "org.apache.kafka.";
     // Asked of a class, since the package has another name in the jar that stands in for Apache's.
@@ -15,7 +15,7 @@ public final class NamedClass {
     private NamedClass() {
     }
 
-    /// The class that a setting's value is or names.
+    /// Returns the class that a setting's value is or names.
     public static <T> Class<? extends T> of(String setting, Object value, Class<T> kind) {
         Class<?> found = value instanceof Class<?> given ? given : load(setting, value);
         if (!kind.isAssignableFrom(found)) {
@@ -34,8 +34,8 @@ public final class NamedClass {
         return found;
     }
 
-    /// The class of that name, or null. Names of Kafka's classes stand for ours, so that files of settings need no
-    /// change.
+    /// Returns the class with this name, or null. The name of an Apache Kafka class selects Moldau's counterpart, so
+    /// that configuration files need no change.
     public static Class<?> find(String name) {
         String given = name.trim();
         String ours = given.replace(APACHE + "common.", COMMON + ".").replace(APACHE + "streams.", "moldau.streams.")
@@ -55,15 +55,15 @@ public final class NamedClass {
         }
     }
 
-    /// Names the class of an object that a program gives in the place of a setting.
+    /// Sets a setting to the class of an object that the program has passed instead.
     ///
-    /// @param given null if the setting has to be there
+    /// @param given null if the setting must already be present
     public static void put(Map<String, Object> settings, String setting, Object given) {
         if (given != null) settings.put(setting, given.getClass());
         else if (settings.get(setting) == null) throw ConfigDef.missing(setting);
     }
 
-    /// A new object of the class, made by its constructor without parameters.
+    /// Creates an instance with the constructor that has no parameters.
     public static <T> T instance(Class<T> type) {
         try {
             return type.getDeclaredConstructor().newInstance();
@@ -79,7 +79,7 @@ public final class NamedClass {
         }
     }
 
-    /// Closes a plug-in that can be closed. That it fails is logged, and stops nothing else.
+    /// Closes a plug-in if it is closeable. A failure is logged and ignored.
     public static void closeQuietly(Object plugin) {
         try {
             if (plugin instanceof AutoCloseable closeable) closeable.close();

@@ -9,7 +9,7 @@ public enum SslClientAuth {
 
     public static final List<SslClientAuth> VALUES = List.of(values());
 
-    /// [#NONE] for null, and null for a word that is none of them.
+    /// Parses a value. It returns [#NONE] for null, and null for an unknown value.
     public static SslClientAuth forConfig(String key) {
         if (key == null) return NONE;
         return VALUES.stream().filter(each -> each.name().equalsIgnoreCase(key)).findAny().orElse(null);

@@ -57,7 +57,7 @@ public final class SslConfigs {
             SecuritySettings.SSL_SECURE_RANDOM_IMPLEMENTATION.note();
     public static final String SSL_ENGINE_FACTORY_CLASS_DOC = SecuritySettings.SSL_ENGINE_FACTORY_CLASS.note();
 
-    /// What a broker takes anew while it runs.
+    /// The settings that a broker can change at runtime.
     public static final Set<String> RECONFIGURABLE_CONFIGS = Set.of(SSL_KEYSTORE_TYPE_CONFIG,
             SSL_KEYSTORE_LOCATION_CONFIG, SSL_KEYSTORE_PASSWORD_CONFIG, SSL_KEY_PASSWORD_CONFIG,
             SSL_TRUSTSTORE_TYPE_CONFIG, SSL_TRUSTSTORE_LOCATION_CONFIG, SSL_TRUSTSTORE_PASSWORD_CONFIG,

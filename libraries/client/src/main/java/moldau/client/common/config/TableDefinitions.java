@@ -7,21 +7,23 @@ import moldau.base.settings.Limit;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 
-/// Makes Kafka's [ConfigDef] of one of our tables, so that each setting is declared once.
+/// Converts a table of settings to Kafka's [ConfigDef], so that each setting is declared only once.
 public final class TableDefinitions {
     private static final String ASSIGNORS = "partition.assignment.strategy";
 
     private TableDefinitions() {
     }
 
-    /// @param required settings that have to be given although the table does not say so
+    /// Converts a whole table.
+    ///
+    /// @param required settings that are required although the table does not say so
     public static ConfigDef of(SettingTable table, Setting<?>... required) {
         var definition = new ConfigDef();
         for (Setting<?> setting : required) definition.define(key(setting.required()));
         return add(definition, table, key -> !definition.names().contains(key));
     }
 
-    /// Adds the settings whose keys are wanted.
+    /// Adds the settings whose names pass the filter.
     public static ConfigDef add(ConfigDef definition, SettingTable table, Predicate<String> wanted) {
         for (Setting<?> setting : table.all()) {
             if (wanted.test(setting.key())) definition.define(key(setting));

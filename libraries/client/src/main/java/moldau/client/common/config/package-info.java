@@ -1,2 +1,2 @@
-/// Settings of clients and streams as names and values that are checked.
+/// Definitions, names and validation of the settings of clients and Streams.
 package moldau.client.common.config;

@@ -2,7 +2,7 @@ package moldau.client.common.errors;
 
 import moldau.client.common.KafkaException;
 
-/// A broker answered with an error, or the client would have had to if it had asked.
+/// An error that a broker has returned, or that the client has detected before sending the request.
 public class ApiException extends KafkaException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// This client can go no further, but a new one in its place can.
+/// This client cannot continue, but the program can replace it with a new one.
 public abstract class ApplicationRecoverableException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The broker did not accept who the client says it is.
+/// The client could not be authenticated.
 public class AuthenticationException extends InvalidConfigurationException {
     private static final long serialVersionUID = 1L;
 

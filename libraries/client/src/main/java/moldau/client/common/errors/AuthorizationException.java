@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The client is known, but may not do what it asked for.
+/// The client lacks the permission for this operation.
 public class AuthorizationException extends InvalidConfigurationException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The authorizer has not read its rules yet.
+/// The authorizer has not loaded its ACLs yet.
 public class AuthorizerNotReadyException extends RetriableException {
     private static final long serialVersionUID = 1L;
 

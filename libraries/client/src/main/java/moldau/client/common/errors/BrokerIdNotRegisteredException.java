@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The cluster knows no broker of that id.
+/// No broker with this id is registered.
 public class BrokerIdNotRegisteredException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The broker is not there.
+/// The broker is not available.
 public class BrokerNotAvailableException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The client may not do this to the cluster as a whole.
+/// The client lacks a permission on the cluster.
 public class ClusterAuthorizationException extends AuthorizationException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The cluster knows no controller of that id.
+/// No controller with this id is registered.
 public class ControllerIdNotRegisteredException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The coordinator has just taken over and is still reading what it has to know.
+/// The coordinator has just taken over, and is still loading its state.
 public class CoordinatorLoadInProgressException extends RetriableException {
     private static final long serialVersionUID = 1L;
 

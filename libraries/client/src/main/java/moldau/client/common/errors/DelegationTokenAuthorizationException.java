@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The caller has no right to that token.
+/// The caller lacks the permission for this delegation token.
 public class DelegationTokenAuthorizationException extends AuthorizationException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The cluster has no secret for tokens, and so gives none.
+/// Delegation tokens are turned off, because the cluster has no secret for them.
 public class DelegationTokenDisabledException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The token's time is over.
+/// The delegation token has expired.
 public class DelegationTokenExpiredException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The cluster knows no such token.
+/// The delegation token does not exist.
 public class DelegationTokenNotFoundException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The connection ended while an answer was awaited.
+/// The connection closed before the response arrived.
 public class DisconnectException extends RetriableException {
     public static final DisconnectException INSTANCE = new DisconnectException();
 

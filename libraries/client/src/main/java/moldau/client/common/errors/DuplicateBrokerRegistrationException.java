@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// A broker that still runs has that id.
+/// A running broker already has this id.
 public class DuplicateBrokerRegistrationException extends ApiException {
     private static final long serialVersionUID = 1L;
 

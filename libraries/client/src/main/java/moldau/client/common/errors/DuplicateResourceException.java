@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// One request names the same thing twice.
+/// A request names the same resource twice.
 public class DuplicateResourceException extends ApiException {
     private static final long serialVersionUID = 1L;
 
@@ -24,7 +24,7 @@ public class DuplicateResourceException extends ApiException {
         this.resource = resource;
     }
 
-    /// Its name; null if that is not known.
+    /// Returns the resource's name, or null if it is unknown.
     public String resource() {
         return resource;
     }

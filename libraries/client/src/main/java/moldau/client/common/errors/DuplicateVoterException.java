@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The controller votes already.
+/// The controller is already a voter.
 public class DuplicateVoterException extends ApiException {
     private static final long serialVersionUID = 1L;
 

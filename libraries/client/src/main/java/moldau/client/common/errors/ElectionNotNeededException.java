@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The replica that would be elected leads already.
+/// The replica that would be elected is already the leader.
 public class ElectionNotNeededException extends InvalidMetadataException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// No replica that could lead is there.
+/// No replica that could become leader is available.
 public class EligibleLeadersNotAvailableException extends InvalidMetadataException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The coordinator has moved on from the member's epoch; the member has to join again.
+/// The member's epoch is out of date, so the member has to rejoin its group.
 public class FencedMemberEpochException extends ApiException {
     private static final long serialVersionUID = 1L;
 

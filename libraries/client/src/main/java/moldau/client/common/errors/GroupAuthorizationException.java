@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The client may not be a member of this group, or not look into it.
+/// The client lacks a permission on the group.
 public class GroupAuthorizationException extends AuthorizationException {
     private static final long serialVersionUID = 1L;
 

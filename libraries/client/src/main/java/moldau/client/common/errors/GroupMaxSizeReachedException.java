@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The group has as many members as it may have.
+/// The group has reached its maximum number of members.
 public class GroupMaxSizeReachedException extends ApiException {
     private static final long serialVersionUID = 1L;
 

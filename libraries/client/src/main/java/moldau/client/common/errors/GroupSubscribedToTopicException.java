@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// Members of the group still read the topic whose offsets are to go.
+/// A topic's offsets cannot be deleted while members of the group subscribe to it.
 public class GroupSubscribedToTopicException extends ApiException {
     private static final long serialVersionUID = 1L;
 

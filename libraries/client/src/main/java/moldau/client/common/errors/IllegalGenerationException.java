@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The group has gone on to another generation without this member.
+/// The member's generation is not the group's current one.
 public class IllegalGenerationException extends ApplicationRecoverableException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The two ends disagree on who votes.
+/// The sender and the receiver disagree on the voters of the quorum.
 public class InconsistentVoterSetException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// A replica may not join those in sync.
+/// A replica is not allowed to join the in-sync replicas.
 public class IneligibleReplicaException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The cluster refuses because of how it or the client is set up; retrying does not help.
+/// The request was rejected because of the cluster's or the client's settings. Retrying does not help.
 public class InvalidConfigurationException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// Requests of one fetch session came out of turn; the client begins a new one.
+/// A fetch session's requests arrived out of order. The client starts a new session.
 public class InvalidFetchSessionEpochException extends RetriableException {
     private static final long serialVersionUID = 1L;
 

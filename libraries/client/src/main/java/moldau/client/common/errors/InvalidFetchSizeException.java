@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The number of bytes asked for is not one that can be fetched.
+/// The requested fetch size is invalid.
 public class InvalidFetchSizeException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The group's name is not one that a group can have.
+/// The group id is invalid.
 public class InvalidGroupIdException extends ApiException {
     private static final long serialVersionUID = 1L;
 

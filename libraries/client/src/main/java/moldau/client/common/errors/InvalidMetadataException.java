@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// What the client knew about the cluster was out of date; it looks again and retries.
+/// The client's metadata was out of date. The client refreshes it and retries.
 public abstract class InvalidMetadataException extends RefreshRetriableException {
     private static final long serialVersionUID = 1L;
 

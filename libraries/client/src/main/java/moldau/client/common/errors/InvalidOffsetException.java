@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// An offset that the log does not have, or cannot have.
+/// The offset is invalid for this log.
 public class InvalidOffsetException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The number of partitions is not one that the topic can have.
+/// The number of partitions is invalid.
 public class InvalidPartitionsException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The controller refuses what a node says of itself.
+/// The controller rejected a node's registration.
 public class InvalidRegistrationException extends ApiException {
     private static final long serialVersionUID = 1L;
 

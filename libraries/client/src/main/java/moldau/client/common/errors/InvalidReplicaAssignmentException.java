@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The brokers named for the replicas are not ones that can hold them.
+/// The replica assignment is invalid.
 public class InvalidReplicaAssignmentException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The request does not say something that can be done.
+/// The request is malformed or contradicts itself.
 public class InvalidRequestException extends ApiException {
     private static final long serialVersionUID = 1L;
 

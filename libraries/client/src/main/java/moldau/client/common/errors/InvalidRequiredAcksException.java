@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The number of acknowledgements asked for is none of -1, 0 and 1.
+/// The value of `acks` is not -1, 0 or 1.
 public class InvalidRequiredAcksException extends InvalidConfigurationException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The session timeout lies outside of what the broker allows.
+/// The session timeout is outside the range that the broker allows.
 public class InvalidSessionTimeoutException extends ApiException {
     private static final long serialVersionUID = 1L;
 

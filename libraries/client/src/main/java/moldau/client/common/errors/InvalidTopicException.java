@@ -2,7 +2,7 @@ package moldau.client.common.errors;
 
 import java.util.Set;
 
-/// The name is not one that a topic can have.
+/// The topic's name is invalid.
 public class InvalidTopicException extends InvalidConfigurationException {
     private static final long serialVersionUID = 1L;
 

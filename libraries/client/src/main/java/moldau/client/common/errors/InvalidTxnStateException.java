@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The transaction is not in a state in which this could be done.
+/// The transaction's current state does not allow this operation.
 public class InvalidTxnStateException extends ApiException {
     private static final long serialVersionUID = 1L;
 

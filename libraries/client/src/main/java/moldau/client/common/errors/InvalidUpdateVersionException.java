@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The change does not fit the version that the cluster has.
+/// The update does not match the version that the cluster has.
 public class InvalidUpdateVersionException extends ApiException {
     private static final long serialVersionUID = 1L;
 

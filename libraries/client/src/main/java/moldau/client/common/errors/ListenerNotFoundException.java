@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The leader has no listener of the name by which the client came.
+/// The leader has no listener with the name that the client used.
 public class ListenerNotFoundException extends InvalidMetadataException {
     private static final long serialVersionUID = 1L;
 

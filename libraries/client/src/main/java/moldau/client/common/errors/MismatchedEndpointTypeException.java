@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// A broker was taken for a controller, or a controller for a broker.
+/// The client expected a broker and reached a controller, or the reverse.
 public class MismatchedEndpointTypeException extends ApiException {
     private static final long serialVersionUID = 1L;
 

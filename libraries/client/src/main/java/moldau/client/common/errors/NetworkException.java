@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// A connection broke before the answer came.
+/// The connection broke before the response arrived.
 public class NetworkException extends InvalidMetadataException {
     private static final long serialVersionUID = 1L;
 

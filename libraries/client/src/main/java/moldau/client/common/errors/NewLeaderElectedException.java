@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The change was made, and the partition has another leader by it.
+/// The change succeeded, and gave the partition a new leader.
 public class NewLeaderElectedException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// There is no move to call off.
+/// There is no reassignment to cancel.
 public class NoReassignmentInProgressException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The text committed with an offset is longer than the broker's offset.metadata.max.bytes.
+/// The metadata of an offset is longer than the broker's `offset.metadata.max.bytes`.
 public class OffsetMetadataTooLarge extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The offset lies before the first or behind the last record of the partition.
+/// The offset is before the start or beyond the end of the partition.
 public class OffsetOutOfRangeException extends InvalidOffsetException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The replica that is named first is not in sync, so it cannot lead.
+/// The preferred replica is not in sync, so it cannot become leader.
 public class PreferredLeaderNotAvailableException extends InvalidMetadataException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The controller cannot read for whom a request was passed on.
+/// The controller cannot deserialize the principal of a forwarded request.
 public class PrincipalDeserializationException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The partition is being moved already.
+/// The partition is already being reassigned.
 public class ReassignmentInProgressException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The group is dealing out its partitions anew; the member has to join again.
+/// The group is rebalancing, so the member has to rejoin.
 public class RebalanceInProgressException extends ApiException {
     private static final long serialVersionUID = 1L;
 

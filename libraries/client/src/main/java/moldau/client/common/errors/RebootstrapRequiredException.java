@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// What the client knows of the cluster is stale: it has to ask its bootstrap servers.
+/// The client's metadata is stale, so it has to connect to its bootstrap servers again.
 public class RebootstrapRequiredException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -5,12 +5,11 @@ import moldau.client.TopicPartition;
 import moldau.client.common.header.Headers;
 import moldau.client.common.record.TimestampType;
 
-/// A record's key or value is not what its deserializer expects. A consumer gets past it by
-/// seeking to the offset after it.
+/// A record's key or value cannot be deserialized. To skip the record, seek to the offset after it.
 public class RecordDeserializationException extends SerializationException {
     private static final long serialVersionUID = 1L;
 
-    /// Which half of the record could not be read.
+    /// Which part of the record could not be deserialized.
     public enum DeserializationExceptionOrigin { KEY, VALUE }
 
     private final DeserializationExceptionOrigin origin;
@@ -22,7 +21,7 @@ public class RecordDeserializationException extends SerializationException {
     private final transient ByteBuffer valueBuffer;
     private final transient Headers headers;
 
-    /// @deprecated it tells nothing of the record
+    /// @deprecated This constructor lacks the record's contents.
     @Deprecated
     public RecordDeserializationException(TopicPartition partition, long offset, String message, Throwable cause) {
         this(null, partition, offset, -1, TimestampType.NO_TIMESTAMP_TYPE, null, null, null, message, cause);

@@ -3,7 +3,7 @@ package moldau.client.common.errors;
 import java.util.Map;
 import moldau.client.TopicPartition;
 
-/// A record is larger than the client or the topic takes: `max.request.size`, `max.message.bytes`.
+/// A record is larger than the client's `max.request.size` or the topic's `max.message.bytes`.
 public class RecordTooLargeException extends ApiException {
     private static final long serialVersionUID = 1L;
 
@@ -34,7 +34,7 @@ public class RecordTooLargeException extends ApiException {
         this.recordTooLargePartitions = Map.copyOf(recordTooLargePartitions);
     }
 
-    /// Where such a record stands in the way of a consumer, and at which offset.
+    /// Returns the partitions and offsets at which such records block a consumer.
     public Map<TopicPartition, Long> recordTooLargePartitions() {
         return recordTooLargePartitions == null ? Map.of() : recordTooLargePartitions;
     }

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// A failure that may be gone once the client has learned anew who serves what.
+/// A failure that a retry may fix, after the client has refreshed its metadata.
 public abstract class RefreshRetriableException extends RetriableException {
     private static final long serialVersionUID = 1L;
 

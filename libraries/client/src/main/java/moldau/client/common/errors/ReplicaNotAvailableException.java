@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The broker that was asked has no usable copy of the partition.
+/// The broker has no usable replica of the partition.
 public class ReplicaNotAvailableException extends InvalidMetadataException {
     private static final long serialVersionUID = 1L;
 

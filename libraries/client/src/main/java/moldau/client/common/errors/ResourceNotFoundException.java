@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// What was asked for by name is not there.
+/// The named resource does not exist.
 public class ResourceNotFoundException extends ApiException {
     private static final long serialVersionUID = 1L;
 
@@ -24,7 +24,7 @@ public class ResourceNotFoundException extends ApiException {
         this.resource = resource;
     }
 
-    /// Its name; null if that is not known.
+    /// Returns the resource's name, or null if it is unknown.
     public String resource() {
         return resource;
     }

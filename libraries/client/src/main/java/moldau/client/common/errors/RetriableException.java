@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// A failure that may be gone when the same is tried again.
+/// A failure that a retry may fix.
 public abstract class RetriableException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// A SASL login was refused: look at the user name, the password and the mechanism.
+/// SASL authentication failed. Check the user name, the password and the mechanism.
 public class SaslAuthenticationException extends AuthenticationException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The cluster has no authorizer, so there are no rules to read or to change.
+/// The cluster has no authorizer, so it has no ACLs to read or change.
 public class SecurityDisabledException extends ApiException {
     private static final long serialVersionUID = 1L;
 

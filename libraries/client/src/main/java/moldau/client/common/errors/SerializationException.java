@@ -2,7 +2,7 @@ package moldau.client.common.errors;
 
 import moldau.client.common.KafkaException;
 
-/// An object could not be turned into bytes, or bytes not into an object.
+/// An object could not be serialized or deserialized.
 public class SerializationException extends KafkaException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The broker has as many share sessions as it may.
+/// The broker has reached its maximum number of share sessions.
 public class ShareSessionLimitReachedException extends RetriableException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The TLS handshake failed: look at the certificates and whom they are trusted by.
+/// The TLS handshake failed. Check the certificates and the truststores.
 public class SslAuthenticationException extends AuthenticationException {
     private static final long serialVersionUID = 1L;
 

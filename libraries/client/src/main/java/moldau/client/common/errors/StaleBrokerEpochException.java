@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The broker has registered anew since.
+/// The broker has registered again, with a newer epoch.
 public class StaleBrokerEpochException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The member's epoch is not the current one; it learns that with its next heartbeat.
+/// The member's epoch is out of date. Its next heartbeat updates it.
 public class StaleMemberEpochException extends ApiException {
     private static final long serialVersionUID = 1L;
 

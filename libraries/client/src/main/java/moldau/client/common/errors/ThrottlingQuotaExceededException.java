@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The client asks for more than its quota allows.
+/// The client has exceeded a quota.
 public class ThrottlingQuotaExceededException extends RetriableException {
     private static final long serialVersionUID = 1L;
 
@@ -15,7 +15,7 @@ public class ThrottlingQuotaExceededException extends RetriableException {
         this.throttleTimeMs = throttleTimeMs;
     }
 
-    /// How long the client should wait before it asks again.
+    /// Returns how long the client should wait before it retries.
     public int throttleTimeMs() {
         return throttleTimeMs;
     }

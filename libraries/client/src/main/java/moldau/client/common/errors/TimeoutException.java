@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// Something did not happen within the time that it was given.
+/// An operation did not finish within its timeout.
 public class TimeoutException extends RetriableException {
     private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,7 @@ package moldau.client.common.errors;
 
 import java.util.Set;
 
-/// The client may not do this to these topics.
+/// The client lacks a permission on these topics.
 public class TopicAuthorizationException extends AuthorizationException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The cluster is set to delete no topics.
+/// The cluster's settings forbid deleting topics.
 public class TopicDeletionDisabledException extends ApiException {
     private static final long serialVersionUID = 1L;
 

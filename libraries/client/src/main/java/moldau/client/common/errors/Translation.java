@@ -6,12 +6,12 @@ import moldau.client.common.InvalidRecordException;
 import moldau.client.common.KafkaException;
 import moldau.wire.Errors;
 
-/// What a broker's answer is called here: the exception that programs written for Kafka expect.
+/// Converts error codes and the engine's exceptions to the exceptions of Kafka's API.
 public final class Translation {
     private Translation() {
     }
 
-    /// The exception for what a client threw; it is the cause.
+    /// Converts an exception of the engine, which becomes the cause.
     public static KafkaException of(RuntimeException thrown) {
         if (thrown instanceof Refused && thrown.getCause() instanceof KafkaException already) return already;
         KafkaException translated = switch (thrown) {
@@ -29,7 +29,7 @@ public final class Translation {
         return translated;
     }
 
-    /// @param code of the protocol; not 0
+    /// Converts an error code of the protocol, which must not be 0.
     public static KafkaException of(short code, String message) {
         return switch (code) {
             case Errors.BROKER_NOT_AVAILABLE -> new BrokerNotAvailableException(message);

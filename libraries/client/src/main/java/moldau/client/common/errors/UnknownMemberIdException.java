@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The group does not know this member: it left or was taken for dead.
+/// The group does not know this member, which has left or has timed out.
 public class UnknownMemberIdException extends ApplicationRecoverableException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The broker met with something it did not expect; its own log says more.
+/// The broker had an unexpected error. Its log has the details.
 public class UnknownServerException extends ApiException {
     private static final long serialVersionUID = 1L;
 

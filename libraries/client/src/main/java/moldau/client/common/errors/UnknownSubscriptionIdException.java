@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The cluster asks for other metrics by now.
+/// The cluster's subscription to client metrics has changed.
 public class UnknownSubscriptionIdException extends ApiException {
     private static final long serialVersionUID = 1L;
 

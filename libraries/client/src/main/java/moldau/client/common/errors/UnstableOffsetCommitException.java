@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// Offsets of a transaction that is still open stand in the way of the answer.
+/// An open transaction is committing these offsets, so they cannot be returned yet.
 public class UnstableOffsetCommitException extends RetriableException {
     private static final long serialVersionUID = 1L;
 

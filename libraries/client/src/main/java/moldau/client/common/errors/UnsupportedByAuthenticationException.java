@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The way in which the client has logged in does not allow this.
+/// The client's method of authentication does not allow this operation.
 public class UnsupportedByAuthenticationException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// Controllers do not answer this; ask brokers.
+/// Controllers do not serve this request. Send it to a broker.
 public class UnsupportedEndpointTypeException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// The broker does not speak the version of the protocol that this would need.
+/// The broker does not support the protocol version that this operation needs.
 public class UnsupportedVersionException extends InvalidConfigurationException {
     private static final long serialVersionUID = 1L;
 

@@ -1,6 +1,6 @@
 package moldau.client.common.errors;
 
-/// That controller is no voter.
+/// The controller is not a voter.
 public class VoterNotFoundException extends ApiException {
     private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,7 @@ package moldau.client.common.errors;
 
 import moldau.client.common.KafkaException;
 
-/// Another thread woke this one out of a call that would have gone on waiting.
+/// Another thread has called `wakeup`, which ended a waiting call.
 public class WakeupException extends KafkaException {
     private static final long serialVersionUID = 1L;
 }

@@ -1,6 +1,5 @@
-/// What can go wrong between a client and its brokers, one class for each thing, under the names
-/// that programs written for Kafka catch.
+/// The exceptions of Kafka's client API, with one class for each error.
 ///
-/// [moldau.client.common.errors.RetriableException] tells what may be tried again as it is, and
-/// [moldau.client.common.errors.ApplicationRecoverableException] what needs a new client.
+/// After a [moldau.client.common.errors.RetriableException], the same operation may succeed. After an
+/// [moldau.client.common.errors.ApplicationRecoverableException], the program needs a new client.
 package moldau.client.common.errors;

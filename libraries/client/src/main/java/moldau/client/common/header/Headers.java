@@ -1,15 +1,14 @@
 package moldau.client.common.header;
 
-/// The headers of one record in their order; one key may stand there several times.
+/// The headers of one record, in order. A key can occur several times.
 ///
-/// Headers of a record that has been sent are closed: changing them throws an
-/// [IllegalStateException].
+/// The headers of a record that has been sent are read-only, and changing them throws an [IllegalStateException].
 public interface Headers extends Iterable<Header> {
     Headers add(Header header) throws IllegalStateException;
 
     Headers add(String key, byte[] value) throws IllegalStateException;
 
-    /// Takes out all headers with this key.
+    /// Removes all headers with this key.
     Headers remove(String key) throws IllegalStateException;
 
     /// The last header with this key, or null.

@@ -2,7 +2,7 @@ package moldau.client.common.internals;
 
 import moldau.client.common.KafkaFuture;
 
-/// A future that anybody can complete, as the tests of programs do when they stand in for an `Admin`.
+/// A future that any code can complete. Tests use it to mock an `Admin`.
 public class KafkaFutureImpl<T> extends KafkaFuture<T> {
     @Override
     public boolean complete(T newValue) {

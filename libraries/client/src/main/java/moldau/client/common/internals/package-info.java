@@ -1,2 +1,2 @@
-/// What is no part of Kafka's promise, and is used by so many programs that it is here too.
+/// Classes that Kafka declares internal, but that many programs use.
 package moldau.client.common.internals;

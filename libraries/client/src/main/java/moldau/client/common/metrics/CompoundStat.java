@@ -3,11 +3,11 @@ package moldau.client.common.metrics;
 import java.util.List;
 import moldau.client.common.MetricName;
 
-/// A statistic that comes to several numbers, such as a rate and a total.
+/// A statistic with several values, such as a rate and a total.
 public interface CompoundStat extends Stat {
     List<NamedMeasurable> stats();
 
-    /// One of the numbers.
+    /// One value of a compound statistic, with its name.
     class NamedMeasurable {
         private final MetricName name;
         private final Measurable stat;

@@ -54,7 +54,7 @@ public class JmxReporter implements MetricsReporter {
         }
     }
 
-    /// Which names of MBeans these settings show.
+    /// Returns the filter for MBean names that these settings define.
     public static Predicate<String> compilePredicate(Map<String, ?> configs) {
         return pattern(configs, INCLUDE_CONFIG, DEFAULT_INCLUDE)
                 .and(pattern(configs, EXCLUDE_CONFIG, DEFAULT_EXCLUDE).negate());

@@ -5,7 +5,7 @@ import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.common.utils.Time;
 
-/// A name and where its value comes from.
+/// A metric's name together with the provider of its value.
 public final class KafkaMetric implements Metric {
     private final Object lock;
     private final MetricName name;
@@ -13,7 +13,9 @@ public final class KafkaMetric implements Metric {
     private final Time time;
     private volatile MetricConfig config;
 
-    /// @param lock is held while the value is read; whoever records holds it too
+    /// Creates a metric.
+    ///
+    /// @param lock is held while the value is read or recorded
     public KafkaMetric(Object lock, MetricName metricName, MetricValueProvider<?> valueProvider, MetricConfig config,
             Time time) {
         this.lock = lock;

@@ -1,6 +1,6 @@
 package moldau.client.common.metrics;
 
-/// A number that is worked out when somebody asks.
+/// A number that is computed on demand.
 public interface Measurable extends MetricValueProvider<Double> {
     /// @param now milliseconds since 1970
     double measure(MetricConfig config, long now);

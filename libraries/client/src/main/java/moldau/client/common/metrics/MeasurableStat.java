@@ -1,5 +1,5 @@
 package moldau.client.common.metrics;
 
-/// A statistic that comes to one number.
+/// A statistic with a single value.
 public interface MeasurableStat extends Stat, Measurable {
 }

@@ -15,7 +15,7 @@ public class MetricConfig {
     private Map<String, String> tags = new LinkedHashMap<>();
     private Sensor.RecordingLevel level = Sensor.RecordingLevel.INFO;
 
-    /// Null if there is none.
+    /// Returns the quota, or null if there is none.
     public Quota quota() {
         return quota;
     }
@@ -25,7 +25,7 @@ public class MetricConfig {
         return this;
     }
 
-    /// After how many values a sample is complete.
+    /// Returns the number of values after which a sample is complete.
     public long eventWindow() {
         return eventWindow;
     }
@@ -35,7 +35,7 @@ public class MetricConfig {
         return this;
     }
 
-    /// After what time a sample is complete.
+    /// Returns the time after which a sample is complete.
     public long timeWindowMs() {
         return timeWindowMs;
     }

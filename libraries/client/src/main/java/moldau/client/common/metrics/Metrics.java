@@ -85,7 +85,7 @@ public final class Metrics implements Closeable {
                 (_, _) -> metrics.size());
     }
 
-    /// A name with the registry's tags, and these.
+    /// Creates a name with the registry's tags and these tags.
     public MetricName metricName(String name, String group, String description, Map<String, String> tags) {
         var all = new LinkedHashMap<>(config.tags());
         all.putAll(tags);
@@ -100,7 +100,9 @@ public final class Metrics implements Closeable {
         return metricName(name, group, "");
     }
 
-    /// @param keyValue names and values of tags, in turns
+    /// Creates a name.
+    ///
+    /// @param keyValue the tags, as alternating names and values
     public MetricName metricName(String name, String group, String description, String... keyValue) {
         return metricName(name, group, description, pairs(keyValue));
     }
@@ -122,7 +124,9 @@ public final class Metrics implements Closeable {
         return metricInstance(template, pairs(keyValue));
     }
 
-    /// @throws IllegalArgumentException unless these tags and the registry's are just those of the template
+    /// Creates a name from a template.
+    ///
+    /// @throws IllegalArgumentException unless these tags and the registry's are exactly those of the template
     public MetricName metricInstance(MetricNameTemplate template, Map<String, String> tags) {
         MetricName name = metricName(template.name(), template.group(), template.description(), tags);
         if (!name.tags().keySet().equals(template.tags())) {
@@ -156,7 +160,7 @@ public final class Metrics implements Closeable {
         return config;
     }
 
-    /// Null if there is none of that name.
+    /// Looks up the name, and returns null if it is not registered.
     public Sensor getSensor(String name) {
         return sensors.get(Objects.requireNonNull(name));
     }
@@ -190,7 +194,7 @@ public final class Metrics implements Closeable {
         return sensor(name, config, inactiveSensorExpirationTimeSeconds, RecordingLevel.INFO, parents);
     }
 
-    /// The sensor of that name, which is made if there is none.
+    /// Returns the sensor with this name, and creates it if there is none.
     public synchronized Sensor sensor(String name, MetricConfig config, long inactiveSensorExpirationTimeSeconds,
             RecordingLevel recordingLevel, Sensor... parents) {
         Sensor sensor = getSensor(name);
@@ -242,7 +246,7 @@ public final class Metrics implements Closeable {
         registerNew(metric(metricName, config, metricValueProvider));
     }
 
-    /// @return the metric that has the name afterwards
+    /// Adds a metric unless its name is taken, and returns the metric that has the name afterwards.
     public KafkaMetric addMetricIfAbsent(MetricName metricName, MetricConfig config,
             MetricValueProvider<?> metricValueProvider) {
         KafkaMetric metric = metric(metricName, config, metricValueProvider);
@@ -267,7 +271,7 @@ public final class Metrics implements Closeable {
         return there;
     }
 
-    /// @return what was removed, or null
+    /// Removes a metric and returns it, or null if there was none.
     public synchronized KafkaMetric removeMetric(MetricName metricName) {
         KafkaMetric removed = metrics.remove(metricName);
         if (removed != null) tell(reporter -> reporter.metricRemoval(removed));
@@ -290,12 +294,12 @@ public final class Metrics implements Closeable {
         reporters.add(reporter);
     }
 
-    /// Removes and closes it.
+    /// Removes a reporter and closes it.
     public synchronized void removeReporter(MetricsReporter reporter) {
         if (reporters.remove(reporter)) reporter.close();
     }
 
-    /// A live view.
+    /// Returns a live view of all metrics.
     public Map<MetricName, KafkaMetric> metrics() {
         return metrics;
     }
@@ -304,7 +308,7 @@ public final class Metrics implements Closeable {
         return reporters;
     }
 
-    /// Null if there is none of that name.
+    /// Looks up the name, and returns null if it is not registered.
     public KafkaMetric metric(MetricName metricName) {
         return metrics.get(metricName);
     }

@@ -6,7 +6,7 @@ import java.util.Set;
 import moldau.client.common.Reconfigurable;
 import moldau.client.common.config.ConfigException;
 
-/// A plug-in that hears of each metric that comes or goes.
+/// A plug-in that is notified when metrics are added or removed.
 public interface MetricsReporter extends Reconfigurable, AutoCloseable {
     /// Called once, with the metrics that are there already.
     void init(List<KafkaMetric> metrics);

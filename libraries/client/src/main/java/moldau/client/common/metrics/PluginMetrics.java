@@ -3,9 +3,9 @@ package moldau.client.common.metrics;
 import java.util.LinkedHashMap;
 import moldau.client.common.MetricName;
 
-/// A plug-in's part of its client's registry. What it adds goes when it is closed.
+/// A plug-in's part of its client's registry. Its metrics are removed when it is closed.
 public interface PluginMetrics {
-    /// A name in the group `plugins`, with the tags that tell this plug-in from others.
+    /// Creates a name in the group `plugins`, with the tags that identify this plug-in.
     MetricName metricName(String name, String description, LinkedHashMap<String, String> tags);
 
     void addMetric(MetricName metricName, MetricValueProvider<?> metricValueProvider);

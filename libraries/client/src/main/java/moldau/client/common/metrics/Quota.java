@@ -2,7 +2,7 @@ package moldau.client.common.metrics;
 
 import java.util.Objects;
 
-/// A bound that a metric is to keep.
+/// An upper or lower bound for a metric.
 public final class Quota {
     private final double bound;
     private final boolean upper;

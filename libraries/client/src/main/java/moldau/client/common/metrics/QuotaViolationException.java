@@ -33,7 +33,7 @@ public class QuotaViolationException extends KafkaException {
         return getClass().getName() + ": " + metric.metricName() + " is at " + value + ", past its bound " + bound;
     }
 
-    /// It is thrown as often as a quota is hit, and a trace would cost more than the rest.
+    /// Skips the stack trace, because quotas can be exceeded often and a trace is expensive.
     @Override
     public Throwable fillInStackTrace() {
         return this;

@@ -12,7 +12,7 @@ import moldau.client.common.MetricName;
 import moldau.client.common.metrics.stats.TokenBucket;
 import moldau.client.common.utils.Time;
 
-/// Takes values and hands each to its statistics and to its parents. Threads may share it.
+/// Passes each recorded value to its statistics and its parent sensors. It is thread-safe.
 public final class Sensor {
     private final Metrics registry;
     private final String name;
@@ -31,7 +31,7 @@ public final class Sensor {
     /// A metric's configuration can be replaced, so it is asked for with each value.
     private record Fed(Stat stat, Supplier<MetricConfig> config) {}
 
-    /// How much detail a sensor is.
+    /// The level of detail at which a sensor records.
     public enum RecordingLevel {
         INFO, DEBUG, TRACE;
 
@@ -106,7 +106,9 @@ public final class Sensor {
         record(value, timeMs, true);
     }
 
-    /// @throws QuotaViolationException if quotas are checked and one is passed; the value is recorded all the same
+    /// Records a value.
+    ///
+    /// @throws QuotaViolationException if quotas are checked and one is exceeded; the value is still recorded
     public void record(double value, long timeMs, boolean checkQuotas) {
         if (!shouldRecord()) return;
         recordedAtMs = timeMs;
@@ -178,7 +180,7 @@ public final class Sensor {
         return !metrics.isEmpty();
     }
 
-    /// Whether it has been idle for longer than it may.
+    /// Returns whether the sensor has been idle for longer than its expiration time.
     public boolean hasExpired() {
         return time.milliseconds() - recordedAtMs > idleLimitMs;
     }

@@ -1,6 +1,6 @@
 package moldau.client.common.metrics;
 
-/// Something that a sensor tells its values.
+/// A statistic that receives a sensor's values.
 public interface Stat {
     void record(MetricConfig config, double value, long timeMs);
 }

@@ -1,3 +1,3 @@
-/// What a client or a plug-in measures: a registry ([Metrics]) of named values, the sensors that feed them and the
-/// reporters that show them.
+/// The metrics of clients and plug-ins: a registry ([Metrics]) of named values, the sensors that record them and the
+/// reporters that publish them.
 package moldau.client.common.metrics;

@@ -2,9 +2,9 @@ package moldau.client.common.quota;
 
 import java.util.Map;
 
-/// Whom a quota is for: a user, a client id, both, or an address.
+/// The entity that a quota applies to: a user, a client id, both, or an IP address.
 ///
-/// @param entries names by type; the name null stands for all who have no quota of their own
+/// @param entries the name for each entity type; null stands for the default entity
 public record ClientQuotaEntity(Map<String, String> entries) {
     public static final String USER = "user";
     public static final String CLIENT_ID = "client-id";

@@ -3,9 +3,9 @@ package moldau.client.common.quota;
 import java.util.Collection;
 import java.util.List;
 
-/// Which entities' quotas are wanted.
+/// A filter for quota entities.
 ///
-/// @param strict whether entities are left out that have more parts than the components name
+/// @param strict true to leave out entities that have more types than the components name
 public record ClientQuotaFilter(Collection<ClientQuotaFilterComponent> components, boolean strict) {
     public static ClientQuotaFilter contains(Collection<ClientQuotaFilterComponent> components) {
         return new ClientQuotaFilter(components, false);

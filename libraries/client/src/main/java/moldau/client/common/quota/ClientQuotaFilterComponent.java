@@ -2,9 +2,9 @@ package moldau.client.common.quota;
 
 import java.util.Optional;
 
-/// What one part of an entity has to be.
+/// A condition on one type of a quota entity.
 ///
-/// @param match a name; empty for the default; null for any
+/// @param match a name; empty for the default entity; null for any
 public record ClientQuotaFilterComponent(String entityType, Optional<String> match) {
     public static ClientQuotaFilterComponent ofEntity(String entityType, String entityName) {
         return new ClientQuotaFilterComponent(entityType, Optional.of(entityName));

@@ -1,2 +1,2 @@
-/// Whom a quota is for, and how quotas are looked for and changed.
+/// The entities, filters and changes of client quotas.
 package moldau.client.common.quota;

@@ -2,7 +2,7 @@ package moldau.client.common.record;
 
 import java.util.NoSuchElementException;
 
-/// Whose clock a record's timestamp was read from.
+/// Whether the producer or the broker set a record's timestamp.
 public enum TimestampType {
     NO_TIMESTAMP_TYPE(-1, "NoTimestampType"),
     CREATE_TIME(0, "CreateTime"),

@@ -1,2 +1,2 @@
-/// What is said of records, whoever reads or writes them.
+/// Types for records that producers and consumers share.
 package moldau.client.common.record;

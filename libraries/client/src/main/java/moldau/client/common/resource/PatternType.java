@@ -1,15 +1,15 @@
 package moldau.client.common.resource;
 
-/// How the name in a rule is meant.
+/// How the resource name of an ACL is matched.
 public enum PatternType {
     UNKNOWN,
     ANY,
-    /// In filters: every rule that holds for a resource of the name.
+    /// In a filter, matches every ACL that applies to a resource of this name.
     MATCH,
     LITERAL,
     PREFIXED;
 
-    /// By its name, in any case.
+    /// Returns the type with this name, ignoring case.
     public static PatternType fromString(String name) {
         for (PatternType each : values()) if (each.name().equalsIgnoreCase(name)) return each;
         return UNKNOWN;
@@ -27,7 +27,7 @@ public enum PatternType {
         return this == UNKNOWN;
     }
 
-    /// Whether a rule can have it, and not filters alone.
+    /// Returns whether an ACL can have this type. The other types are only for filters.
     public boolean isSpecific() {
         return this == LITERAL || this == PREFIXED;
     }

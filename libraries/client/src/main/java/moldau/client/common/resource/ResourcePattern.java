@@ -2,7 +2,7 @@ package moldau.client.common.resource;
 
 import java.util.Objects;
 
-/// The resources that a rule is about.
+/// The resources that an ACL applies to.
 public record ResourcePattern(ResourceType resourceType, String name, PatternType patternType) {
     /// All resources of the type.
     public static final String WILDCARD_RESOURCE = "*";
@@ -19,7 +19,7 @@ public record ResourcePattern(ResourceType resourceType, String name, PatternTyp
         }
     }
 
-    /// Matches this alone.
+    /// Returns a filter that matches only this pattern.
     public ResourcePatternFilter toFilter() {
         return new ResourcePatternFilter(resourceType, name, patternType);
     }

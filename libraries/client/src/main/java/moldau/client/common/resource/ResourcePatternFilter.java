@@ -2,9 +2,9 @@ package moldau.client.common.resource;
 
 import java.util.Objects;
 
-/// Which patterns are wanted.
+/// A filter for resource patterns.
 ///
-/// @param name null for any
+/// @param name null matches any
 public record ResourcePatternFilter(ResourceType resourceType, String name, PatternType patternType) {
     public static final ResourcePatternFilter ANY =
             new ResourcePatternFilter(ResourceType.ANY, null, PatternType.ANY);
@@ -33,7 +33,7 @@ public record ResourcePatternFilter(ResourceType resourceType, String name, Patt
         return findIndefiniteField() == null;
     }
 
-    /// What of it leaves a choice; null if nothing does.
+    /// Describes a field that can match more than one value, or returns null if there is none.
     public String findIndefiniteField() {
         if (resourceType == ResourceType.ANY || resourceType.isUnknown()) return "The type is " + resourceType;
         if (name == null) return "There is no name";

@@ -1,6 +1,6 @@
 package moldau.client.common.resource;
 
-/// Of what kind a resource is.
+/// The types of resources that ACLs protect.
 public enum ResourceType {
     UNKNOWN,
     ANY,
@@ -11,7 +11,7 @@ public enum ResourceType {
     DELEGATION_TOKEN,
     USER;
 
-    /// By its name, in any case.
+    /// Returns the type with this name, ignoring case.
     public static ResourceType fromString(String name) {
         for (ResourceType each : values()) if (each.name().equalsIgnoreCase(name)) return each;
         return UNKNOWN;

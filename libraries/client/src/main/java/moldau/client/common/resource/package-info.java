@@ -1,2 +1,2 @@
-/// What rules of access are about.
+/// The resources that ACLs apply to.
 package moldau.client.common.resource;

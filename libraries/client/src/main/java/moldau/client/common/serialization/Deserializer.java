@@ -7,18 +7,18 @@ import moldau.client.common.header.Headers;
 
 /// Turns bytes back into objects.
 public interface Deserializer<T> extends Closeable {
-    /// Tells the settings of the client that made this deserializer by its class name.
+    /// Receives the client's settings, if the client has created this deserializer from its class name.
     default void configure(Map<String, ?> configs, boolean isKey) {
     }
 
-    /// The object that these bytes stand for; null usually stays null.
+    /// Deserializes the bytes. Null usually stays null.
     T deserialize(String topic, byte[] data);
 
     default T deserialize(String topic, Headers headers, byte[] data) {
         return deserialize(topic, data);
     }
 
-    /// For those who have a buffer. Deserializers that need no array of their own override it.
+    /// Deserializes from a buffer. Override it if you need no array.
     default T deserialize(String topic, Headers headers, ByteBuffer data) {
         return deserialize(topic, headers, Remaining.of(data));
     }

@@ -1,6 +1,6 @@
 package moldau.client.common.serialization;
 
-/// Writes an int as four bytes, the highest first.
+/// Writes an int as four bytes, big-endian.
 public class IntegerSerializer implements Serializer<Integer> {
     @Override
     public byte[] serialize(String topic, Integer data) {

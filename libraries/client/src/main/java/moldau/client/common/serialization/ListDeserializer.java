@@ -14,7 +14,7 @@ public class ListDeserializer<Inner> implements Deserializer<List<Inner>> {
     private Deserializer<Inner> inner;
     private Class<?> listClass;
 
-    /// For settings that name this class; they also say how elements are read, and into what.
+    /// Creates a deserializer that takes the list's class and the elements' serde from `configure`.
     public ListDeserializer() {
     }
 

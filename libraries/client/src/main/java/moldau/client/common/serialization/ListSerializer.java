@@ -9,17 +9,17 @@ import java.util.Map;
 import moldau.client.common.config.ConfigException;
 import moldau.client.common.header.Headers;
 
-/// Writes a list by the serializer of its elements.
+/// Writes a list with the serializer of its elements.
 ///
-/// Elements that all have one size are written one after the other behind a list of the places
-/// where null stands; others each with their size, and null as size -1.
+/// Elements of a fixed size follow a list of the indexes of null elements. Other elements are each preceded by their
+/// size, which is -1 for null.
 public class ListSerializer<Inner> implements Serializer<List<Inner>> {
     static final byte CONSTANT_SIZE = 0;
     static final byte VARIABLE_SIZE = 1;
 
     private Serializer<Inner> inner;
 
-    /// For settings that name this class; they also say how elements are written.
+    /// Creates a serializer that takes the elements' serde from `configure`.
     public ListSerializer() {
     }
 

@@ -1,6 +1,6 @@
 package moldau.client.common.serialization;
 
-/// Writes a long as eight bytes, the highest first.
+/// Writes a long as eight bytes, big-endian.
 public class LongSerializer implements Serializer<Long> {
     @Override
     public byte[] serialize(String topic, Long data) {

@@ -3,7 +3,7 @@ package moldau.client.common.serialization;
 import java.io.Closeable;
 import java.util.Map;
 
-/// A serializer and the deserializer that understands it.
+/// A serializer together with the matching deserializer.
 public interface Serde<T> extends Closeable {
     default void configure(Map<String, ?> configs, boolean isKey) {
     }

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.UUID;
 import moldau.client.common.utils.Bytes;
 
-/// A serde for every common type, and one made of any serializer and deserializer.
+/// Serdes for common types, and a way to combine any serializer and deserializer.
 public class Serdes {
-    /// A serde made of its two halves.
+    /// A serde that wraps a serializer and a deserializer.
     public static class WrapperSerde<T> implements Serde<T> {
         private final Serializer<T> serializer;
         private final Deserializer<T> deserializer;
@@ -124,7 +124,7 @@ public class Serdes {
         }
     }
 
-    /// The serde of a type that has one here.
+    /// Returns the built-in serde for a type.
     @SuppressWarnings("unchecked")
     public static <T> Serde<T> serdeFrom(Class<T> type) {
         Serde<?> found;
@@ -217,7 +217,7 @@ public class Serdes {
         return new VoidSerde();
     }
 
-    /// Lists of this class, whose elements this serde writes.
+    /// Returns a serde for lists of this class, whose elements have the given serde.
     public static <L extends List<Inner>, Inner> Serde<List<Inner>> ListSerde(
             Class<L> listClass, Serde<Inner> innerSerde) {
         return new ListSerde<>(listClass, innerSerde);

@@ -6,14 +6,14 @@ import moldau.client.common.header.Headers;
 
 /// Turns objects into bytes. One instance may be called by many threads.
 public interface Serializer<T> extends Closeable {
-    /// Tells the settings of the client that made this serializer by its class name.
+    /// Receives the client's settings, if the client has created this serializer from its class name.
     default void configure(Map<String, ?> configs, boolean isKey) {
     }
 
-    /// The object's bytes; null usually stays null.
+    /// Serializes the object. Null usually stays null.
     byte[] serialize(String topic, T data);
 
-    /// As above, for serializers that also read or write headers.
+    /// Serializes the object, with access to the record's headers.
     default byte[] serialize(String topic, Headers headers, T data) {
         return serialize(topic, data);
     }

@@ -1,6 +1,6 @@
 package moldau.client.common.serialization;
 
-/// Writes a short as two bytes, the higher first.
+/// Writes a short as two bytes, big-endian.
 public class ShortSerializer implements Serializer<Short> {
     @Override
     public byte[] serialize(String topic, Short data) {

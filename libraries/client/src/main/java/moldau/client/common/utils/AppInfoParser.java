@@ -2,14 +2,14 @@ package moldau.client.common.utils;
 
 import moldau.base.MoldauVersion;
 
-/// Which client this is, for frameworks that choose their calls by it.
+/// Reports the client's version, for frameworks that depend on it.
 public class AppInfoParser {
-    /// The release of Kafka whose public classes these are.
+    /// Returns the Kafka release whose API this client implements.
     public static String getVersion() {
         return "4.4.0";
     }
 
-    /// Says that it is Moldau, and which.
+    /// Returns an id that names Moldau and its release.
     public static String getCommitId() {
         return "moldau-" + MoldauVersion.NUMBER;
     }

@@ -4,8 +4,8 @@ import java.io.Serializable;
 import java.util.Arrays;
 import java.util.Comparator;
 
-/// Bytes as a value: equal if their contents are, ordered as unsigned numbers, so that they can be
-/// keys of maps and stores. The array is not copied and must not be changed.
+/// A byte array that can be a key of maps and stores. Instances are equal if their contents are, and are ordered by
+/// unsigned bytes. The array is not copied and must not be changed.
 public class Bytes implements Comparable<Bytes> {
     public static final byte[] EMPTY = {};
 
@@ -17,7 +17,7 @@ public class Bytes implements Comparable<Bytes> {
     private final byte[] bytes;
     private int hashCode;
 
-    /// The bytes, or null for null.
+    /// Wraps an array. Null stays null.
     public static Bytes wrap(byte[] bytes) {
         return bytes == null ? null : new Bytes(bytes);
     }

@@ -19,7 +19,7 @@ public interface Time {
         return TimeUnit.NANOSECONDS.toMillis(nanoseconds());
     }
 
-    /// A time that is good for differences only.
+    /// Returns a time in nanoseconds that is meaningful only in differences.
     long nanoseconds();
 
     void sleep(long ms);
@@ -45,7 +45,7 @@ public interface Time {
         return timer(timeout.toMillis());
     }
 
-    /// What the future comes to, if it does before [#nanoseconds] reaches the deadline.
+    /// Returns the future's result, and waits for it until [#nanoseconds] reaches the deadline.
     default <T> T waitForFuture(Future<T> future, long deadlineNs)
             throws java.util.concurrent.TimeoutException, InterruptedException, ExecutionException {
         var late = new java.util.concurrent.TimeoutException();

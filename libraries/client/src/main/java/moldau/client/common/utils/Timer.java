@@ -1,6 +1,6 @@
 package moldau.client.common.utils;
 
-/// A timeout that several steps share. It reads its clock only when told to, and never goes back.
+/// A timeout that several steps share. It reads its clock only when it is updated, and never moves back.
 public class Timer {
     private final Time time;
     private long startMs;
@@ -31,7 +31,7 @@ public class Timer {
         reset(timeoutMs);
     }
 
-    /// Starts anew from the time that was read last.
+    /// Restarts the timer from the time of its last update.
     public void reset(long timeoutMs) {
         if (timeoutMs < 0) throw new IllegalArgumentException("A timeout must be 0 or more, not " + timeoutMs + ".");
         this.timeoutMs = timeoutMs;

@@ -1,2 +1,2 @@
-/// Small values that signatures of clients and streams are made of.
+/// Small utility types that appear in the signatures of clients and Streams.
 package moldau.client.common.utils;

@@ -6,7 +6,7 @@ import moldau.client.common.Configurable;
 import moldau.client.common.config.ConfigChangeCallback;
 import moldau.client.common.config.ConfigData;
 
-/// A plug-in that knows values by path and key. Threads share it.
+/// A plug-in that supplies values for settings, by path and key. It must be thread-safe.
 public interface ConfigProvider extends Configurable, Closeable {
     /// All values at a path.
     ConfigData get(String path);

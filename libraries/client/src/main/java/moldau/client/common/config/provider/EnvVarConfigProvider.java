@@ -37,7 +37,7 @@ public class EnvVarConfigProvider implements ConfigProvider {
         return get(path, null);
     }
 
-    /// @param keys null for all
+    /// Returns the values of these variables, or of all if `keys` is null.
     @Override
     public ConfigData get(String path, Set<String> keys) {
         if (path != null && !path.isEmpty()) {

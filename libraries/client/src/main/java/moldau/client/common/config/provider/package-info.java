@@ -1,2 +1,2 @@
-/// Where values of settings come from that are not to stand in the settings: files, directories, the environment.
+/// Config providers, which supply secrets from files, directories and the environment.
 package moldau.client.common.config.provider;

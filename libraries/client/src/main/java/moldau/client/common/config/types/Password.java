@@ -2,7 +2,7 @@ package moldau.client.common.config.types;
 
 import java.util.Objects;
 
-/// A text that is not shown when it is printed.
+/// A string that is hidden when it is printed.
 public class Password {
     public static final String HIDDEN = "[hidden]";
 

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import moldau.client.common.header.Header;
 
-/// A header whose key and value may still lie in the buffer that they came in. Several threads may read it.
+/// A header that decodes its key and value from their buffer on first use. Several threads may read it.
 public class RecordHeader implements Header {
     // A buffer is dropped after its content is stored, so who finds none finds the content.
     private String key;
@@ -19,7 +19,7 @@ public class RecordHeader implements Header {
         this.value = value;
     }
 
-    /// Decodes neither before it is asked for, as most headers are only passed on.
+    /// Creates a header without decoding it, because most headers are only passed on.
     public RecordHeader(ByteBuffer keyBuffer, ByteBuffer valueBuffer) {
         this.keyBuffer = Objects.requireNonNull(keyBuffer, "A header needs a key");
         this.valueBuffer = valueBuffer;

@@ -8,7 +8,7 @@ import java.util.Objects;
 import moldau.client.common.header.Header;
 import moldau.client.common.header.Headers;
 
-/// The headers of one record. The list is made with the first header, as most records have none.
+/// The headers of one record. The list is allocated with the first header, because most records have none.
 public class RecordHeaders implements Headers {
     private static final Header[] NONE = {};
 
@@ -96,7 +96,7 @@ public class RecordHeaders implements Headers {
         return new Cursor();
     }
 
-    /// Closes the headers, which happens when their record is sent.
+    /// Makes the headers read-only. The producer calls this when it sends their record.
     public void setReadOnly() {
         readOnly = true;
     }

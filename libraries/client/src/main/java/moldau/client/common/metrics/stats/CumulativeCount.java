@@ -2,7 +2,7 @@ package moldau.client.common.metrics.stats;
 
 import moldau.client.common.metrics.MetricConfig;
 
-/// How many values came so far.
+/// The number of all recorded values.
 public class CumulativeCount extends CumulativeSum {
     @Override
     public void record(MetricConfig config, double value, long timeMs) {

@@ -17,7 +17,8 @@ public class CumulativeSum implements MeasurableStat {
         sum = value;
     }
 
-    /// A sum that is counted elsewhere. It is of this very class, by which Micrometer tells a counter from a gauge.
+    /// Returns a sum that is counted elsewhere. It has exactly this class, by which Micrometer distinguishes a counter
+    /// from a gauge.
     public static CumulativeSum over(DoubleSupplier counter) {
         var total = new CumulativeSum();
         total.counter = counter;

@@ -6,7 +6,7 @@ import moldau.client.common.MetricName;
 import moldau.client.common.metrics.CompoundStat;
 import moldau.client.common.metrics.MetricConfig;
 
-/// Which share of recent values lies near each of some values.
+/// The share of recent values that is near each of several given values.
 public class Frequencies extends SampledStat implements CompoundStat {
     private final List<Frequency> frequencies;
     private final Histogram.BinScheme scheme;
@@ -19,8 +19,10 @@ public class Frequencies extends SampledStat implements CompoundStat {
         return new Frequencies(2, 0, 1, named);
     }
 
-    /// @param min the middle of the first bucket
-    /// @param max the middle of the last
+    /// Creates the statistic.
+    ///
+    /// @param min the center of the first bucket
+    /// @param max the center of the last bucket
     public Frequencies(int buckets, double min, double max, Frequency... frequencies) {
         super(0);
         if (max < min) throw new IllegalArgumentException("The range " + min + " to " + max + " is empty.");
@@ -43,7 +45,7 @@ public class Frequencies extends SampledStat implements CompoundStat {
                 (config, now) -> frequency(config, now, each.centerValue()))).toList();
     }
 
-    /// From 0 to 1.
+    /// Returns the share of values in the bucket of `centerValue`, from 0 to 1.
     public double frequency(MetricConfig config, long now, double centerValue) {
         purgeObsoleteSamples(config, now);
         long total = HistogramSample.total(samples);

@@ -47,13 +47,13 @@ public class Histogram {
         return text.toString();
     }
 
-    /// Which values share a bin.
+    /// Maps values to bins.
     public interface BinScheme {
         int bins();
 
         int toBin(double value);
 
-        /// Where a bin begins; infinite for one that there is not.
+        /// Returns the lower bound of a bin, which is infinite for a bin that does not exist.
         double fromBin(int bin);
     }
 
@@ -85,7 +85,7 @@ public class Histogram {
         }
     }
 
-    /// Bins from 0 on whose widths go as 1, 2, 3.
+    /// Bins that start at 0, with widths in the ratio 1, 2, 3 and so on.
     public static class LinearBinScheme implements BinScheme {
         private final int bins;
         private final double max;

@@ -54,8 +54,8 @@ public class Rate implements MeasurableStat {
         return ms * 1e6 / unit.toNanos(1);
     }
 
-    /// The milliseconds that the samples cover. Windows that are missing after a start count as empty ones, or the
-    /// first value would look like a burst.
+    /// Returns the milliseconds that the samples cover. Windows that are missing after a start count as empty, so that
+    /// the first value does not look like a burst.
     public long windowSize(MetricConfig config, long now) {
         stat.purgeObsoleteSamples(config, now);
         long windowMs = timeWindowMs > 0 ? timeWindowMs : config.timeWindowMs();

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import moldau.client.common.metrics.MeasurableStat;
 import moldau.client.common.metrics.MetricConfig;
 
-/// A statistic over the last few windows of time: each window is a sample, and old samples are used again.
+/// A statistic over the last few time windows. Each window is a sample, and old samples are reused.
 public abstract class SampledStat implements MeasurableStat {
     protected List<Sample> samples = new ArrayList<>(MetricConfig.DEFAULT_NUM_SAMPLES + 1);
 
@@ -78,14 +78,14 @@ public abstract class SampledStat implements MeasurableStat {
         return getClass().getSimpleName() + samples;
     }
 
-    /// What the values of one window have come to.
+    /// The aggregate of one window's values.
     protected static class Sample {
         public double initialValue;
         public long eventCount;
         public long startTimeMs;
         public long lastEventMs;
         public double value;
-        /// Negative if the configuration's window holds.
+        /// The length of the window, or a negative number if the configuration's applies.
         public long timeWindowMs;
 
         public Sample(double initialValue, long now) {

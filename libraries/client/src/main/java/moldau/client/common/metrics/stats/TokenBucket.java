@@ -4,7 +4,8 @@ import java.util.concurrent.TimeUnit;
 import moldau.client.common.metrics.MeasurableStat;
 import moldau.client.common.metrics.MetricConfig;
 
-/// What is left of a quota: it fills at the quota's rate, holds what all windows together allow, and may go below 0.
+/// The remaining allowance of a quota. It fills at the quota's rate up to the allowance of all windows together, and
+/// can become negative.
 public class TokenBucket implements MeasurableStat {
     private final TimeUnit unit;
     private double tokens;

@@ -2,7 +2,7 @@ package moldau.client.common.metrics.stats;
 
 import moldau.client.common.metrics.MetricConfig;
 
-/// How many values came recently.
+/// The number of recent values.
 public class WindowedCount extends WindowedSum {
     @Override
     protected void update(Sample sample, MetricConfig config, double value, long timeMs) {

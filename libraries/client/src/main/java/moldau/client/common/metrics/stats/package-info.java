@@ -1,2 +1,2 @@
-/// What a sensor makes of the values that it is told: sums, rates, extremes, percentiles.
+/// The statistics of sensors: sums, rates, extremes and percentiles.
 package moldau.client.common.metrics.stats;

@@ -6,7 +6,7 @@ import moldau.base.settings.Limit;
 import moldau.base.settings.Setting;
 import moldau.client.config.ProducerSettings;
 
-/// The values of `compression.type`, and the levels of those that have some.
+/// The values of `compression.type`, with their compression levels.
 public enum CompressionType {
     NONE(null),
     GZIP(ProducerSettings.COMPRESSION_GZIP_LEVEL),

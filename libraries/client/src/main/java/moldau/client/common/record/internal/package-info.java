@@ -1,2 +1,2 @@
-/// What Kafka does not promise of records, and programs use all the same.
+/// Classes for records that Kafka declares internal, but that programs use.
 package moldau.client.common.record.internal;

@@ -5,7 +5,8 @@ import java.util.Map;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.login.AppConfigurationEntry;
 
-/// A program's part in logging in. The client asks the one of `sasl.login.callback.handler.class` for tokens.
+/// Handles the callbacks of authentication. The client gets its tokens from the handler in
+/// `sasl.login.callback.handler.class`.
 public interface AuthenticateCallbackHandler extends CallbackHandler {
     void configure(Map<String, ?> configs, String saslMechanism, List<AppConfigurationEntry> jaasConfigEntries);
 

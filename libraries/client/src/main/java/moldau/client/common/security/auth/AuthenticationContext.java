@@ -2,7 +2,7 @@ package moldau.client.common.security.auth;
 
 import java.net.InetAddress;
 
-/// How a client has come to a broker.
+/// Describes how a client has connected and authenticated.
 public interface AuthenticationContext {
     SecurityProtocol securityProtocol();
 

@@ -3,7 +3,7 @@ package moldau.client.common.security.auth;
 import java.security.Principal;
 import java.util.Objects;
 
-/// Somebody whom rules are about, such as `User:alice`.
+/// An identity that ACLs refer to, such as `User:alice`.
 public class KafkaPrincipal implements Principal {
     public static final String USER_TYPE = "User";
     public static final KafkaPrincipal ANONYMOUS = new KafkaPrincipal(USER_TYPE, "ANONYMOUS");
@@ -31,7 +31,7 @@ public class KafkaPrincipal implements Principal {
         return type;
     }
 
-    /// Whether it has logged in with a delegation token.
+    /// Returns whether the principal has authenticated with a delegation token.
     public boolean tokenAuthenticated() {
         return byToken;
     }

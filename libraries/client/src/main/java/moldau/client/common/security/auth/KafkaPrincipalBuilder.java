@@ -1,6 +1,7 @@
 package moldau.client.common.security.auth;
 
-/// A broker's plug-in that says who a client is. The client does not use it; libraries that hold both ends need it.
+/// A broker's plug-in that determines a client's principal. The client does not use it, but libraries for both sides
+/// link to it.
 public interface KafkaPrincipalBuilder extends KafkaPrincipalSerde {
     KafkaPrincipal build(AuthenticationContext context);
 }

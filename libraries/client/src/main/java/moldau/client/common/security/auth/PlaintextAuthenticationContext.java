@@ -2,7 +2,7 @@ package moldau.client.common.security.auth;
 
 import java.net.InetAddress;
 
-/// A client that has not said who it is.
+/// The context of an unauthenticated client.
 public record PlaintextAuthenticationContext(InetAddress clientAddress, String listenerName)
         implements AuthenticationContext {
     @Override

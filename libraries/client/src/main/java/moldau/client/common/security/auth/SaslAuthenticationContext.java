@@ -5,7 +5,7 @@ import java.util.Optional;
 import javax.net.ssl.SSLSession;
 import javax.security.sasl.SaslServer;
 
-/// A client that has logged in.
+/// The context of a client that has authenticated with SASL.
 public record SaslAuthenticationContext(SaslServer server, SecurityProtocol securityProtocol, InetAddress clientAddress,
         String listenerName, Optional<SSLSession> sslSession) implements AuthenticationContext {
     public SaslAuthenticationContext(

@@ -2,8 +2,8 @@ package moldau.client.common.security.auth;
 
 import java.util.Map;
 
-/// Names and values that go to the broker beside a token (KIP-342). Each is equal to itself only, so that the old
-/// ones can be told from the new in a `Subject`.
+/// Names and values that are sent to the broker with a token (KIP-342). Instances are compared by identity, so that a
+/// `Subject` can hold old and new extensions at once.
 public class SaslExtensions {
     private final Map<String, String> map;
 

@@ -15,7 +15,7 @@ public enum SecurityProtocol {
         return Stream.of(values()).map(Enum::name).toList();
     }
 
-    /// Null if there is none of that id.
+    /// Returns the protocol with this id, or null if there is none.
     public static SecurityProtocol forId(short id) {
         return id >= 0 && id < values().length ? values()[id] : null;
     }

@@ -4,7 +4,7 @@ import java.security.Provider;
 import java.util.Map;
 import moldau.client.common.Configurable;
 
-/// Makes a provider of Java's security, named by `security.providers`.
+/// Creates a Java security provider. Name it in `security.providers`.
 public interface SecurityProviderCreator extends Configurable {
     @Override
     default void configure(Map<String, ?> config) {

@@ -3,7 +3,7 @@ package moldau.client.common.security.auth;
 import java.net.InetAddress;
 import javax.net.ssl.SSLSession;
 
-/// A client that is known by its certificate, if it has shown one.
+/// The context of a TLS client, which its certificate identifies if it has sent one.
 public record SslAuthenticationContext(SSLSession session, InetAddress clientAddress, String listenerName)
         implements AuthenticationContext {
     @Override

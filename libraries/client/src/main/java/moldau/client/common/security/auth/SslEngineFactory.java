@@ -7,9 +7,11 @@ import java.util.Set;
 import javax.net.ssl.SSLEngine;
 import moldau.client.common.Configurable;
 
-/// A program's own source of TLS, named by `ssl.engine.factory.class`. Threads share it.
+/// Creates TLS engines from a program's own keys. Name it in `ssl.engine.factory.class`. It must be thread-safe.
 public interface SslEngineFactory extends Configurable, Closeable {
-    /// @param endpointIdentification how the peer's name is to be checked; empty if not at all
+    /// Creates the engine for one connection.
+    ///
+    /// @param endpointIdentification the algorithm that verifies the peer's host name; empty to skip that
     SSLEngine createClientSslEngine(String peerHost, int peerPort, String endpointIdentification);
 
     SSLEngine createServerSslEngine(String peerHost, int peerPort);
@@ -18,9 +20,9 @@ public interface SslEngineFactory extends Configurable, Closeable {
 
     Set<String> reconfigurableConfigs();
 
-    /// Null if there is none.
+    /// Returns the store, or null if there is none.
     KeyStore keystore();
 
-    /// Null if there is none.
+    /// Returns the store, or null if there is none.
     KeyStore truststore();
 }

@@ -1,2 +1,2 @@
-/// Who somebody is, how brokers are spoken to, and the plug-ins that have a say in both.
+/// Principals, security protocols, and the plug-ins for authentication.
 package moldau.client.common.security.auth;

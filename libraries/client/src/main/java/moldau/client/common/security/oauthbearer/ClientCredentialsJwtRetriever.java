@@ -1,5 +1,5 @@
 package moldau.client.common.security.oauthbearer;
 
-/// The name by which settings ask for tokens that are issued for an id and a secret.
+/// A [DefaultJwtRetriever] under the name that settings use for tokens from a client id and a secret.
 public class ClientCredentialsJwtRetriever extends DefaultJwtRetriever {
 }

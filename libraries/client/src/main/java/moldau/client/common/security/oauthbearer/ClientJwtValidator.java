@@ -13,7 +13,7 @@ import moldau.base.settings.SecurityKeys;
 import moldau.base.settings.SecuritySettings;
 import moldau.wire.sasl.JsonValue;
 
-/// Reads what a JWT says of itself. Its signature is not looked at: that is the broker's to check.
+/// Parses the claims of a JWT. It does not verify the signature, because the broker does that.
 public class ClientJwtValidator implements JwtValidator {
     public static final String EXPIRATION_CLAIM_NAME = "exp";
     public static final String ISSUED_AT_CLAIM_NAME = "iat";

@@ -13,7 +13,7 @@ import moldau.client.common.config.ConfigDef;
 import moldau.client.common.config.ConfigException;
 import moldau.wire.sasl.TokenSource;
 
-/// Tokens from `sasl.oauthbearer.token.endpoint.url`: from who issues them for an id and a secret, or from a file.
+/// Gets tokens from `sasl.oauthbearer.token.endpoint.url`, which names an issuer or a file.
 public class DefaultJwtRetriever implements JwtRetriever {
     private LibraryWorld world;
     private TokenSource source;

@@ -1,5 +1,5 @@
 package moldau.client.common.security.oauthbearer;
 
-/// What a client reads its tokens with unless another is named.
+/// The validator that a client uses by default.
 public class DefaultJwtValidator extends ClientJwtValidator {
 }

@@ -1,5 +1,5 @@
 package moldau.client.common.security.oauthbearer;
 
-/// The name by which settings ask for tokens from a file.
+/// A [DefaultJwtRetriever] under the name that settings use for tokens from a file.
 public class FileJwtRetriever extends DefaultJwtRetriever {
 }

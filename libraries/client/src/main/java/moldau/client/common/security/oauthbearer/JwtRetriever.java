@@ -12,7 +12,7 @@ public interface JwtRetriever extends Closeable {
             List<AppConfigurationEntry> jaasConfigEntries) {
     }
 
-    /// May block.
+    /// Returns a token. It may block.
     String retrieve() throws JwtRetrieverException;
 
     @Override

@@ -2,7 +2,7 @@ package moldau.client.common.security.oauthbearer;
 
 import moldau.client.common.KafkaException;
 
-/// No token could be had.
+/// No token could be retrieved.
 public class JwtRetrieverException extends KafkaException {
     private static final long serialVersionUID = 1L;
 

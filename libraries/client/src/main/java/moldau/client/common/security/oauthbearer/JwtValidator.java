@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import javax.security.auth.login.AppConfigurationEntry;
 
-/// Reads a token, and refuses one that is of no use. Named by `sasl.oauthbearer.jwt.validator.class`.
+/// Parses a token, and rejects an invalid one. Name it in `sasl.oauthbearer.jwt.validator.class`.
 public interface JwtValidator extends Closeable {
     default void configure(Map<String, ?> configs, String saslMechanism,
             List<AppConfigurationEntry> jaasConfigEntries) {

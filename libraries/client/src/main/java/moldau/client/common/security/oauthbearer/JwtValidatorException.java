@@ -2,7 +2,7 @@ package moldau.client.common.security.oauthbearer;
 
 import moldau.client.common.KafkaException;
 
-/// A token is of no use.
+/// A token is invalid.
 public class JwtValidatorException extends KafkaException {
     private static final long serialVersionUID = 1L;
 

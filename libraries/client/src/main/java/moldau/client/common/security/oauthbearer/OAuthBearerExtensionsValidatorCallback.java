@@ -7,7 +7,7 @@ import java.util.Objects;
 import javax.security.auth.callback.Callback;
 import moldau.client.common.security.auth.SaslExtensions;
 
-/// Asks a broker's handler which of the extensions beside a token it takes.
+/// Asks a broker's handler which of a token's extensions it accepts.
 public class OAuthBearerExtensionsValidatorCallback implements Callback {
     private final OAuthBearerToken token;
     private final SaslExtensions extensions;
@@ -31,12 +31,12 @@ public class OAuthBearerExtensionsValidatorCallback implements Callback {
         return Collections.unmodifiableMap(valid);
     }
 
-    /// What is wrong with each.
+    /// Returns the error message of each invalid extension.
     public Map<String, String> invalidExtensions() {
         return Collections.unmodifiableMap(errors);
     }
 
-    /// Those of which the handler has said nothing.
+    /// Returns the extensions that the handler has neither accepted nor rejected.
     public Map<String, String> ignoredExtensions() {
         var rest = new HashMap<>(extensions.map());
         rest.keySet().removeIf(name -> valid.containsKey(name) || errors.containsKey(name));

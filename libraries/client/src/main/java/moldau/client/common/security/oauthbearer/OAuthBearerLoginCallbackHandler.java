@@ -17,7 +17,7 @@ import moldau.client.common.security.auth.AuthenticateCallbackHandler;
 import moldau.client.common.security.auth.SaslExtensions;
 import moldau.client.common.security.auth.SaslExtensionsCallback;
 
-/// Has tokens from a [JwtRetriever], and extensions from the options of JAAS that begin with `extension_`.
+/// Gets tokens from a [JwtRetriever], and extensions from the JAAS options that start with `extension_`.
 public class OAuthBearerLoginCallbackHandler implements AuthenticateCallbackHandler {
     public static final String CLIENT_ID_CONFIG = "clientId";
     public static final String CLIENT_SECRET_CONFIG = "clientSecret";

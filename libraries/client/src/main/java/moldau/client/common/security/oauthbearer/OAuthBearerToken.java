@@ -2,17 +2,17 @@ package moldau.client.common.security.oauthbearer;
 
 import java.util.Set;
 
-/// A token and what it says. Times are milliseconds since 1970.
+/// A token and its claims. Times are in epoch milliseconds.
 public interface OAuthBearerToken {
     String value();
 
     Set<String> scope();
 
-    /// When it ends.
+    /// Returns the time at which the token expires.
     long lifetimeMs();
 
     String principalName();
 
-    /// Null if it is not known.
+    /// Returns the time from which the token is valid, or null if that is unknown.
     Long startTimeMs();
 }

@@ -33,7 +33,7 @@ public class OAuthBearerTokenCallback implements Callback {
         errorUri = null;
     }
 
-    /// Says why there is no token, in the words of OAuth (RFC 6749, RFC 7628). Only the first is needed.
+    /// Reports an OAuth error (RFC 6749, RFC 7628). Only the first parameter is required.
     public void error(String errorCode, String errorDescription, String errorUri) {
         if (errorCode.isEmpty()) throw new IllegalArgumentException("An error needs a code, such as invalid_token.");
         this.errorCode = errorCode;

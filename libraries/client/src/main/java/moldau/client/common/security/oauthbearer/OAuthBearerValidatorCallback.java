@@ -3,7 +3,7 @@ package moldau.client.common.security.oauthbearer;
 import java.util.Objects;
 import javax.security.auth.callback.Callback;
 
-/// Asks a handler whether a token is good.
+/// Asks a handler whether a token is valid.
 public class OAuthBearerValidatorCallback implements Callback {
     private final String tokenValue;
     private OAuthBearerToken token;
@@ -43,7 +43,7 @@ public class OAuthBearerValidatorCallback implements Callback {
         errorOpenIDConfiguration = null;
     }
 
-    /// Says why there is no token, in the words of OAuth (RFC 6749, RFC 7628). Only the first is needed.
+    /// Reports an OAuth error (RFC 6749, RFC 7628). Only the first parameter is required.
     public void error(String errorStatus, String errorScope, String errorOpenIDConfiguration) {
         if (errorStatus.isEmpty()) throw new IllegalArgumentException("An error needs a code, such as invalid_token.");
         this.errorStatus = errorStatus;

@@ -1,2 +1,2 @@
-/// Logging in with a token, and the plug-ins by which a program gets its tokens.
+/// OAUTHBEARER authentication, and the plug-ins that supply its tokens.
 package moldau.client.common.security.oauthbearer;

@@ -5,7 +5,8 @@ import javax.security.auth.Subject;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.spi.LoginModule;
 
-/// What `sasl.jaas.config` names for PLAIN. The client reads its options itself; in JAAS it puts them into the subject.
+/// The login module for PLAIN in `sasl.jaas.config`. The client reads its options directly. Under JAAS, it puts them
+/// into the subject.
 public class PlainLoginModule implements LoginModule {
     @Override
     public void initialize(

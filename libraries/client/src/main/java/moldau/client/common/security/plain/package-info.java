@@ -1,2 +1,2 @@
-/// Logging in with a name and a password as they are.
+/// PLAIN authentication, with a user name and a password.
 package moldau.client.common.security.plain;

@@ -1,4 +1,4 @@
 package moldau.client.common.security.scram;
 
-/// What a broker keeps in the place of a password (RFC 5802).
+/// The salted keys that a broker stores instead of a password (RFC 5802).
 public record ScramCredential(byte[] salt, byte[] storedKey, byte[] serverKey, int iterations) {}

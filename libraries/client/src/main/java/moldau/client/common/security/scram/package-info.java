@@ -1,2 +1,2 @@
-/// Logging in with the proof of a password.
+/// SCRAM authentication.
 package moldau.client.common.security.scram;

@@ -5,7 +5,7 @@ import java.util.Objects;
 
 /// A token and its secret.
 public record DelegationToken(TokenInformation tokenInfo, byte[] hmac) {
-    /// The password with which one logs in.
+    /// Returns the password with which a client authenticates.
     public String hmacAsBase64String() {
         return Base64.getEncoder().encodeToString(hmac);
     }

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import moldau.client.common.security.auth.KafkaPrincipal;
 
-/// Whose a token is and how long it lasts. Renewing it does not make it another.
+/// A delegation token's owner, renewers and lifetime. It stays equal when the token is renewed.
 public class TokenInformation {
     private final String tokenId;
     private final KafkaPrincipal owner;

@@ -1,2 +1,2 @@
-/// Tokens with which one logs in on behalf of their owner, for a time.
+/// Delegation tokens, with which a client authenticates on behalf of their owner for a limited time.
 package moldau.client.common.security.token.delegation;
