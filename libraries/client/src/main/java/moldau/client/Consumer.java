@@ -46,8 +46,8 @@ import moldau.client.engine.group.LastMembership;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 
-/// Reads records: of partitions it was told ([#assign]), or as a member of a group ([#subscribe]).
-/// For one thread, except for [#wakeup].
+/// Reads records as bytes, from assigned partitions ([#assign]) or as a member of a group ([#subscribe]). Only one
+/// thread may use a consumer, but any thread may call [#wakeup].
 ///
 /// ```java
 /// try (Consumer consumer = Consumer.open(settings)) {
@@ -105,16 +105,16 @@ public final class Consumer implements AutoCloseable {
         handover.commitBy(commits);
     }
 
-    /// Becomes a member of the group `group.id`, for these topics. Partitions come with [#poll].
+    /// Subscribes to topics as a member of the group `group.id`. Partitions are assigned during [#poll].
     public void subscribe(Collection<String> topics, RebalanceListener listener) {
         needGroup();
         subscription.named(List.copyOf(new TreeSet<>(topics)));
         handover.tell(listener);
     }
 
-    /// As above, with a way of sharing out of the program's own and no other.
+    /// Subscribes with a custom assignor, which replaces all others.
     ///
-    /// @param topics is asked each time the group shares out, and now and then whether that is due
+    /// @param topics supplies the topics at each rebalance, and regularly in between to detect a change
     public void subscribe(
             Supplier<Collection<String>> topics, RebalanceListener listener, Assignor assignor) {
         needGroup();
@@ -123,12 +123,12 @@ public final class Consumer implements AutoCloseable {
         handover.tell(listener);
     }
 
-    /// Has the group share out anew, with the next [#poll].
+    /// Triggers a rebalance at the next [#poll].
     public void rejoin() {
         member.rejoin();
     }
 
-    /// Whether the group is not just sharing out: until then it may refuse commits.
+    /// Returns false during a rebalance, when the coordinator may reject commits.
     public boolean isSettled() {
         return member.isSettled();
     }
@@ -137,15 +137,15 @@ public final class Consumer implements AutoCloseable {
         subscribe(topics, RebalanceListener.NONE);
     }
 
-    /// As above, for all topics whose whole name matches, also later ones.
+    /// Subscribes to all topics whose whole name matches the pattern, including topics that are created later.
     public void subscribe(Pattern pattern, RebalanceListener listener) {
         needGroup();
         subscription.matching(pattern);
         handover.tell(listener);
     }
 
-    /// As above, for all topics that match an expression of RE2, as the broker sees it; with
-    /// `group.protocol=consumer`.
+    /// Subscribes to all topics that match a regular expression in RE2 syntax. The broker does the matching, so this
+    /// needs `group.protocol=consumer`.
     public void subscribeMatching(String expression, RebalanceListener listener) {
         needGroup();
         member.subscribe(expression);
@@ -157,7 +157,7 @@ public final class Consumer implements AutoCloseable {
         if (groupId.isEmpty()) throw new IllegalStateException("a member of a group needs group.id");
     }
 
-    /// Leaves the group and reads nothing, even if the listener fails.
+    /// Leaves the group and releases all partitions, even if the listener throws.
     public void unsubscribe() {
         leave(GroupMembershipOperation.DEFAULT, links.nowMs() + PartitionHandover.COMMIT_MS_MAX + LEAVE_MS_MAX);
     }
@@ -177,39 +177,42 @@ public final class Consumer implements AutoCloseable {
         }
     }
 
-    /// Commits, for the group, that everything returned by [#poll] is done. Blocks.
+    /// Commits the offsets after all records that [#poll] has returned, and waits for the result.
     ///
-    /// @throws Refused if the group has gone on without us
+    /// @throws Refused if this consumer is no longer a member of its group
     public void commitSync() {
         commitOffsets(positions());
     }
 
-    /// @param offsets of the records that are next
+    /// Commits offsets, and waits for the result.
+    ///
+    /// @param offsets the offset of the next record to read in each partition
     public void commitSync(Map<TopicPartition, Long> offsets) {
         var plain = new HashMap<TopicPartition, OffsetAndMetadata>();
         offsets.forEach((partition, offset) -> plain.put(partition, new OffsetAndMetadata(offset)));
         commitOffsets(plain);
     }
 
-    /// As above, each with a text that is kept beside it.
+    /// Commits offsets with their metadata, and waits for the result.
     public void commitOffsets(Map<TopicPartition, OffsetAndMetadata> offsets) {
         commitOffsets(offsets, Duration.ofMillis(links.timeoutMs()));
     }
 
-    /// As above, for at most so long.
+    /// Does the same as the method without a timeout, but waits at most `timeout`.
     public void commitOffsets(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
         needGroupId();
         commits.commit(offsets, links.nowMs() + timeout.toMillis(), beforeWait);
     }
 
-    /// As [#commitSync] without waiting. Commits reach the group in the order in which they are asked for.
+    /// Commits as [#commitSync] does, but without waiting. Commits reach the group in the order in which they were
+    /// made.
     ///
-    /// @return completes in a later [#poll]
+    /// @return a future that completes in a later [#poll]
     public CompletableFuture<Void> commitAsync() {
         return commitOffsetsAsync(positions());
     }
 
-    /// As above, for these offsets.
+    /// Commits these offsets without waiting. The future completes in a later [#poll].
     public CompletableFuture<Void> commitOffsetsAsync(Map<TopicPartition, OffsetAndMetadata> offsets) {
         var done = new CompletableFuture<Void>();
         commitOffsetsAsync(offsets, why -> {
@@ -219,42 +222,43 @@ public final class Consumer implements AutoCloseable {
         return done;
     }
 
-    /// As above.
+    /// Commits these offsets without waiting.
     ///
-    /// @param callback is given the failure, or null, by a later poll, commit or close, which throws what it throws
+    /// @param callback receives the failure, or null, in a later poll, commit or close. That call throws whatever the
+    ///     callback throws.
     public void commitOffsetsAsync(
             Map<TopicPartition, OffsetAndMetadata> offsets, java.util.function.Consumer<RuntimeException> callback) {
         needGroupId();
         commits.commitLater(offsets, callback);
     }
 
-    /// Waits until everything that was committed without waiting is answered, and completes it.
+    /// Waits for all asynchronous commits, and completes their futures and callbacks.
     public void awaitCommits(Duration timeout) {
         commits.awaitAll(links.nowMs() + timeout.toMillis());
     }
 
-    /// Has `listener` told of all offsets that the group has taken, also those of automatic commits.
+    /// Sets a listener that receives the offsets of every successful commit, including automatic ones.
     public void onCommitted(java.util.function.Consumer<Map<TopicPartition, OffsetAndMetadata>> listener) {
         commits.onCommitted(listener);
     }
 
-    /// Where each partition that has a position is read on, and the epoch of what was read before.
+    /// Returns the position of each partition that has one, with the leader epoch of the last record that was read.
     public Map<TopicPartition, OffsetAndMetadata> positions() {
         return fetching.positions();
     }
 
-    /// As [#positions], of one; null if it has none.
+    /// Returns the position of one partition as [#positions] does, or null if it has none.
     public OffsetAndMetadata next(TopicPartition partition) {
         ReadPosition reading = fetching.reading(partition);
         return reading.hasPosition() ? reading.next() : null;
     }
 
-    /// The topics wanted as a member of a group, those that match a pattern included.
+    /// Returns the subscribed topics, including those that match a pattern.
     public List<String> topics() {
         return member.topics();
     }
 
-    /// What the group has committed, of all topics. Blocks.
+    /// Fetches the group's committed offsets of all topics.
     public Map<TopicPartition, Groups.Committed> committed() {
         needGroupId();
         return new Admin(links).groups().committed(groupId);
@@ -264,12 +268,12 @@ public final class Consumer implements AutoCloseable {
         if (groupId.isEmpty()) throw new IllegalStateException("commits need group.id");
     }
 
-    /// The name the coordinator knows this member by; empty if it is none.
+    /// Returns this consumer's member id, or an empty string if it is not a member of a group.
     public String memberId() {
         return member.memberId();
     }
 
-    /// `group.instance.id`.
+    /// Returns the value of `group.instance.id`.
     public Optional<String> instanceId() {
         return Optional.ofNullable(member.instanceId());
     }
@@ -282,33 +286,35 @@ public final class Consumer implements AutoCloseable {
                 offsets -> new ReadingMember.Sources(leaders.clusterId(), commits.topicIds(offsets)));
     }
 
-    /// The generation of the group in which this member commits; -1 if it is none.
+    /// Returns the group generation in which this member commits, or -1 if it is not a member.
     public int generation() {
         return member.generation();
     }
 
-    /// @param settings texts by key, as in [ConsumerSettings]
-    /// @throws IllegalArgumentException naming all settings that are wrong
+    /// Opens a consumer.
+    ///
+    /// @param settings see [ConsumerSettings]
+    /// @throws IllegalArgumentException if settings are invalid; the message names all of them
     public static Consumer open(Map<String, String> settings) {
         return open(null, settings);
     }
 
-    /// As above in a world that is lent, such as a simulated one: its first loop is the consumer's
-    /// too, and with automatic commits off a [#poll] that need not wait does not block.
+    /// Opens a consumer on the first event loop of the caller's [World], such as a simulated one. With automatic
+    /// commits off, a [#poll] with a timeout of zero does not block.
     public static Consumer open(World lent, Map<String, String> settings) {
         return open(lent, settings, Shape.RECEIVED, List.of());
     }
 
-    /// As above, for [#poll(Duration, BiConsumer)].
+    /// Opens a consumer for [#poll(Duration, BiConsumer)].
     ///
-    /// @param shape what records become
-    /// @param assignors what `partition.assignment.strategy` would name; empty to go by that
+    /// @param shape converts each record
+    /// @param assignors replace `partition.assignment.strategy`, unless the list is empty
     public static Consumer open(
             World lent, Map<String, String> settings, Shape<?> shape, List<Assignor> assignors) {
         return open(lent, settings, shape, assignors, ConsumerObserver.NONE);
     }
 
-    /// As above, with somebody who counts what the consumer does.
+    /// Opens a consumer for [#poll(Duration, BiConsumer)] that records metrics.
     public static Consumer open(World lent, Map<String, String> settings, Shape<?> shape, List<Assignor> assignors,
             ConsumerObserver observer) {
         return openAs(lent, settings, shape, bySettings(assignors), observer);
@@ -325,7 +331,7 @@ public final class Consumer implements AutoCloseable {
                         : new ClassicMember(context, coordinator, held, assignors);
     }
 
-    /// Opens a consumer that is a member by a protocol that the caller brings along; Streams does.
+    /// Opens a consumer whose group protocol the caller supplies. Streams uses this.
     public static Consumer openAs(World lent, Map<String, String> settings, Shape<?> shape,
             GroupMember.Protocol protocol, ConsumerObserver observer) {
         return create(lent, settings, new HandedOut.AsRecords<>(shape), protocol, observer);
@@ -340,25 +346,25 @@ public final class Consumer implements AutoCloseable {
         return new Consumer(links, checked, handedOut, protocol, observer);
     }
 
-    /// Asks for what is not here, over the same connections; not to be closed.
+    /// Returns an admin client on this consumer's connections. Do not close it.
     public Admin admin() {
         return new Admin(links);
     }
 
-    /// What the consumer knows of brokers and topics.
+    /// Returns the consumer's cached metadata of brokers and topics.
     public Leaders leaders() {
         return leaders;
     }
 
-    /// The partitions of a topic, in order. Blocks.
+    /// Returns the partitions of a topic, in order. It may block to fetch metadata.
     ///
-    /// @throws Refused with UNKNOWN_TOPIC_OR_PARTITION if there is no such topic
+    /// @throws Refused with `UNKNOWN_TOPIC_OR_PARTITION` if the topic does not exist
     public List<TopicPartition> partitions(String topic) {
         return partitionLookup.of(topic);
     }
 
-    /// Reads exactly these from now on. New ones begin at the group's committed offset if there is
-    /// a `group.id`, else as `auto.offset.reset` says, unless [#seek] comes first.
+    /// Reads exactly these partitions from now on. A new partition starts at the committed offset of `group.id`, or
+    /// else where `auto.offset.reset` says, unless you call [#seek] first.
     public void assign(Collection<TopicPartition> partitions) {
         if (member.isSubscribed()) throw new IllegalStateException("the group assigns partitions");
         if (!partitions.isEmpty()) lastMembership.forget();
@@ -366,11 +372,10 @@ public final class Consumer implements AutoCloseable {
         for (ReadPosition each : fetching.assign(partitions)) if (!groupId.isEmpty()) each.resume();
     }
 
-    /// Reads partitions that are added to a topic from now on as well, from their first record, beside
-    /// those assigned: what [#subscribe] does for members of a group. It is looked for them each
-    /// `metadata.max.age.ms`.
+    /// Also assigns the partitions that are added to a topic later, and reads them from their first record. The
+    /// consumer looks for new partitions every `metadata.max.age.ms`.
     ///
-    /// @param known how many partitions the topic has now
+    /// @param known the topic's current number of partitions
     public void assignAdded(String topic, int known) {
         if (member.isSubscribed()) throw new IllegalStateException("the group assigns partitions");
         added.watch(topic, known);
@@ -386,13 +391,14 @@ public final class Consumer implements AutoCloseable {
         return fetching.assignment();
     }
 
-    /// Reads on at `offset`.
+    /// Sets the offset of the next record to read.
     public void seek(TopicPartition partition, long offset) {
         if (offset < 0) throw new IllegalArgumentException("offset " + offset);
         fetching.reading(partition).seek(offset);
     }
 
-    /// As above. With an epoch, a leader that is not older is asked first whether its log was cut before the offset.
+    /// Sets the offset of the next record to read. If it has a leader epoch, the consumer first checks whether the log
+    /// was truncated before that offset.
     public void seek(TopicPartition partition, OffsetAndMetadata next) {
         fetching.reading(partition).seek(next.offset(), next.leaderEpoch().orElse(ReadPosition.NO_EPOCH));
     }
@@ -405,19 +411,19 @@ public final class Consumer implements AutoCloseable {
         for (TopicPartition each : partitions) fetching.reading(each).begin(Admin.LATEST);
     }
 
-    /// Reads on at the first record as late as `timestampMs`; at the end if there is none.
+    /// Seeks to the first record at or after `timestampMs`, or to the end if there is none.
     public void seekToTime(Collection<TopicPartition> partitions, long timestampMs) {
         if (timestampMs < 0) throw new IllegalArgumentException("timestamp " + timestampMs);
         for (TopicPartition each : partitions) fetching.reading(each).begin(timestampMs);
     }
 
-    /// Offset of the record that [#poll] returns next, or of the gap before it. Blocks while a
-    /// position is looked up, or one that came with an epoch is checked.
+    /// Returns the offset at which the next [#poll] continues. It blocks while that offset is looked up or checked for
+    /// log truncation.
     public long position(TopicPartition partition) {
         return position(partition, Duration.ofMillis(links.timeoutMs()));
     }
 
-    /// As above, for at most so long.
+    /// Does the same as the method without a timeout, but waits at most `timeout`.
     public long position(TopicPartition partition, Duration timeout) {
         ReadPosition reading = fetching.reading(partition);
         if (reading.isSure()) return reading.position();
@@ -437,19 +443,19 @@ public final class Consumer implements AutoCloseable {
         }
     }
 
-    /// Records between the position and the end, as far as the last fetch told; -1 if it is not known.
+    /// Returns the number of offsets between the position and the end, as of the last fetch, or -1 if that is unknown.
     public long lag(TopicPartition partition) {
         ReadPosition reading = fetching.reading(partition);
         boolean isKnown = reading.hasPosition() && reading.endOffset != ReadPosition.NOWHERE;
         return isKnown ? Math.max(0, reading.endOffset - reading.position()) : -1;
     }
 
-    /// First offsets. Blocks.
+    /// Fetches the first offset of each partition.
     public Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> partitions) {
         return offsets(partitions, Admin.EARLIEST);
     }
 
-    /// Offsets after the last record that can be read. Blocks.
+    /// Fetches the offset after the last readable record of each partition.
     public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
         return offsets(partitions, Admin.LATEST);
     }
@@ -477,20 +483,20 @@ public final class Consumer implements AutoCloseable {
         return all;
     }
 
-    /// The records that came, at most `max.poll.records`; waits up to `timeout` for the first.
+    /// Returns at most `max.poll.records` records, and waits up to `timeout` for the first.
     ///
-    /// @return empty if none came, or at once after [#wakeup]
-    /// @throws Refused if the cluster refuses what is needed to go on
+    /// @return an empty list if no record arrived, or at once after [#wakeup]
+    /// @throws Refused if the cluster rejects a request that the consumer needs in order to continue
     public List<Received> poll(Duration timeout) {
         var taken = new ArrayList<Received>();
         poll(timeout, (_, record) -> taken.add((Received) record));
         return taken;
     }
 
-    /// As above, for a consumer that was opened with a [Shape] of its own.
+    /// Polls a consumer that was opened with its own [Shape].
     ///
-    /// @param taker is given each record, those of one partition after each other
-    /// @return how many records there were
+    /// @param taker receives each record, partition by partition
+    /// @return the number of records
     public int poll(Duration timeout, BiConsumer<TopicPartition, Object> taker) {
         if (closed) throw new IllegalStateException("the consumer is closed");
         long deadlineMs = links.nowMs() + timeout.toMillis();
@@ -526,20 +532,20 @@ public final class Consumer implements AutoCloseable {
         committedOffsets.ask();
     }
 
-    /// Why a partition cannot be read now, for people who wait with it; empty if all can. Callable from any
-    /// thread.
+    /// Returns a message that says why a partition cannot be read now, or an empty string if all can. Any thread may
+    /// call this.
     public String waitingFor() {
         return fetching.waitingFor();
     }
 
-    /// Makes a [#poll] that waits, or the next one, return at once. Callable from any thread.
+    /// Makes a waiting [#poll], or else the next one, return at once. Any thread may call this.
     public void wakeup() {
         woken = true;
         inbox.nudge();
     }
 
-    /// Has `check` run whenever a commit or [#position] is about to wait, and again after [#wakeup]. It ends the call
-    /// by throwing.
+    /// Sets a check that runs before a commit or [#position] waits, and again after [#wakeup]. The check can end that
+    /// call by throwing.
     public void beforeEachWait(Runnable check) {
         beforeWait = check;
     }
@@ -549,10 +555,10 @@ public final class Consumer implements AutoCloseable {
         close(Duration.ofMillis(PartitionHandover.COMMIT_MS_MAX + LEAVE_MS_MAX), GroupMembershipOperation.DEFAULT);
     }
 
-    /// Commits if the consumer does that by itself, tells the listener, waits for commits that are on their way, tells
-    /// the group, and lets go. All that is done even if the thread is interrupted or the program's code fails.
+    /// Closes the consumer. It makes the automatic commit if that is on, calls the listener, waits for pending commits,
+    /// and leaves the group as `how` says. All steps run even if the thread is interrupted or a callback throws.
     ///
-    /// @param timeout for all of it; `request.timeout.ms` if that is less
+    /// @param timeout for all steps together; at most `request.timeout.ms` is used
     public void close(Duration timeout, GroupMembershipOperation how) {
         if (closed || isClosing) return;
         isClosing = true;
@@ -579,8 +585,8 @@ public final class Consumer implements AutoCloseable {
         }
     }
 
-    /// Closes without a word to the group: it keeps the member's partitions for it until its session
-    /// ends, so that one that is back by then goes on with them. Commits nothing.
+    /// Closes the consumer without committing or leaving the group. The group keeps the member's partitions until its
+    /// session expires, so that a member that returns in time continues with them.
     public void closeInGroup() {
         if (closed) return;
         closed = true;

@@ -29,9 +29,9 @@ import moldau.client.engine.consumer.ConsumerMetrics;
 import moldau.client.engine.metrics.LinkMetrics;
 import moldau.client.engine.metrics.TelemetryPush;
 
-/// Reads records whose keys and values are objects: of partitions it was told ([#assign]), or as a member of a
-/// group ([#subscribe]). For one thread, except for [#wakeup]. Below it is [moldau.client.Consumer], which
-/// knows bytes.
+/// Reads and deserializes records, from assigned partitions ([#assign]) or as a member of a group ([#subscribe]). Only
+/// one thread may use a consumer, but any thread may call [#wakeup]. [moldau.client.Consumer] is the same engine for
+/// raw bytes.
 ///
 /// ```java
 /// try (var consumer = new KafkaConsumer<String, String>(settings)) {
@@ -67,8 +67,10 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         this(new Given(properties), keyDeserializer, valueDeserializer);
     }
 
-    /// @param keyDeserializer null for that of `key.deserializer`
-    /// @param valueDeserializer null for that of `value.deserializer`
+    /// Creates a consumer.
+    ///
+    /// @param keyDeserializer null to use `key.deserializer`
+    /// @param valueDeserializer null to use `value.deserializer`
     public KafkaConsumer(
             Map<String, Object> configs, Deserializer<K> keyDeserializer, Deserializer<V> valueDeserializer) {
         this(new Given(configs), keyDeserializer, valueDeserializer);
@@ -116,7 +118,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         return user.use(() -> Set.copyOf(engine.assignment()));
     }
 
-    /// The topics wanted, those that match a pattern included; empty if partitions are assigned.
+    /// Returns the subscribed topics, including those that match a pattern. It is empty after [#assign].
     @Override
     public Set<String> subscription() {
         return user.use(() -> selection.isByGroup() ? Set.copyOf(engine.topics()) : Set.of());
@@ -152,13 +154,15 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         user.run(() -> selection.pattern(pattern, listener));
     }
 
+    /// Subscribes to the topics that match a regular expression. The broker does the matching.
+    ///
     /// @throws IllegalArgumentException unless `group.protocol` is `consumer`
     @Override
     public void subscribe(SubscriptionPattern pattern) {
         subscribe(pattern, (RebalanceListener) null);
     }
 
-    /// As above.
+    /// Subscribes as [#subscribe(SubscriptionPattern)] does, with a listener for rebalances.
     @Override
     public void subscribe(SubscriptionPattern pattern, ConsumerRebalanceListener callback) {
         subscribe(pattern, new TypedListener(callback));
@@ -180,11 +184,11 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         user.run(selection::nothing);
     }
 
-    /// The records that came, at most `max.poll.records`; waits for the first for as long as `timeout`.
+    /// Returns at most `max.poll.records` records, and waits up to `timeout` for the first.
     ///
     /// @throws moldau.client.common.errors.WakeupException after [#wakeup]
-    /// @throws moldau.client.common.errors.RecordDeserializationException if the next record cannot be read;
-    ///     it stays the next one until [#seek]
+    /// @throws moldau.client.common.errors.RecordDeserializationException if the next record cannot be deserialized.
+    ///     Each poll retries that record until you [#seek] past it.
     @Override
     public ConsumerRecords<K, V> poll(Duration timeout) {
         Duration limited = Patience.limited(timeout);
@@ -237,9 +241,9 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         commitSync(offsets, timeout);
     }
 
-    /// Commits and waits.
+    /// Commits offsets, and waits for the result. Each offset is that of the next record to read.
     ///
-    /// @throws CommitFailedException if the group has gone on without this member
+    /// @throws CommitFailedException if this consumer is no longer a member of its group
     @Override
     public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
         user.run(() -> {
@@ -261,9 +265,9 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         });
     }
 
-    /// Commits without waiting.
+    /// Commits offsets without waiting.
     ///
-    /// @param callback is told in a later call on this thread; null for none
+    /// @param callback runs on this thread, in a later poll, commit or close; may be null
     @Override
     public void commitAsync(Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
         user.run(() -> {
@@ -283,13 +287,17 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         user.run(() -> engine.seek(partition, offsetAndMetadata));
     }
 
-    /// @param partitions none for all that are assigned
+    /// Moves the position of these partitions.
+    ///
+    /// @param partitions empty for all assigned partitions
     @Override
     public void seekToBeginning(Collection<TopicPartition> partitions) {
         user.run(() -> engine.seekToBeginning(orAll(partitions)));
     }
 
-    /// @param partitions none for all that are assigned
+    /// Moves the position of these partitions.
+    ///
+    /// @param partitions empty for all assigned partitions
     @Override
     public void seekToEnd(Collection<TopicPartition> partitions) {
         user.run(() -> engine.seekToEnd(orAll(partitions)));
@@ -315,7 +323,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         return committed(partitions, timeout);
     }
 
-    /// @return null for those of which nothing is committed
+    /// Fetches the group's committed offsets. A partition without one maps to null.
     @Override
     public Map<TopicPartition, OffsetAndMetadata> committed(Set<TopicPartition> partitions, Duration timeout) {
         return user.use(() -> {
@@ -329,16 +337,16 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         });
     }
 
-    /// The id under which brokers know this consumer's metrics.
+    /// Returns the id under which brokers collect this consumer's metrics.
     ///
-    /// @return null if the brokers take no metrics, or none has answered in time
+    /// @return null if the brokers collect no metrics, or none has responded in time
     /// @throws IllegalStateException if `enable.metrics.push` is false
     @Override
     public Uuid clientInstanceId(Duration timeout) {
         return telemetry.instanceId(timeout);
     }
 
-    /// A live view, which any thread may read.
+    /// Returns a live view of the metrics, which any thread may read.
     @Override
     public Map<MetricName, ? extends Metric> metrics() {
         return plugins.registry.view();
@@ -397,9 +405,8 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         return offsetsForTimes(timestampsToSearch, timeout);
     }
 
-    /// The first records as late as the times given.
-    ///
-    /// @return null where there is none
+    /// Finds the first record at or after the given time in each partition. A partition without such a record maps to
+    /// null.
     @Override
     public Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(
             Map<TopicPartition, Long> timestampsToSearch, Duration timeout) {
@@ -451,7 +458,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         enforceRebalance(null);
     }
 
-    /// Has the group share out anew, with the next [#poll].
+    /// Triggers a rebalance at the next [#poll].
     @Override
     public void enforceRebalance(String reason) {
         user.run(() -> {
@@ -462,8 +469,8 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         });
     }
 
-    /// Makes the call that waits on the consumer's thread, or the next one that would, throw a
-    /// [moldau.client.common.errors.WakeupException]. Callable from any thread.
+    /// Makes a waiting call, or else the next call that would wait, throw a
+    /// [moldau.client.common.errors.WakeupException]. Any thread may call this.
     @Override
     public void wakeup() {
         patience.wake();
@@ -480,8 +487,8 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         close(CloseOptions.timeout(timeout));
     }
 
-    /// Commits if offsets are committed by themselves, tells the listener, leaves the group unless told otherwise, and
-    /// lets go. No [#wakeup] reaches into it or into what it calls.
+    /// Closes the consumer. It makes the automatic commit if that is on, calls the listener, and leaves the group
+    /// unless the options say otherwise. [#wakeup] does not affect this method or the code that it calls.
     @Override
     public void close(CloseOptions option) {
         if (user.isClosed()) return;

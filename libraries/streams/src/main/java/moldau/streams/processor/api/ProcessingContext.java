@@ -13,7 +13,7 @@ import moldau.streams.processor.Punctuator;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.TaskId;
 
-/// What every processor may ask of its surroundings.
+/// What the contexts of all processors offer.
 public interface ProcessingContext {
     String applicationId();
 
@@ -23,38 +23,39 @@ public interface ProcessingContext {
     /// the topic is null, and the partition and offset are -1.
     Optional<RecordMetadata> recordMetadata();
 
-    /// The serde of keys set for the application.
+    /// Returns the application's default serde for keys.
     Serde<?> keySerde();
 
-    /// The serde of values set for the application.
+    /// Returns the application's default serde for values.
     Serde<?> valueSerde();
 
-    /// The task's own directory.
+    /// Returns the task's state directory.
     File stateDir();
 
     StreamsMetrics metrics();
 
-    /// @return the store of that name, which must be connected to this node; null if there is none
+    /// Returns the store with this name, which must be connected to this node, or null if there is none.
     <S extends StateStore> S getStateStore(String name);
 
-    /// Calls `callback` every `interval`, by the clock that `type` names. Missed calls are skipped.
+    /// Calls `callback` at every `interval` of the clock that `type` selects. Missed calls are skipped.
     Cancellable schedule(Duration interval, PunctuationType type, Punctuator callback);
 
-    /// As [#schedule(Duration, PunctuationType, Punctuator)], counted from `startTime`.
+    /// Schedules as [#schedule(Duration, PunctuationType, Punctuator)] does, with intervals that count from
+    /// `startTime`.
     Cancellable schedule(
             Instant startTime, Duration interval, PunctuationType type, Punctuator callback);
 
-    /// Asks for a commit soon; it does not happen within this call.
+    /// Requests a commit, which happens soon after this call.
     void commit();
 
-    /// The application's settings, as they were given.
+    /// Returns the application's settings.
     Map<String, Object> appConfigs();
 
-    /// The settings whose names begin with `prefix`, without it.
+    /// Returns the settings whose names start with `prefix`, with the prefix removed.
     Map<String, Object> appConfigsWithPrefix(String prefix);
 
     long currentSystemTimeMs();
 
-    /// The largest timestamp the task has seen; -1 before its first record.
+    /// Returns the largest timestamp that the task has seen, or -1 before its first record.
     long currentStreamTimeMs();
 }
