@@ -278,8 +278,8 @@ public final class Consumer implements AutoCloseable {
         return Optional.ofNullable(member.instanceId());
     }
 
-    /// Who this consumer is in its group, for [Producer#sendOffsetsToTransaction]. A consumer that has left its group
-    /// or was expelled keeps its last generation, so that the group fences the transaction.
+    /// Returns this consumer's identity in its group, for [Producer#sendOffsetsToTransaction]. A consumer that has left
+    /// its group or was expelled keeps its last generation, so that the group fences the transaction.
     public ConsumerGroupMetadata groupMetadata() {
         LastMembership.Identity last = lastMembership.get();
         return new ReadingMember(groupId, last.generation(), last.memberId(), instanceId(),
