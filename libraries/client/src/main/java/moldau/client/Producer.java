@@ -18,8 +18,8 @@ import moldau.client.engine.producer.SendObserver;
 import moldau.client.engine.producer.SharedReceipt;
 import moldau.client.engine.producer.TransactionFailure;
 
-/// Sends records. Callable from any thread; one for the whole process is best, so that records
-/// gather in batches.
+/// Sends records as bytes. A producer is thread-safe. Share one in the whole process, so that records form larger
+/// batches.
 ///
 /// ```java
 /// try (Producer producer = Producer.open(Map.of("bootstrap.servers", "localhost:9092"))) {
@@ -33,19 +33,21 @@ public final class Producer implements AutoCloseable {
         this.engine = engine;
     }
 
-    /// @param settings texts by key, as in [ProducerSettings]
-    /// @throws IllegalArgumentException naming all settings that are wrong
+    /// Opens a producer.
+    ///
+    /// @param settings see [ProducerSettings]
+    /// @throws IllegalArgumentException if settings are invalid; the message names all of them
     public static Producer open(Map<String, String> settings) {
         return open(null, settings);
     }
 
-    /// As above in a world that is lent, such as a simulated one: its first loop is the producer's.
+    /// Opens a producer on the first event loop of the caller's [World], such as a simulated one.
     public static Producer open(World lent, Map<String, String> settings) {
         Settings checked = Settings.parse(ProducerSettings.TABLE, settings).orThrow();
         return new Producer(ProducerEngine.open(ProducerEngine.Face.PLAIN, lent, checked, SendObserver.NOBODY));
     }
 
-    /// As above, for Streams, which shows what its producers count.
+    /// Opens a producer in the caller's [World] that records metrics. Streams uses this.
     public static Producer open(World lent, Map<String, String> settings, ProducerMetrics metrics) {
         Settings checked = Settings.parse(ProducerSettings.TABLE, settings).orThrow();
         ProducerEngine engine = ProducerEngine.open(ProducerEngine.Face.PLAIN, lent, checked, metrics);
@@ -53,19 +55,19 @@ public final class Producer implements AutoCloseable {
         return new Producer(engine);
     }
 
-    /// Queues a record; the bytes in it may be used again when this returns. Blocks up to
-    /// `max.block.ms` for what must be known of the topic and while `buffer.memory` is full.
+    /// Queues a record. You may reuse its arrays when this method returns. It blocks for up to `max.block.ms` while the
+    /// topic's metadata is missing or `buffer.memory` is full.
     ///
-    /// @return completes on the producer's loop, where it must not block: with where the record
-    ///     went, or exceptionally with [Refused] or [Unreachable]
+    /// @return a future of the record's position, which fails with [Refused] or [Unreachable]. It completes on the
+    ///     producer's event loop, so its actions must not block.
     public CompletableFuture<Sent> send(Event event) {
         var receipt = new FutureReceipt();
         send(event, receipt);
         return receipt.sent();
     }
 
-    /// As above, for those who send much and need no future for each record. What is refused at once is
-    /// told at once, on this thread.
+    /// Queues a record without creating a future. If the record is rejected at once, `receipt` is called on this
+    /// thread.
     public void send(Event event, Receipt receipt) {
         long turn;
         try {
@@ -90,35 +92,35 @@ public final class Producer implements AutoCloseable {
         SharedReceipt.single(receipt, event).refused(why);
     }
 
-    /// Takes over from all producers that had the same `transactional.id`: what they left open is
-    /// aborted, and what they still send is refused. Comes first, and again to give a transaction up:
-    /// then nothing that was sent since the last commit is ever read by those who read committed
-    /// records. A transaction begins with the first record after that, or after a commit.
+    /// Fences all earlier producers with the same `transactional.id`, and aborts their open transaction. Call it before
+    /// the first send. You can call it again to abort the current transaction and start over. A transaction begins with
+    /// the first record after this call or after a commit.
     public void initTransactions() {
         transact(engine.transactions()::init);
     }
 
-    /// Commits, with the transaction, that a group has read up to these offsets.
+    /// Adds a group's offsets to the transaction. They are committed only if the transaction is.
     ///
-    /// @throws Refused if the group has gone on without this member
+    /// @throws Refused if the consumer is no longer a member of its group
     public void sendOffsetsToTransaction(
             Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata) {
         transact(() -> engine.transactions().sendOffsets(offsets, groupMetadata));
     }
 
-    /// Waits until all is written, and makes it be read.
+    /// Waits until all records are written, and commits the transaction.
     ///
-    /// @throws Refused if a record was refused, here or by a broker: then the transaction can only be aborted, and if
-    ///     that is refused too, only [#initTransactions] helps
-    /// @throws Unreachable if the result is not known after `max.block.ms`: call it again, not [#abortTransaction]
+    /// @throws Refused if the producer or a broker has rejected a record. Abort the transaction then, and call
+    ///     [#initTransactions] if the abort is refused too.
+    /// @throws Unreachable if the result is unknown after `max.block.ms`. Call this method again, and not
+    ///     [#abortTransaction].
     public void commitTransaction() {
         var transactions = engine.transactions();
         if (!engine.isInCallback()) flush();
         transact(transactions::commit);
     }
 
-    /// Sees to it that nothing that was sent since the last commit is ever read by those who read committed
-    /// records. The next transaction may begin.
+    /// Aborts the transaction, so that `read_committed` consumers never see its records. The next transaction can then
+    /// begin.
     public void abortTransaction() {
         transact(engine.transactions()::abort);
     }
@@ -131,35 +133,36 @@ public final class Producer implements AutoCloseable {
         }
     }
 
-    /// Asks for what must be known of a topic, so that [#send] need not. Callable from any thread.
+    /// Fetches a topic's metadata, so that [#send] does not have to wait for it. Any thread may call this.
     ///
-    /// @return when the answer came, whatever it says; exceptionally with [Unreachable]
+    /// @return a future that completes when a broker has responded, even with an error, and fails with [Unreachable]
     public CompletableFuture<Void> learn(String topic) {
         return engine.leaders().refresh(List.of(topic));
     }
 
-    /// Whether [#send] need not wait to hear of a topic.
+    /// Returns whether the topic's metadata is cached, so that [#send] does not wait for it.
     public boolean knows(String topic) {
         return engine.topics().known(topic, Event.ANY) != null;
     }
 
-    /// How many partitions a topic has. Blocks up to `max.block.ms` if that is not known yet.
+    /// Returns a topic's number of partitions. It blocks for up to `max.block.ms` if that is not known yet.
     public int partitions(String topic) {
         return engine.topics().await(topic, Event.ANY).partitions();
     }
 
-    /// Who leads and keeps the partitions of a topic. Blocks, as [#partitions].
+    /// Returns the leaders and replicas of a topic. It blocks as [#partitions] does.
     public Cluster cluster(String topic) {
         return engine.topics().cluster(topic);
     }
 
-    /// As above, asked for again only when something has changed: for those who want it with every record.
+    /// Returns the same as [#cluster], from a cache that is refreshed only after a change. It is cheap enough to call
+    /// for every record.
     public Cluster clusterKnown(String topic) {
         return engine.topics().clusterKnown(topic);
     }
 
-    /// Why the records that have waited longest are not written yet, for people who wait with them; empty if
-    /// none wait.
+    /// Returns a message that says why the oldest queued records are not written yet, or an empty string if none are
+    /// waiting.
     public String waitingFor() {
         return engine.waitingFor();
     }
@@ -169,25 +172,26 @@ public final class Producer implements AutoCloseable {
         return engine.links().failure().hasHappened();
     }
 
-    /// Waits until everything that was queued has been sent or has failed.
+    /// Waits until every queued record is written or has failed.
     public void flush() {
         if (engine.isInCallback()) throw new IllegalStateException("flush() in a callback would wait for itself");
         engine.flush().join();
         engine.links().failure().check();
     }
 
-    /// Lets what is held leave now, rather than when it has waited for `linger.ms`. Does not wait for answers.
+    /// Sends the queued records without waiting for `linger.ms`. It does not wait for responses.
     public void sendNow() {
         engine.sendNow();
     }
 
-    /// Flushes, aborts a transaction that is open, and lets go.
+    /// Flushes, aborts an open transaction, and releases the producer's resources.
     @Override
     public void close() {
         close(Duration.ofMillis(Long.MAX_VALUE));
     }
 
-    /// As above; what is not written in time is given up. On the producer's own loop nothing is waited for.
+    /// Closes the producer, and fails the records that are not written within `timeout`. On the producer's own event
+    /// loop, it does not wait.
     public void close(Duration timeout) {
         engine.close(TimeUnit.MILLISECONDS.convert(timeout));
     }
