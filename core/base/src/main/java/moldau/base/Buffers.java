@@ -59,6 +59,7 @@ public final class Buffers {
 
     /// As [#acquire(int)], for a frame whose holder will ask for more before it gives anything back. Such buffers
     /// get a quarter of the budget: if they could fill it, all holders would wait for each other for ever.
+    /// Responses are held to the same quarter, because a client that does not read never gives its own back.
     public Lease acquirePart(int bytes) {
         return acquire(bytes, budget.bytesMax / 4);
     }

@@ -34,6 +34,9 @@ public interface Loop {
         return buffers();
     }
 
+    /// The shares of the heap that clients are charged to. All loops of a node have the same.
+    MemoryShares memoryShares();
+
     /// The total time for which this loop has been working and not waiting. Called on this loop only.
     default long busyNanos() {
         return 0;

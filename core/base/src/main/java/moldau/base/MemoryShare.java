@@ -35,6 +35,11 @@ public final class MemoryShare {
         return Math.max(0, limitBytes / 2 - usedBytes());
     }
 
+    /// What one reader may take at once: less as memory gets short, and 0 only when it has to wait.
+    public int portionBytes() {
+        return (int) Math.min((readerRoomBytes() + 3) / 4, Integer.MAX_VALUE);
+    }
+
     /// @return false if the share is used up, and then nothing is charged
     public boolean tryCharge(long bytes) {
         if (roomBytes() == 0) return false;

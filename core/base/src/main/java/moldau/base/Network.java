@@ -120,6 +120,14 @@ public interface Network {
             return "";
         }
 
+        /// What the connection itself has charged to the node's share for responses, such as sealed TLS records.
+        default long chargedBytes() {
+            return 0;
+        }
+
+        /// The peer is another node of the cluster, whose bytes are not held back when memory is short.
+        default void servesNode() {}
+
         void pauseReading(boolean paused);
 
         /// Whether [#moveTo] may be called now: the connection is open, and nothing of it is under way on its loop.

@@ -69,9 +69,6 @@ public interface World {
         return MemoryBudget.DEFAULT;
     }
 
-    /// What is charged to [#memory]. Every call returns the same shares.
-    MemoryShares memoryShares();
-
     /// How many files and connections this process may have open.
     default OpenFiles openFiles() {
         return new OpenFiles(Integer.MAX_VALUE);

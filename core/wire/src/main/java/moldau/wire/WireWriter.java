@@ -58,6 +58,7 @@ public final class WireWriter {
     private int[] cutAt = new int[8];
     private Object[] spliced = new Object[8];
     private long splicedBytes;
+    private long borrowedBytes;
     /// How often each error code was written, by the code and one more; null if nobody wants to know.
     private long[] errors;
     /// Where in `own` the time of throttling was written; -1 if it was not.
@@ -99,12 +100,18 @@ public final class WireWriter {
         Arrays.fill(spliced, 0, cuts, null);
         cuts = 0;
         splicedBytes = 0;
+        borrowedBytes = 0;
         throttleAt = -1;
     }
 
     /// Bytes written since [#begin], spliced ones included.
     public long size() {
         return own.position() + splicedBytes;
+    }
+
+    /// Bytes of memory that the frame keeps on the heap until it is sent: its own buffer, and the spliced ones.
+    public long heapBytes() {
+        return (own.isDirect() ? 0 : own.capacity()) + borrowedBytes;
     }
 
     private ByteBuffer room(int bytes) {
@@ -317,6 +324,7 @@ public final class WireWriter {
         cutAt[cuts] = own.position();
         spliced[cuts++] = piece;
         splicedBytes += size;
+        if (piece instanceof ByteBuffer) borrowedBytes += size;
     }
 
     /// An array of structs, or null.

@@ -150,7 +150,8 @@ final class BrokerSide {
         var locals = new ArrayList<Local>();
         var markers = new WriteTxnMarkers(this.shards, locals);
         this.shareSessions =
-                new ShareSessions(settings.get(ShareGroupSettings.GROUP_SHARE_MAX_SHARE_SESSIONS), world.random());
+                new ShareSessions(settings.get(ShareGroupSettings.GROUP_SHARE_MAX_SHARE_SESSIONS), world.random(),
+                        world.loops().data(0).memoryShares().sessions());
         var common = new BrokerLoop.Common(world, node, needs, directories, this.shards, opener,
                 new CheckpointWriter(dirs, world.work(), shards[0].loop(), (directory, why) -> {
                     if (why instanceof DiskFault) failures.directoryFailed(directory, why);

@@ -395,7 +395,7 @@ public final class Node {
     }
 
     private MemoryFigures memory() {
-        return new MemoryFigures(world.memory(), world.memoryShares(), loop);
+        return new MemoryFigures(world.memory(), loop);
     }
 
     /// Open listeners with their real ports.

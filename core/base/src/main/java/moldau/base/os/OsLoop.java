@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import moldau.base.Buffers;
 import moldau.base.Clock;
 import moldau.base.Loop;
+import moldau.base.MemoryShares;
 import moldau.base.Saturating;
 import moldau.base.Task;
 
@@ -50,6 +51,7 @@ final class OsLoop implements Loop {
     private final Timers timers = new Timers();
     private final Buffers buffers;
     private final Buffers replicationBuffers;
+    private final MemoryShares memoryShares;
     private final ByteBuffer shared = ByteBuffer.allocateDirect(SHARED_BYTES);
     private final Consumer<SelectionKey> dispatch = this::dispatch;
     private final Thread thread;
@@ -85,8 +87,9 @@ final class OsLoop implements Loop {
     }
 
     OsLoop(String name, int index, OsLoop[] siblings, OsWorld.Options options, Clock clock, Buffers.Budget budget,
-            Buffers.Budget replication) {
+            Buffers.Budget replication, MemoryShares memoryShares) {
         this.name = name;
+        this.memoryShares = memoryShares;
         this.index = index;
         this.siblings = siblings;
         this.clock = clock;
@@ -194,6 +197,11 @@ final class OsLoop implements Loop {
     @Override
     public Buffers replicationBuffers() {
         return replicationBuffers;
+    }
+
+    @Override
+    public MemoryShares memoryShares() {
+        return memoryShares;
     }
 
     @Override

@@ -4,6 +4,7 @@ import moldau.base.Buffers;
 import moldau.base.Clock;
 import moldau.base.Loop;
 import moldau.base.Loops;
+import moldau.base.MemoryShares;
 
 /// The loops of a node. The controller's is made when somebody asks for it.
 final class OsLoops implements Loops {
@@ -14,6 +15,7 @@ final class OsLoops implements Loops {
     private final Clock clock;
     private final Buffers.Budget budget;
     private final Buffers.Budget replication;
+    private final MemoryShares shares;
     private final OsLoop[] data;
     private OsLoop controller;
 
@@ -23,9 +25,10 @@ final class OsLoops implements Loops {
         long spareBytesMax = options.loops() > 1 ? SPARE_BYTES_MAX : 0;
         this.budget = new Buffers.Budget(options.memory().connectionBytes(), spareBytesMax);
         this.replication = new Buffers.Budget(options.memory().replicationBytes(), spareBytesMax);
+        this.shares = MemoryShares.of(options.memory());
         this.data = new OsLoop[options.loops()];
         for (int i = 0; i < data.length; i++) {
-            data[i] = new OsLoop(options.name() + "-loop-" + i, i, data, options, clock, budget, replication);
+            data[i] = new OsLoop(options.name() + "-loop-" + i, i, data, options, clock, budget, replication, shares);
         }
         for (OsLoop loop : data) loop.start();
     }
@@ -44,7 +47,7 @@ final class OsLoops implements Loops {
     public synchronized Loop controller() {
         if (controller == null) {
             controller = new OsLoop(options.name() + "-controller", data.length, new OsLoop[0], options, clock, budget,
-                    replication);
+                    replication, shares);
             controller.start();
         }
         return controller;

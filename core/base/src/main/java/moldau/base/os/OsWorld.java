@@ -15,7 +15,6 @@ import moldau.base.Kerberos;
 import moldau.base.LogDir;
 import moldau.base.Loops;
 import moldau.base.MemoryBudget;
-import moldau.base.MemoryShares;
 import moldau.base.Network;
 import moldau.base.OpenFiles;
 import moldau.base.Random;
@@ -30,7 +29,6 @@ public class OsWorld implements World, AutoCloseable {
     private final Clock clock;
     private final String name;
     private final MemoryBudget memory;
-    private final MemoryShares memoryShares;
     private final Bugs bugs;
     private final OsWork work;
     private final List<OsWork> apart = new CopyOnWriteArrayList<>();
@@ -104,7 +102,6 @@ public class OsWorld implements World, AutoCloseable {
         this.clock = clock;
         this.name = options.name();
         this.memory = options.memory();
-        this.memoryShares = MemoryShares.of(memory);
         this.bugs = options.bugs();
         this.work = new OsWork(options.name(), options.workers());
         this.loops = new OsLoops(options, clock);
@@ -186,11 +183,6 @@ public class OsWorld implements World, AutoCloseable {
     @Override
     public MemoryBudget memory() {
         return memory;
-    }
-
-    @Override
-    public MemoryShares memoryShares() {
-        return memoryShares;
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.concurrent.TimeUnit;
 import moldau.base.Buffers;
 import moldau.base.Loop;
+import moldau.base.MemoryShares;
 import moldau.base.Task;
 
 /// A loop whose turns are events of the universe.
@@ -164,6 +165,11 @@ final class SimLoop implements Loop {
     @Override
     public Buffers replicationBuffers() {
         return replicationBuffers;
+    }
+
+    @Override
+    public MemoryShares memoryShares() {
+        return world.memoryShares();
     }
 
     /// A turn has taken time, which it does only with [Costs].

@@ -111,8 +111,7 @@ public final class SimWorld implements World {
         return memory;
     }
 
-    @Override
-    public MemoryShares memoryShares() {
+    MemoryShares memoryShares() {
         return memoryShares;
     }
 

@@ -9,6 +9,7 @@ final class Pool {
     private Buffers buffers;
     private Buffers.Lease lease;
     private ByteBuffer bytes;
+    private boolean isTrimmed;
 
     Pool(Buffers buffers) {
         this.buffers = buffers;
@@ -21,6 +22,8 @@ final class Pool {
 
     /// The buffer. If there is none, it is made with that size, or for one record while memory is short.
     ByteBuffer orNew(int size) {
+        if (bytes != null && isTrimmed) bytes = ByteBuffer.allocate(Sealed.RECORD_BYTES).put(bytes.flip());
+        isTrimmed = false;
         if (bytes != null) return bytes;
         // The connection keeps this buffer while it waits for memory for a whole request.
         lease = buffers.acquirePart(size);
@@ -35,6 +38,13 @@ final class Pool {
     /// Gives the buffer back if nothing is in it.
     void tidy() {
         if (bytes != null && bytes.position() == 0) drop();
+    }
+
+    /// Nothing will be read for a while. A buffer on the heap, which is in no budget, shrinks to what is in it.
+    void trim() {
+        if (lease != null || bytes == null || isTrimmed) return;
+        bytes = ByteBuffer.allocate(bytes.position()).put(bytes.flip());
+        isTrimmed = true;
     }
 
     void drop() {

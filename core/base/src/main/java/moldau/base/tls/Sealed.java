@@ -33,14 +33,15 @@ final class Sealed {
 
     /// Makes one record, of the next bytes or of what the engine has to say itself.
     ///
+    /// @param isPreferred whether it may take any pooled buffer, and not only one that requests can spare
     /// @return its size
-    int add(ByteBuffer bytes) throws SSLException {
+    int add(ByteBuffer bytes, boolean isPreferred) throws SSLException {
         SSLEngineResult result = engine.wrap(bytes, record.clear());
         boolean isStuck = result.bytesProduced() == 0 && bytes.hasRemaining();
         if (isStuck) throw new SSLException("nothing more can be sent: " + result);
         record.flip();
         if (leaving != null && leaving.remaining() < record.remaining()) send();
-        if (leaving == null) begin(record.remaining() + sizeMax(bytes.remaining()));
+        if (leaving == null) begin(record.remaining() + sizeMax(bytes.remaining()), isPreferred);
         leaving.put(record);
         return result.bytesProduced();
     }
@@ -49,8 +50,9 @@ final class Sealed {
         return plain + (plain + PLAIN_BYTES - 1) / PLAIN_BYTES * OVERHEAD_BYTES_MAX;
     }
 
-    private void begin(int size) {
-        lease = below.loop().buffers().acquire(Math.max(1, size));
+    private void begin(int size, boolean isPreferred) {
+        Buffers buffers = below.loop().buffers();
+        lease = isPreferred ? buffers.acquire(Math.max(1, size)) : buffers.acquirePart(Math.max(1, size));
         // Where the budget is used up, what was promised must still leave.
         leaving = lease == null ? ByteBuffer.allocate(size) : lease.bytes();
     }

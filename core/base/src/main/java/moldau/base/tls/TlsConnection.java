@@ -13,6 +13,7 @@ import moldau.base.Buffers;
 import moldau.base.Disk;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
+import moldau.base.MemoryShare;
 import moldau.base.Network.Connection;
 import moldau.base.Task;
 
@@ -30,6 +31,10 @@ final class TlsConnection implements Connection, Connection.Events {
     private static final int PIECE_BYTES = 4 * Sealed.PLAIN_BYTES;
     /// Sealed bytes that wait for the socket; the rest stays where it is until they have left.
     private static final int SEALED_BYTES_MAX = 256 * 1024;
+    /// What a client gets at a time when the node's memory for readers is used up. It is not charged.
+    private static final int SEALED_BYTES_MIN = 8 * 1024;
+    /// One client takes at most this part of what readers have left, so that many who stop reading still leave some.
+    private static final int ROOM_PARTS = 16;
     /// A handshake has this long, so that half-way clients do not pile up.
     private static final long HANDSHAKE_NANOS_MAX = 30_000_000_000L;
     /// The other end closes when it has read our last words; who does not is not waited for.
@@ -63,6 +68,9 @@ final class TlsConnection implements Connection, Connection.Events {
     private boolean willGoOn;
     private boolean owesSent;
     private boolean spokeTls;
+    /// Whether we have connected, or the peer is a node: there are few of these, so their records are not charged.
+    private boolean isPreferred;
+    private long chargedBytes;
     /// The other end has said its last word; what came before it may not have been taken yet.
     private boolean peerEnded;
 
@@ -99,6 +107,7 @@ final class TlsConnection implements Connection, Connection.Events {
         try {
             engine = engines.get();
             leaving = new Sealed(engine, it, network.record(loop));
+            isPreferred = engine.getUseClientMode();
             engine.beginHandshake();
             advance();
         } catch (SSLException | IllegalStateException | IllegalArgumentException e) {
@@ -145,6 +154,10 @@ final class TlsConnection implements Connection, Connection.Events {
         }
         if (over) return;
         sealed.tidy();
+        if (paused) {
+            sealed.trim();
+            opened.trim();
+        }
         sealAtTurnEnd();
     }
 
@@ -307,21 +320,24 @@ final class TlsConnection implements Connection, Connection.Events {
     private void sealNow() {
         willSeal = false;
         if (over) return;
-        if (!unsealed.isEmpty() && below.unsentBytes() < SEALED_BYTES_MAX) sealSome();
+        if (!unsealed.isEmpty()) sealSome();
         if (over || !closing || !unsealed.isEmpty()) return;
         end(null, true);
     }
 
     private void sealSome() {
-        int size = (int) Math.min(unsealed.bytes(), PIECE_BYTES);
+        int aheadBytes = isPreferred ? SEALED_BYTES_MAX
+                : Math.clamp(responses().readerRoomBytes() / ROOM_PARTS, SEALED_BYTES_MIN, SEALED_BYTES_MAX);
+        if (below.unsentBytes() >= aheadBytes) return;
+        int size = (int) Math.min(unsealed.bytes(), Math.min(aheadBytes, PIECE_BYTES));
         Buffers.Lease lease = loop.buffers().acquire(size);
         ByteBuffer piece = lease == null ? ByteBuffer.allocate(size) : lease.bytes();
         try {
-            while (!unsealed.isEmpty() && below.unsentBytes() < SEALED_BYTES_MAX) {
+            while (!unsealed.isEmpty() && below.unsentBytes() < aheadBytes) {
                 piece.clear().limit(size);
                 unsealed.take(piece);
                 piece.flip();
-                while (piece.hasRemaining()) leaving.add(piece);
+                while (piece.hasRemaining()) leaving.add(piece, isPreferred);
                 leaving.send();
             }
         } catch (SSLException | Unsealed.Cut e) {
@@ -330,19 +346,44 @@ final class TlsConnection implements Connection, Connection.Events {
             leaving.send();
             if (lease != null) lease.release();
         }
+        if (!isPreferred && !over && aheadBytes > SEALED_BYTES_MIN && below.unsentBytes() > SEALED_BYTES_MIN) {
+            charge(below.unsentBytes());
+        }
+    }
+
+    private MemoryShare responses() {
+        return loop.memoryShares().responses();
+    }
+
+    /// So many sealed bytes wait for the socket now.
+    private void charge(long bytes) {
+        if (bytes > chargedBytes) responses().charge(bytes - chargedBytes);
+        else if (bytes < chargedBytes) responses().release(chargedBytes - bytes);
+        chargedBytes = bytes;
+    }
+
+    @Override
+    public long chargedBytes() {
+        return chargedBytes;
+    }
+
+    @Override
+    public void servesNode() {
+        isPreferred = true;
     }
 
     /// Says what the engine has to say itself.
     ///
     /// @return how much that was
     private int say() throws SSLException {
-        int size = leaving.add(NOTHING);
+        int size = leaving.add(NOTHING, isPreferred);
         leaving.send();
         return size;
     }
 
     @Override
     public void onSent(Connection it) {
+        charge(0);
         if (over || user == null) return;
         if (!unsealed.isEmpty()) {
             sealAtTurnEnd();
@@ -487,6 +528,7 @@ final class TlsConnection implements Connection, Connection.Events {
             return;
         }
         timer.cancel();
+        charge(0);
         if (over) return;
         over = true;
         unsealed.clear();

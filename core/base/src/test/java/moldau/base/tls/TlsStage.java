@@ -6,7 +6,6 @@ import moldau.base.Clock;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.Loops;
-import moldau.base.MemoryShares;
 import moldau.base.Network;
 import moldau.base.Random;
 import moldau.base.Stage;
@@ -43,11 +42,6 @@ public final class TlsStage implements Stage {
         @Override
         public Clock clock() {
             return world.clock();
-        }
-
-        @Override
-        public MemoryShares memoryShares() {
-            return world.memoryShares();
         }
 
         @Override

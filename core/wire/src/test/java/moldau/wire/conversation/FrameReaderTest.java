@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import moldau.base.Buffers;
 import moldau.base.Loop;
+import moldau.base.MemoryShares;
 import moldau.base.Task;
 import moldau.base.fault.Malformed;
 import moldau.base.sim.Choices;
@@ -351,6 +352,11 @@ class FrameReaderTest {
 
     /// A loop that is always the current one.
     private static final class Here implements Loop {
+        @Override
+        public MemoryShares memoryShares() {
+            throw new UnsupportedOperationException();
+        }
+
         @Override
         public Timer at(long deadlineNanos, Task task) {
             throw new UnsupportedOperationException();

@@ -26,6 +26,8 @@ final class ShareFetchAnswer {
     private final Map<Uuid, Map<Integer, Partition>> rows = new LinkedHashMap<>();
     private final Set<ShareFetchResponse.Node> nodes = new LinkedHashSet<>();
     private ClusterImage image;
+    /// Null if the request reads nothing.
+    private ShareReading reading;
 
     /// @param listener the client came in by
     ShareFetchAnswer(ClusterImage image, String listener) {
@@ -36,6 +38,10 @@ final class ShareFetchAnswer {
     /// Leaders are told as this image has them.
     void asOf(ClusterImage now) {
         image = now;
+    }
+
+    void readBy(ShareReading it) {
+        reading = it;
     }
 
     void delivered(ShareReading.Row it) {
@@ -70,6 +76,7 @@ final class ShareFetchAnswer {
     }
 
     ShareFetchResponse fetched(int lockMs) {
+        if (reading != null) reading.releaseMemory();
         var topics = new ArrayList<ShareFetchResponse.Topic>(rows.size());
         rows.forEach((id, partitions) -> topics.add(new ShareFetchResponse.Topic(id,
                 List.copyOf(partitions.values()))));

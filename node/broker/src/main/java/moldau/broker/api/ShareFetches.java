@@ -84,7 +84,7 @@ final class ShareFetches {
             Loop.Timer timer = request.loop().at(deadlineNanos, () -> responder.send(ShareFetchResponse.DEFAULT
                     .withErrorCode(step.error())
                     .withErrorMessage("The broker has reached its limit of share sessions"
-                            + " (group.share.max.share.sessions).")::write));
+                            + " (group.share.max.share.sessions), or of the memory for them.")::write));
             responder.whenGone(timer::cancel);
             return;
         }
@@ -132,6 +132,7 @@ final class ShareFetches {
             }
             done.run();
         });
+        answer.readBy(reading);
         responder.whenGone(reading::abandon);
         reading.start();
     }

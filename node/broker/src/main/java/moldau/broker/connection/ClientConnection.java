@@ -28,6 +28,8 @@ import moldau.wire.message.Api;
 public final class ClientConnection implements Connection.Events, Guard {
     /// Answers that may be owed at once: more than any client pipelines, few enough to bound memory.
     static final int OWED_MAX = 128;
+    /// As above while the node is short of memory: as many as Kafka's producers have in flight.
+    private static final int OWED_FEW = 5;
     /// Unsent bytes beyond which no further request is started: a slow reader waits for itself.
     static final long UNSENT_BYTES_MAX = 8 << 20;
     /// A connection that an overloaded loop has sent back does not move again for so long.
@@ -41,8 +43,8 @@ public final class ClientConnection implements Connection.Events, Guard {
     private final FrameReader frames;
     private final Clock clock;
     private final ArrayDeque<PendingResponse> owed = new ArrayDeque<>(4);
-    /// Answers that have left and are not all in the kernel.
-    private final ArrayDeque<PendingResponse> leaving = new ArrayDeque<>(4);
+    private final UnsentResponses leaving = new UnsentResponses();
+    private final Presence presence = new Presence();
     private final Mute mute = new Mute(this::unmuted);
     private Connection connection;
     private Software software = Software.UNKNOWN;
@@ -85,14 +87,6 @@ public final class ClientConnection implements Connection.Events, Guard {
     private boolean willDepart;
     /// Null for most.
     private Luggage luggage;
-
-    /// Something that a loop keeps for a connection, and that has to move with the connection.
-    public interface Luggage {
-        /// Takes it from the loop that the connection leaves. Called on that loop.
-        ///
-        /// @return gives it to the other loop, and runs there
-        Task pack(Loop from, Loop to);
-    }
 
     private record Postponed(Request request, PendingResponse response, int headerBytes) {}
 
@@ -210,7 +204,7 @@ public final class ClientConnection implements Connection.Events, Guard {
 
     private void depart() {
         willDepart = false;
-        if (closed || !owed.isEmpty() || !leaving.isEmpty()) return;
+        if (closed || !owed.isEmpty() || leaving.count() > 0) return;
         ClientConnections to = destination;
         destination = null;
         // A mute and the tasks for the end of the connection belong to this loop.
@@ -365,8 +359,8 @@ public final class ClientConnection implements Connection.Events, Guard {
         return isReading;
     }
 
-    /// Starts no request for a while.
-    void mute(int ms, Bill why) {
+    /// Starts no request for a while, and then runs `why`.
+    public void mute(int ms, Task why) {
         mute.until(clock.nanosIn(ms), why, loop());
     }
 
@@ -379,7 +373,9 @@ public final class ClientConnection implements Connection.Events, Guard {
     private void afterReading() {
         if (closed) return;
         allBegun();
-        starved = !frames.makeRoom();
+        // A client that does not read gets no memory for its next request either.
+        heldBack |= frames.holdsBytes() && leaving.holdsRequestsBack(all.memory());
+        starved = !(heldBack && leaving.count() > 0) && !frames.makeRoom();
         // A muted connection is read until something comes, so that the end of one that obeys is noticed.
         // So is one that is being turned away: no frame of it is taken, and more would find no room.
         boolean waits = heldBack || (mute.isOn() || closing) && frames.holdsBytes();
@@ -403,8 +399,7 @@ public final class ClientConnection implements Connection.Events, Guard {
     @Override
     public void onSent(Connection it) {
         lastActiveNanos = clock.nowNanos();
-        PendingResponse sent;
-        while ((sent = leaving.poll()) != null) sent.count(lastActiveNanos);
+        leaving.allSent(lastActiveNanos);
         if (destination == null) resume();
         else departSoon();
     }
@@ -420,7 +415,7 @@ public final class ClientConnection implements Connection.Events, Guard {
     }
 
     int leavingCount() {
-        return leaving.size();
+        return leaving.count();
     }
 
     long lastActiveNanos() {
@@ -444,7 +439,9 @@ public final class ClientConnection implements Connection.Events, Guard {
             return "the client did not authenticate in time";
         }
         if (unsent > 0 && silentNanos > limits.unreadNanosMax()) return "the client is not reading its responses";
-        return null;
+        boolean isInTheWay = unsent > 0 && silentNanos > Limits.STALLED_NANOS_MAX && all.memory().isShort()
+                && (leaving.holdsMuch() || connection.chargedBytes() > 0 || frames.holdsBytes());
+        return isInTheWay ? "the client is not reading its responses, and the node needs their memory" : null;
     }
 
     @Override
@@ -454,7 +451,8 @@ public final class ClientConnection implements Connection.Events, Guard {
         mute.cancel();
         for (PendingResponse each : owed) each.drop();
         owed.clear();
-        leaving.clear();
+        leaving.drop();
+        presence.end();
         all.closed(this);
         if (whenClosed != null) whenClosed.values().forEach(Task::run);
     }
@@ -485,6 +483,10 @@ public final class ClientConnection implements Connection.Events, Guard {
     public void failed(Throwable bug) {
         all.report("connection of " + peer, bug);
         closeFromAnyLoop(loop());
+    }
+
+    public Presence presence() {
+        return presence;
     }
 
     public boolean isClosed() {
@@ -554,9 +556,10 @@ public final class ClientConnection implements Connection.Events, Guard {
     }
 
     private boolean mayStart(ByteBuffer frame) {
+        if (leaving.holdsRequestsBack(all.memory())) return false;
         if (owed.isEmpty()) return connection.unsentBytes() <= UNSENT_BYTES_MAX;
         return othersOwed == 0
-                && owed.size() < OWED_MAX
+                && (owed.size() < OWED_FEW || owed.size() < OWED_MAX && !all.memory().isShort())
                 && frame.remaining() >= Short.BYTES
                 && frame.getShort(frame.position()) == Api.PRODUCE.key();
     }

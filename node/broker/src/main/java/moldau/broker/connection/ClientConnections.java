@@ -29,6 +29,7 @@ public final class ClientConnections {
     private final Apis apis;
     private final BiConsumer<ClientConnection, String> refusals;
     private final ResponseWriter responses;
+    private final ResponseMemory memory;
     private final RequestMeters meters = new RequestMeters();
     private final ConnectionMeters connections = new ConnectionMeters();
     private final LinkedHashSet<ClientConnection> open = new LinkedHashSet<>();
@@ -54,6 +55,7 @@ public final class ClientConnections {
         this.apis = apis;
         this.refusals = refusals;
         this.responses = new ResponseWriter(loop.buffers(), meters);
+        this.memory = new ResponseMemory(loop, clock);
         this.load = new LoopLoad(loop, clock.nowNanos());
         this.containment = Containment.none(clock);
     }
@@ -111,6 +113,10 @@ public final class ClientConnections {
 
     ResponseWriter responses() {
         return responses;
+    }
+
+    ResponseMemory memory() {
+        return memory;
     }
 
     Bill.Source bills() {

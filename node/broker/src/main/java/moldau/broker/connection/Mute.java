@@ -10,7 +10,7 @@ final class Mute {
     private Loop.Timer timer;
     private long untilNanos;
     /// Null while it is off.
-    private Bill cause;
+    private Task cause;
 
     /// @param over runs when the time has passed
     Mute(Task over) {
@@ -22,9 +22,11 @@ final class Mute {
     }
 
     /// Of two times the one that ends later holds.
-    void until(long nanos, Bill why, Loop loop) {
+    ///
+    /// @param why runs when this time no longer holds
+    void until(long nanos, Task why, Loop loop) {
         if (isOn() && nanos - untilNanos <= 0) {
-            why.unmuted();
+            why.run();
             return;
         }
         cancel();
@@ -40,7 +42,7 @@ final class Mute {
     void cancel() {
         if (!isOn()) return;
         timer.cancel();
-        cause.unmuted();
+        cause.run();
         cause = null;
     }
 }

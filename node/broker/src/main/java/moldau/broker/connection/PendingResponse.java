@@ -1,5 +1,7 @@
 package moldau.broker.connection;
 
+import java.util.EnumSet;
+import java.util.Set;
 import moldau.base.Clock;
 import moldau.base.Network.Connection;
 import moldau.base.Task;
@@ -8,6 +10,10 @@ import moldau.wire.message.Api;
 /// An answer that a connection owes, from the arrival of its request until its last byte is in the kernel. Every
 /// answer passes here, so this is the one place where quotas are settled and their time of throttling is said.
 final class PendingResponse implements Responder {
+    /// Their responses grow with the cluster, and handling them twice does no harm.
+    private static final Set<Api> REPEATABLE = EnumSet.of(Api.METADATA, Api.DESCRIBE_TOPIC_PARTITIONS,
+            Api.DESCRIBE_CONFIGS, Api.DESCRIBE_ACLS, Api.DESCRIBE_CLIENT_QUOTAS, Api.LIST_CONFIG_RESOURCES);
+
     private final Request request;
     private final ClientConnection client;
     private final ClientConnections all;
@@ -15,6 +21,8 @@ final class PendingResponse implements Responder {
     private final boolean holdsOthers;
     private boolean answered;
     private Object[] pieces;
+    private long chargedBytes;
+    private int pooledBytes;
     private String closeWhy;
     private Task whenGone;
     private boolean isBegun;
@@ -54,8 +62,44 @@ final class PendingResponse implements Responder {
             return;
         }
         if (isTimed) request.bill().worked(clock.nowNanos() - beganNanos);
+        if (!charge(responses.heapBytes())) {
+            ResponseWriter.release(responses.take());
+            lacksMemory();
+            return;
+        }
+        pooledBytes = responses.pooledBytes();
         if (request.bill() != null) responses.throttle(settle(responses.bytes(), responses.throttleMs()));
         answer(responses.take());
+    }
+
+    /// @return whether the response may be sent
+    private boolean charge(long heapBytes) {
+        if (heapBytes <= ResponseMemory.UNCHARGED_BYTES_MAX || request.isOfCluster()) return true;
+        if (all.memory().share().tryCharge(heapBytes)) chargedBytes = heapBytes;
+        return isCharged() || heapBytes <= ResponseMemory.GRANTED_BYTES_MAX || request.api() == Api.PRODUCE;
+    }
+
+    private void lacksMemory() {
+        // Only a request whose handler is still running lies in the read buffer.
+        if (REPEATABLE.contains(request.api()) && client.isReading()) {
+            all.memory().whenRoom(client.postpone());
+        } else {
+            close("the node's memory for responses is used up by clients that read slowly, and the response to "
+                    + request.api().apiName() + " does not fit");
+        }
+    }
+
+    boolean isCharged() {
+        return chargedBytes > 0;
+    }
+
+    int pooledBytes() {
+        return pooledBytes;
+    }
+
+    private void release() {
+        if (isCharged()) all.memory().share().release(chargedBytes);
+        chargedBytes = 0;
     }
 
     @Override
@@ -68,7 +112,7 @@ final class PendingResponse implements Responder {
     private int settle(long answerBytes, int saidMs) {
         int ms = request.bill().settle(answerBytes, saidMs);
         meters().throttle.add(ms * 1_000_000L);
-        if (ms > 0) client.mute(ms, request.bill());
+        if (ms > 0) client.mute(ms, request.bill()::unmuted);
         return ms;
     }
 
@@ -111,13 +155,14 @@ final class PendingResponse implements Responder {
 
     /// Its turn has come.
     ///
-    /// @return whether there are bytes, which are now on their way: [#count] is due when they are in the kernel
+    /// @return whether there are bytes, which are now on their way: [#sent] is due when they are in the kernel
     boolean leave(Connection connection, long nowNanos) {
         leftNanos = nowNanos;
         if (pieces == null) {
-            count(nowNanos);
+            sent(nowNanos);
             return false;
         }
+        if (request.isOfCluster()) connection.servesNode();
         ResponseWriter.send(pieces, connection);
         pieces = null;
         return true;
@@ -128,7 +173,8 @@ final class PendingResponse implements Responder {
         return closeWhy;
     }
 
-    void count(long sentNanos) {
+    void sent(long sentNanos) {
+        release();
         ApiMeters meters = meters();
         meters.local.add(begunNanos - request.arrivedNanos());
         meters.remote.add(answeredNanos - begunNanos);
@@ -139,6 +185,7 @@ final class PendingResponse implements Responder {
 
     /// The client has gone.
     void drop() {
+        release();
         if (pieces != null) ResponseWriter.release(pieces);
         pieces = null;
         if (whenGone != null) request.run(whenGone);

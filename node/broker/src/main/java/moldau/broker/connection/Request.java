@@ -189,6 +189,11 @@ public final class Request implements Requester {
         return byFollower;
     }
 
+    /// Whether replication or the controller depends on its response, which memory then never holds back.
+    boolean isOfCluster() {
+        return byFollower || listener().controller();
+    }
+
     /// The loop that read the request, where the answer must be given. The connection stays there until then.
     @Override
     public Loop loop() {

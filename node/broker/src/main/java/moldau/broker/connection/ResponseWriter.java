@@ -24,6 +24,7 @@ final class ResponseWriter {
 
     /// Writes the frame that answers `request`; [#take] is due next.
     void write(Request request, Responder.Body body) {
+        source.isForNode = request.isOfCluster();
         try {
             writer.begin();
             writer.countErrors(meters.of(request.api(), request.byFollower()).errors);
@@ -41,6 +42,16 @@ final class ResponseWriter {
     /// Of the frame that was written.
     long bytes() {
         return writer.size();
+    }
+
+    /// What the frame that was written holds of the heap.
+    long heapBytes() {
+        return writer.heapBytes();
+    }
+
+    /// What the frame that was written holds of the pool.
+    int pooledBytes() {
+        return source.current == null ? 0 : source.current.bytes().capacity();
     }
 
     /// The time of throttling that the frame says.
@@ -80,12 +91,13 @@ final class ResponseWriter {
         }
     }
 
-    /// Gives the writer pooled buffers, or plain ones when the budget is used up: an answer must
+    /// Gives the writer pooled buffers, or plain ones when the pool has none to spare: an answer must
     /// always be possible, for it frees what its request holds.
     private static final class LeaseSource implements WireWriter.Source {
         private final Buffers buffers;
         private Buffers.Lease current;
         private Buffers.Lease growing;
+        private boolean isForNode;
 
         LeaseSource(Buffers buffers) {
             this.buffers = buffers;
@@ -93,10 +105,10 @@ final class ResponseWriter {
 
         @Override
         public ByteBuffer take(int bytesMin) {
-            Buffers.Lease lease = buffers.acquire(Math.max(bytesMin, Buffers.BYTES_MIN));
+            Buffers.Lease lease = isForNode ? buffers.acquire(bytesMin) : buffers.acquirePart(bytesMin);
             if (current != null) growing = lease;
             else current = lease;
-            return lease == null ? ByteBuffer.allocate(Math.max(bytesMin, Buffers.BYTES_MIN)) : lease.bytes().clear();
+            return lease == null ? ByteBuffer.allocate(bytesMin) : lease.bytes().clear();
         }
 
         @Override

@@ -10,6 +10,9 @@ import moldau.wire.Uuid;
 /// One partition a fetch asks for, and what was found there this time. Kept by its session from one
 /// request to the next, so that a poll of many quiet partitions allocates nothing for them.
 public final class Asked {
+    /// What one of these takes of the heap, with its place in a session or in a fetch that waits.
+    static final int HEAP_BYTES = 256;
+
     // What is asked.
     /// Null as long as its id is one that we do not know.
     String topic;
@@ -82,10 +85,16 @@ public final class Asked {
         if (records != null) records.release();
         records = null;
         remoteRecords = null;
+        // A session outlives its client, and must keep nothing that grows with the records.
+        if (aborted != null) aborted = List.of();
     }
 
     int recordBytes() {
         return records != null ? records.bytes() : remoteRecords != null ? remoteRecords.remaining() : 0;
+    }
+
+    int abortedCount() {
+        return aborted == null ? 0 : aborted.size();
     }
 
     boolean hasRecords() {

@@ -27,8 +27,16 @@ public final class Fetch {
     private static final byte READ_COMMITTED = 1;
     private static final long SESSION_IDLE_MS_MIN = 120_000;
 
+    private static final long SWEEP_MS = 15_000;
+    /// A fetch of so few partitions may wait without being charged for them.
+    private static final int PARTITIONS_FEW = 16;
+    /// A consumer whose fetch had no memory to wait in is held back for so long instead.
+    private static final int REST_MS_MAX = 100;
+
     private final Shards shards;
     private final FetchSessions[] sessions;
+    /// By loop, and each used on its loop only.
+    private final boolean[] willSweep;
     private final FetchAnswers answers = new FetchAnswers();
     private final Choice choice;
 
@@ -49,9 +57,11 @@ public final class Fetch {
         this.shards = shards;
         this.choice = choice;
         this.sessions = new FetchSessions[shards.count()];
+        this.willSweep = new boolean[shards.count()];
         for (int i = 0; i < sessions.length; i++) {
             int share = sessionsMax / sessions.length + (i < sessionsMax % sessions.length ? 1 : 0);
-            sessions[i] = new FetchSessions(share, SESSION_IDLE_MS_MIN, random);
+            sessions[i] = new FetchSessions(share, SESSION_IDLE_MS_MIN, random,
+                    shards.at(i).loop().memoryShares().sessions());
         }
     }
 
@@ -77,18 +87,23 @@ public final class Fetch {
             case Found.Opened(FetchSession session) -> {
                 update(session, body, byId, home);
                 Collection<Asked> asked = session.partitions.values();
+                boolean kept = mine.charge(session, home.clock().nowMs());
+                if (kept && follower < 0) sweepLater(home);
                 read(request, body, responder, home, follower, asked,
-                        new Answer(session.id, asked, session));
+                        new Answer(kept ? session.id : 0, asked, session));
             }
             case Found.Continued(FetchSession session) -> {
+                int countBefore = session.partitions.size();
                 update(session, body, byId, home);
+                boolean hasChanged = session.partitions.size() != countBefore || !body.forgottenTopicsData().isEmpty();
                 for (FetchRequest.ForgottenTopic topic : body.forgottenTopicsData()) {
                     for (int index : topic.partitions()) {
                         session.partitions.remove(key(byId, topic.topic(), topic.topicId(), index));
                     }
                 }
                 // An empty session is of no use to anybody.
-                boolean kept = !session.partitions.isEmpty();
+                boolean kept = !session.partitions.isEmpty()
+                        && (!hasChanged || mine.charge(session, home.clock().nowMs()));
                 if (!kept) mine.remove(session);
                 read(request, body, responder, home, follower, session.partitions.values(),
                         new Answer(kept ? session.id : 0, null, session));
@@ -104,13 +119,19 @@ public final class Fetch {
             Collection<Asked> asked, Answer answer) {
         long waitNanos = Math.max(0, body.maxWaitMs()) * 1_000_000L;
         int allowed = request.readBytesMax();
+        boolean wantsToWait = waitNanos > 0 && body.minBytes() > 0 && allowed > 0;
+        // Without a session that is charged for them, its partitions are charged for as long as it may wait.
+        boolean needsMemory = wantsToWait && answer.sessionId() == 0 && follower < 0 && asked.size() > PARTITIONS_FEW;
+        long waitingBytes = (long) asked.size() * Asked.HEAP_BYTES;
+        boolean isCharged = needsMemory && sessions[home.loop().index()].tryCharge(waitingBytes);
+        boolean lacksMemory = needsMemory && !isCharged;
         var terms = new Reading.Terms(
                 Math.min(body.minBytes(), allowed),
                 Math.min(Math.min(Math.max(0, body.maxBytes()), choice.bytesMax()), allowed),
                 home.clock().nowNanos() + waitNanos,
                 body.isolationLevel() == READ_COMMITTED,
                 reader(request, body, follower),
-                waitNanos > 0 && body.minBytes() > 0 && allowed > 0,
+                wantsToWait && !lacksMemory,
                 allowed == 0);
         FetchSession session = answer.session();
         if (session != null && session.waiting != null) session.waiting.giveWay();
@@ -119,9 +140,14 @@ public final class Fetch {
             if (session != null) session.waiting = null;
             List<Asked> told = told(answer);
             count(told, home, follower >= 0);
+            if (lacksMemory && told.stream().noneMatch(Asked::hasRecords)) {
+                request.client().mute(Math.min(body.maxWaitMs(), REST_MS_MAX), () -> {});
+            }
             answers.send(responder, listener, answer.sessionId(), told, home.image());
         });
+        if (isCharged) reading.holds(waitingBytes);
         if (session != null) {
+            session.client = request.client().presence();
             request.client().carries((from, to) -> move(session, from, to));
             session.waiting = new FetchSession.Waiting(reading, () ->
                     answers.send(responder, listener, answer.sessionId(), List.of(), home.image()));
@@ -140,7 +166,19 @@ public final class Fetch {
         return () -> {
             sessions[to.index()].adopt(session, shards.on(to).clock().nowMs());
             countSessions(shards.on(to));
+            if (!session.privileged) sweepLater(shards.on(to));
         };
+    }
+
+    private void sweepLater(Shard shard) {
+        int index = shard.loop().index();
+        if (willSweep[index]) return;
+        willSweep[index] = true;
+        shard.loop().at(shard.clock().nanosIn(SWEEP_MS), () -> {
+            willSweep[index] = false;
+            if (sessions[index].forgetGone(shard.clock().nowMs())) sweepLater(shard);
+            countSessions(shard);
+        });
     }
 
     private void countSessions(Shard shard) {

@@ -1,6 +1,7 @@
 package moldau.broker.fetch;
 
 import java.util.LinkedHashMap;
+import moldau.broker.connection.Presence;
 import moldau.wire.Uuid;
 
 /// What one client fetches, kept between its requests (KIP-227): it then sends and is sent only what
@@ -26,6 +27,10 @@ final class FetchSession {
     final LinkedHashMap<Key, Asked> partitions = new LinkedHashMap<>();
     int epoch = 1;
     long lastUsedMs;
+    /// Of the connection that used it last.
+    Presence client = new Presence();
+    /// What it is charged to the node's memory for sessions.
+    long chargedBytes;
     /// The request of this session that is not answered yet; null if there is none.
     Waiting waiting;
 

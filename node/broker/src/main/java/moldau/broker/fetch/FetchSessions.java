@@ -1,6 +1,7 @@
 package moldau.broker.fetch;
 
 import java.util.LinkedHashMap;
+import moldau.base.MemoryShare;
 import moldau.base.Random;
 import moldau.wire.Errors;
 
@@ -9,6 +10,8 @@ import moldau.wire.Errors;
 ///
 /// A session moves with its connection. A client that reconnects to another loop is told that its session is unknown,
 /// and opens a new one.
+///
+/// The sessions of consumers are charged to the node's memory. A consumer for which there is no room goes without one.
 final class FetchSessions {
     static final int FINAL_EPOCH = -1;
     static final int INITIAL_EPOCH = 0;
@@ -16,6 +19,7 @@ final class FetchSessions {
     private final int countMax;
     private final long idleMsMin;
     private final Random random;
+    private final MemoryShare memory;
     private int lost;
     /// In order of last use, the longest unused first.
     private final LinkedHashMap<Integer, FetchSession> sessions = new LinkedHashMap<>();
@@ -36,7 +40,8 @@ final class FetchSessions {
 
     /// @param countMax `max.incremental.fetch.session.cache.slots`, this loop's share
     /// @param idleMsMin how long a session must be unused before another may take its place
-    FetchSessions(int countMax, long idleMsMin, Random random) {
+    FetchSessions(int countMax, long idleMsMin, Random random, MemoryShare memory) {
+        this.memory = memory;
         this.countMax = countMax;
         this.idleMsMin = idleMsMin;
         this.random = random;
@@ -45,11 +50,11 @@ final class FetchSessions {
     /// @param size how many partitions the request names
     Found find(int id, int epoch, boolean byId, boolean follower, int size, long nowMs) {
         if (epoch == FINAL_EPOCH) {
-            if (id != 0) sessions.remove(id);
+            if (id != 0) remove(sessions.get(id));
             return new Found.Sessionless();
         }
         if (epoch == INITIAL_EPOCH) {
-            if (id != 0) sessions.remove(id);
+            if (id != 0) remove(sessions.get(id));
             if (size == 0 || !makeRoom(follower, size, nowMs)) return new Found.Sessionless();
             var session = new FetchSession(freshId(), byId, follower, nowMs);
             sessions.put(session.id, session);
@@ -66,15 +71,61 @@ final class FetchSessions {
         return new Found.Continued(session);
     }
 
-    void remove(FetchSession session) {
-        sessions.remove(session.id, session);
+    /// @param session null for none
+    /// @return whether it was here
+    boolean remove(FetchSession session) {
+        if (session == null || !sessions.remove(session.id, session)) return false;
+        memory.release(session.chargedBytes);
+        session.chargedBytes = 0;
+        return true;
+    }
+
+    /// Charges a session for the partitions that it has now, or ends it if they do not fit.
+    ///
+    /// @return whether it goes on
+    boolean charge(FetchSession session, long nowMs) {
+        if (session.privileged) return true;
+        memory.release(session.chargedBytes);
+        session.chargedBytes = 0;
+        long bytes = 0;
+        for (FetchSession.Key each : session.partitions.keySet()) {
+            bytes += Asked.HEAP_BYTES + (each.topic() == null ? 0 : each.topic().length());
+        }
+        while (!tryCharge(bytes)) {
+            FetchSession spare = sessions.values().stream()
+                    .filter(each -> each.chargedBytes > 0 && (each.client.isGone() || isIdle(each, nowMs)))
+                    .findFirst().orElse(session);
+            remove(spare);
+            if (spare == session) return false;
+            lost++;
+        }
+        session.chargedBytes = bytes;
+        return true;
+    }
+
+    /// Fetches can do without their memory and share groups cannot, so they leave a quarter of it.
+    boolean tryCharge(long bytes) {
+        return memory.roomBytes() - bytes >= memory.limitBytes() / 4 && memory.tryCharge(bytes);
+    }
+
+    /// Ends the sessions of consumers that have closed their connection and have not come back.
+    ///
+    /// @return whether any session of a consumer is left
+    boolean forgetGone(long nowMs) {
+        sessions.values().stream().filter(each -> !each.privileged && each.client.isGone() && isIdle(each, nowMs))
+                .toList().forEach(this::remove);
+        return sessions.values().stream().anyMatch(each -> !each.privileged);
+    }
+
+    private boolean isIdle(FetchSession session, long nowMs) {
+        return nowMs - session.lastUsedMs > idleMsMin;
     }
 
     /// Gives up a session for another loop.
     ///
     /// @return false if the session is gone, or if another connection is using it
     boolean release(FetchSession session) {
-        return sessions.get(session.id) == session && session.waiting == null && sessions.remove(session.id, session);
+        return sessions.get(session.id) == session && session.waiting == null && remove(session);
     }
 
     /// Takes over a session from another loop. If there is no room, its client is told that the session is unknown.
@@ -82,7 +133,7 @@ final class FetchSessions {
         boolean fits = !sessions.containsKey(session.id)
                 && makeRoom(session.privileged, session.partitions.size(), nowMs);
         if (fits) sessions.put(session.id, session);
-        else lost++;
+        if (!fits || !charge(session, nowMs)) lost++;
     }
 
     int count() {
@@ -108,8 +159,8 @@ final class FetchSessions {
         if (sessions.size() < countMax) return true;
         if (countMax == 0) return false;
         FetchSession oldest = sessions.firstEntry().getValue();
-        if (nowMs - oldest.lastUsedMs > idleMsMin) {
-            sessions.remove(oldest.id);
+        if (isIdle(oldest, nowMs)) {
+            remove(oldest);
             lost++;
             return true;
         }
@@ -118,7 +169,7 @@ final class FetchSessions {
             boolean lesser = privileged && !each.privileged
                     || privileged == each.privileged && past && each.partitions.size() < size;
             if (!lesser) continue;
-            sessions.remove(each.id);
+            remove(each);
             lost++;
             return true;
         }

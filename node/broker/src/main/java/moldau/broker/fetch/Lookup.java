@@ -136,7 +136,12 @@ final class Lookup {
         // The broker was started without the tier that has these records. Clients report this error, and retry a
         // storage error without a word.
         if (partition.tier() == Tier.NONE) asked.error = Errors.UNKNOWN_SERVER_ERROR;
-        RemoteRun run = partition.tier().read(asked.fetchOffset, bytes, first, committedOnly);
+        int portion = partition.shard().loop().memoryShares().responses().portionBytes();
+        if (portion == 0) {
+            partition.tier().remindLater();
+            return;
+        }
+        RemoteRun run = partition.tier().read(asked.fetchOffset, Math.min(bytes, portion), first, committedOnly);
         if (run == null) return;
         asked.remoteRecords = run.batches();
         if (committedOnly) asked.aborted = run.aborted();

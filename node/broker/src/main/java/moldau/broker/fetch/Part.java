@@ -10,6 +10,11 @@ import moldau.wire.Errors;
 
 /// The share of a fetch that one loop owns: read and watched over there.
 final class Part {
+    /// What an aborted transaction takes, as an object and in the response.
+    private static final int ABORTED_BYTES = 64;
+    /// A response names so many of them however short memory is.
+    private static final int ABORTED_FEW = 64;
+
     final Shard shard;
     private final Reading reading;
     private final ArrayList<Asked> asked = new ArrayList<>(1);
@@ -60,13 +65,27 @@ final class Part {
         int left = reading.terms().maxBytes();
         if (now != asked) for (Asked each : asked) left -= each.recordBytes();
         boolean first = left == reading.terms().maxBytes();
+        int abortedCount = 0;
         for (Asked each : now) {
             each.forgetFindings();
             lookUp(each, Math.max(0, left), first);
+            if (abortedCount + each.abortedCount() > ABORTED_FEW) limitAborted(each, abortedCount, first);
+            abortedCount += each.abortedCount();
             left -= each.recordBytes();
             first &= !each.hasRecords();
         }
         if (watch && watches == null && !gone) watchAll();
+    }
+
+    /// Records are sent from their files, but the list of their aborted transactions takes memory. If that is short,
+    /// the consumer gets fewer records.
+    private void limitAborted(Asked one, int countBefore, boolean first) {
+        int portion = shard.loop().memoryShares().responses().portionBytes();
+        int room = Math.max(0, Math.max(ABORTED_FEW, portion / ABORTED_BYTES) - countBefore);
+        if (one.abortedCount() <= room) return;
+        int bytes = (int) ((long) one.recordBytes() * room / one.abortedCount());
+        one.releaseRecords();
+        if (first) lookUp(one, bytes, true);
     }
 
     private void lookUp(Asked one, int left, boolean first) {

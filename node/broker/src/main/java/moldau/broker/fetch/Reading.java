@@ -1,5 +1,6 @@
 package moldau.broker.fetch;
 
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import moldau.base.Guard;
@@ -17,6 +18,9 @@ import moldau.broker.partition.Waits;
 /// Partitions of other loops are read over there: each loop's share is a [Part]. With one loop
 /// everything happens in one call.
 final class Reading implements Guard {
+    /// A fetch that has found more aborted transactions does not wait with them for further records.
+    private static final int ABORTED_WAITING_MAX = 128;
+
     private final Terms terms;
     private final Requester requester;
     private final Loop home;
@@ -31,6 +35,7 @@ final class Reading implements Guard {
     private boolean succeeded;
     private boolean timeUp;
     private Loop.Timer timer;
+    private long chargedBytes;
     /// Null until the reading is abandoned.
     private Task whenReleased;
 
@@ -88,6 +93,11 @@ final class Reading implements Guard {
         long owners = 0;
         for (Part each : parts) owners |= 1L << each.shard.loop().index();
         return owners;
+    }
+
+    /// So much of the node's memory for sessions was charged for this reading, and is released when it ends.
+    void holds(long bytes) {
+        chargedBytes = bytes;
     }
 
     void start() {
@@ -158,12 +168,15 @@ final class Reading implements Guard {
 
     private boolean isEnough() {
         long bytes = 0;
+        int aborted = 0;
         for (Asked each : asked) {
             if (each.error != 0 || each.divergingEpoch >= 0 || each.preferredReplica >= 0) return true;
-            if (each.isUrgent) return true;
+            // Remote records keep their whole run in memory for as long as the fetch waits.
+            if (each.isUrgent || each.remoteRecords != null) return true;
+            aborted += each.abortedCount();
             bytes += each.recordBytes();
         }
-        return bytes >= terms.minBytes();
+        return bytes >= terms.minBytes() || aborted > ABORTED_WAITING_MAX;
     }
 
     private void finish() {
@@ -171,10 +184,29 @@ final class Reading implements Guard {
         end();
         try {
             if (parts.size() > 1) cutToMaxBytes();
+            copyRemoteRecords();
             done.done();
         } catch (RuntimeException | Error bug) {
             for (Asked each : asked) each.releaseRecords();
             throw bug;
+        }
+    }
+
+    /// A response that waits for a slow client must hold only what it is charged for, and not the cache's whole run.
+    /// Memory may have become short since another loop read: what does not fit is left for next time.
+    private void copyRemoteRecords() {
+        long left = -1;
+        for (Asked each : asked) {
+            ByteBuffer records = each.remoteRecords;
+            if (records == null) continue;
+            boolean first = left < 0;
+            if (first) left = home.memoryShares().responses().portionBytes();
+            if (left == 0 || !first && records.remaining() > left) {
+                each.releaseRecords();
+            } else {
+                left = Math.max(0, left - records.remaining());
+                each.remoteRecords = ByteBuffer.allocate(records.remaining()).put(records.duplicate()).flip();
+            }
         }
     }
 
@@ -208,6 +240,7 @@ final class Reading implements Guard {
 
     private void end() {
         finished = true;
+        if (chargedBytes > 0) home.memoryShares().sessions().release(chargedBytes);
         if (terms.mayWait()) waits.readEnds();
         if (timer != null) timer.cancel();
         for (Part part : parts) part.leave();

@@ -2,7 +2,6 @@ package moldau.broker.metrics;
 
 import moldau.base.Loop;
 import moldau.base.MemoryBudget;
-import moldau.base.MemoryShares;
 import moldau.base.MemoryUse;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
@@ -10,7 +9,7 @@ import moldau.base.metrics.Readings;
 /// The shares of a node's memory, as metrics and as a line for the log.
 ///
 /// @param loop any loop of the node, since all charge their buffers to the same budgets
-public record MemoryFigures(MemoryBudget budget, MemoryShares shares, Loop loop) {
+public record MemoryFigures(MemoryBudget budget, Loop loop) {
     private static final Metric LIMIT = Metric.gauge("moldau.memory", "Budget", "LimitBytes",
             "Bytes of memory that a share of the node's budget may use");
     private static final Metric USED = Metric.gauge("moldau.memory", "Budget", "UsedBytes",
@@ -27,7 +26,7 @@ public record MemoryFigures(MemoryBudget budget, MemoryShares shares, Loop loop)
         to.value(LIMIT, budget.compactionBytes(), SHARE, "compaction");
         to.value(LIMIT, budget.queueBytes(), SHARE, "queues");
         to.value(LIMIT, budget.serviceBytes(), SHARE, "services");
-        for (MemoryUse each : shares.use(loop)) {
+        for (MemoryUse each : loop.memoryShares().use(loop)) {
             to.value(LIMIT, each.limitBytes(), SHARE, each.share());
             to.value(USED, each.usedBytes(), SHARE, each.share());
         }

@@ -17,6 +17,9 @@ public interface Tier {
         return null;
     }
 
+    /// A reader has no memory for records now. The partition's watchers hear when to ask again.
+    default void remindLater() {}
+
     /// Finds the first record below the local log whose timestamp is `timestampMs` or later.
     ///
     /// @param found gets null if the tier does not tell in time

@@ -179,8 +179,9 @@ final class DeliveryReader {
         return false;
     }
 
+    /// The response holds no more memory than it has records: a slice would keep all that was read with it.
     private ByteBuffer joined() {
-        if (kept.size() == 1) return kept.getFirst();
+        if (kept.size() == 1 && kept.getFirst().array().length == keptBytes) return kept.getFirst();
         var all = ByteBuffer.allocate(keptBytes);
         kept.forEach(all::put);
         return all.flip();

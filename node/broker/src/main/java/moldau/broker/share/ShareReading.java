@@ -4,7 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import moldau.base.Clock;
 import moldau.base.Loop;
+import moldau.base.MemoryShare;
 import moldau.base.Task;
 import moldau.broker.connection.Requester;
 import moldau.broker.partition.Shards;
@@ -24,9 +26,13 @@ public final class ShareReading {
     /// otherwise hold a loop for seconds, and keep a piece of each log in memory.
     private static final long EFFORT_MAX = 8 << 20;
 
+    private static final long MEMORY_RETRY_MS = 50;
+
     private final Wish wish;
     private final Requester requester;
     private final Loop home;
+    private final Clock clock;
+    private final MemoryShare memory;
     private final Task done;
     private final List<Row> rows = new ArrayList<>();
     private final List<Visit> visits = new ArrayList<>(1);
@@ -36,9 +42,13 @@ public final class ShareReading {
     private long bytesAhead;
     private long effort;
     private boolean wantsMore;
+    private boolean lacksMemory;
+    /// For the records that it has taken, until they are in a response.
+    private long chargedBytes;
 
     // Of the home loop alone.
     private Loop.Timer timer;
+    private boolean willRetry;
     private boolean isAway;
     private boolean hasNews;
     private boolean isTimeUp;
@@ -96,9 +106,10 @@ public final class ShareReading {
         this.wish = wish;
         this.requester = requester;
         this.home = requester.loop();
+        this.clock = shards.on(home).clock();
+        this.memory = home.memoryShares().responses();
         this.done = done;
         this.recordsLeft = wish.demand().recordsMax();
-        this.bytesLeft = wish.maxBytes();
         for (Row row : rows) {
             Loop loop = shards.of(row.key.topicId(), row.key.partition()).loop();
             Visit visit = visits.stream().filter(it -> it.loop == loop).findFirst().orElse(null);
@@ -120,6 +131,8 @@ public final class ShareReading {
         isAway = true;
         hasNews = false;
         wantsMore = false;
+        lacksMemory = false;
+        bytesLeft = wish.maxBytes();
         bytesAhead = 0;
         effort = 0;
         visit(0, isTimeUp || wish.minBytes() <= 1);
@@ -165,17 +178,30 @@ public final class ShareReading {
         } else if (effort >= EFFORT_MAX) {
             wantsMore = true;
         } else if (recordsLeft > 0) {
-            Acquisition.Demand all = wish.demand();
-            row.delivery = row.share.take(new Acquisition.Demand(all.member(), recordsLeft, all.isExact(),
-                    all.lotSize()),
-                    Math.max(0, bytesLeft), recordsLeft == all.recordsMax());
-            effort += row.delivery.effort();
-            recordsLeft -= row.delivery.count();
-            bytesLeft -= row.delivery.records().remaining();
-            wantsMore |= row.delivery.isCutShort();
-            if (row.delivery.error() != Errors.NONE) row.objection = new Objection(row.delivery.error(), null);
+            take(row);
         }
         if (recordsLeft == wish.demand().recordsMax()) row.share.sleep(sleeper);
+    }
+
+    /// Memory is asked for before anything is locked, so that records which do not fit stay free for other members.
+    private void take(Row row) {
+        int portion = memory.portionBytes();
+        if (portion == 0) {
+            lacksMemory = true;
+            return;
+        }
+        bytesLeft = Math.min(bytesLeft, portion);
+        Acquisition.Demand all = wish.demand();
+        row.delivery = row.share.take(new Acquisition.Demand(all.member(), recordsLeft, all.isExact(), all.lotSize()),
+                Math.max(0, bytesLeft), recordsLeft == all.recordsMax());
+        int bytes = row.delivery.records().remaining();
+        if (bytes > 0) memory.charge(bytes);
+        chargedBytes += bytes;
+        bytesLeft -= bytes;
+        effort += row.delivery.effort();
+        recordsLeft -= row.delivery.count();
+        wantsMore |= row.delivery.isCutShort();
+        if (row.delivery.error() != Errors.NONE) row.objection = new Objection(row.delivery.error(), null);
     }
 
     private void back(boolean took) {
@@ -184,6 +210,16 @@ public final class ShareReading {
                 || rows.stream().anyMatch(row -> row.objection != null);
         if (hasAnswer || isAbandoned || isTimeUp && took) finish();
         else if (hasNews || wantsMore || isTimeUp) home.insist(requester.task(this::news));
+        else if (lacksMemory) retryLater();
+    }
+
+    private void retryLater() {
+        if (willRetry) return;
+        willRetry = true;
+        home.at(clock.nanosIn(MEMORY_RETRY_MS), requester.task(() -> {
+            willRetry = false;
+            news();
+        }));
     }
 
     /// On any loop, and perhaps from within an append: so later.
@@ -204,7 +240,14 @@ public final class ShareReading {
     /// The member has gone.
     public void abandon() {
         isAbandoned = true;
-        if (!isAway && !isOver) finish();
+        if (isOver) releaseMemory();
+        else if (!isAway) finish();
+    }
+
+    /// Its records go into a response now, which is charged for them instead. Called after `done` has run.
+    public void releaseMemory() {
+        if (chargedBytes > 0) memory.release(chargedBytes);
+        chargedBytes = 0;
     }
 
     private void finish() {
@@ -220,6 +263,7 @@ public final class ShareReading {
                 }
             });
         }
-        if (!isAbandoned) done.run();
+        if (isAbandoned) releaseMemory();
+        else done.run();
     }
 }

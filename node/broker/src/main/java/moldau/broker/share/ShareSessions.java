@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import moldau.base.MemoryShare;
 import moldau.base.Random;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
@@ -33,7 +34,11 @@ public final class ShareSessions {
     /// More than a broker leads; a client must not grow a session for ever.
     private static final int PARTITIONS_MAX = 100_000;
 
+    /// What a partition takes of the heap, in its session and in a fetch that waits.
+    private static final int PARTITION_BYTES = 192;
+
     private final int sessionsMax;
+    private final MemoryShare memory;
     private final Random random;
     private final Map<Member, Session> sessions = new HashMap<>();
 
@@ -67,7 +72,8 @@ public final class ShareSessions {
 
     /// @param sessionsMax `group.share.max.share.sessions`
     /// @param random picks the partition that a new session begins with
-    public ShareSessions(int sessionsMax, Random random) {
+    public ShareSessions(int sessionsMax, Random random, MemoryShare memory) {
+        this.memory = memory;
         this.random = random;
         this.sessionsMax = sessionsMax;
     }
@@ -80,19 +86,20 @@ public final class ShareSessions {
         if (epoch == OPENS) {
             Session before = sessions.get(member);
             if (before == null && sessions.size() >= sessionsMax) return Step.of(Errors.SHARE_SESSION_LIMIT_REACHED);
+            short error = charge(before == null ? Set.of() : before.touched, named);
+            if (error != Errors.NONE) return Step.of(error);
             var fresh = new Session(connection);
             if (before != null) fresh.touched.addAll(before.touched);
             sessions.put(member, fresh);
         } else {
             Step step = acknowledge(member, epoch);
             if (step.error() != Errors.NONE || epoch == CLOSES) return step;
+            short error = charge(sessions.get(member).touched, named);
+            if (error != Errors.NONE) return Step.of(error);
         }
         Session session = sessions.get(member);
         var added = new HashSet<SharePartitionKey>();
         for (SharePartitionKey each : named) {
-            if (session.touched.size() >= PARTITIONS_MAX && !session.touched.contains(each)) {
-                return Step.of(Errors.INVALID_REQUEST);
-            }
             session.touched.add(each);
             if (session.fetched.add(each)) added.add(each);
         }
@@ -104,6 +111,16 @@ public final class ShareSessions {
             fetched.forEach(session.fetched::addLast);
         }
         return new Step(Errors.NONE, fetched, added, Set.of());
+    }
+
+    /// Charges all partitions that are new to a session, or none.
+    private short charge(Set<SharePartitionKey> touched, Collection<SharePartitionKey> named) {
+        long count = named.stream().filter(each -> !touched.contains(each)).distinct().count();
+        if (count == 0) return Errors.NONE;
+        if (touched.size() + count > PARTITIONS_MAX) return Errors.INVALID_REQUEST;
+        if (count * PARTITION_BYTES > memory.roomBytes()) return Errors.SHARE_SESSION_LIMIT_REACHED;
+        memory.charge(count * PARTITION_BYTES);
+        return Errors.NONE;
     }
 
     /// Sends partitions to the back of the member's line. Only a fetch that has read does so: a request that merely
@@ -120,7 +137,7 @@ public final class ShareSessions {
         if (epoch == OPENS) return Step.of(Errors.INVALID_SHARE_SESSION_EPOCH);
         Session session = sessions.get(member);
         if (session == null) return Step.of(Errors.SHARE_SESSION_NOT_FOUND);
-        if (epoch == CLOSES) return new Step(Errors.NONE, List.of(), Set.of(), sessions.remove(member).touched);
+        if (epoch == CLOSES) return new Step(Errors.NONE, List.of(), Set.of(), end(member));
         if (epoch != session.nextEpoch) return Step.of(Errors.INVALID_SHARE_SESSION_EPOCH);
         session.nextEpoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
         return Step.of(Errors.NONE);
@@ -131,7 +148,14 @@ public final class ShareSessions {
     /// @return where the member is to lose what it holds
     public synchronized Set<SharePartitionKey> disconnected(Member member, Object connection) {
         Session session = sessions.get(member);
-        return session == null || session.connection != connection ? Set.of() : sessions.remove(member).touched;
+        return session == null || session.connection != connection ? Set.of() : end(member);
+    }
+
+    /// @return where the member may hold records
+    private Set<SharePartitionKey> end(Member member) {
+        Set<SharePartitionKey> touched = sessions.remove(member).touched;
+        memory.release((long) touched.size() * PARTITION_BYTES);
+        return touched;
     }
 
     public synchronized void tell(Readings to) {

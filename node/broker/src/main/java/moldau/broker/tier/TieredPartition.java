@@ -158,6 +158,11 @@ final class TieredPartition implements Tier {
     }
 
     @Override
+    public void remindLater() {
+        all.runs.wakeLater(this);
+    }
+
+    @Override
     public void search(long timestampMs, Consumer<Found> found) {
         TierMap now = map();
         long from = partition.log().earliestOffset();

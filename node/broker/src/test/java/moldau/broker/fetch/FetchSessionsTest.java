@@ -1,16 +1,21 @@
 package moldau.broker.fetch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import moldau.base.MemoryShare;
 import moldau.base.Random;
 import moldau.broker.fetch.FetchSessions.Found;
 import moldau.wire.Errors;
+import moldau.wire.Uuid;
 import org.junit.jupiter.api.Test;
 
 class FetchSessionsTest {
-    private final FetchSessions sessions = new FetchSessions(2, 120_000, counting());
+    private final MemoryShare memory = new MemoryShare("sessions", 40 * Asked.HEAP_BYTES);
+    private final FetchSessions sessions = new FetchSessions(2, 120_000, counting(), memory);
     private long nowMs = 1_000;
 
     @Test
@@ -86,6 +91,48 @@ class FetchSessionsTest {
         open(5);
 
         assertInstanceOf(Found.Opened.class, sessions.find(0, 0, true, true, 1, nowMs));
+    }
+
+    @Test
+    void aConsumerGoesWithoutASessionThatDoesNotFitUnlessAnotherHasLeft() {
+        FetchSession first = with(open(20), 20);
+        assertTrue(sessions.charge(first, nowMs));
+
+        assertFalse(sessions.charge(with(open(20), 20), nowMs));
+        assertEquals(1, sessions.count());
+        first.client.end();
+        assertTrue(sessions.charge(with(open(25), 25), nowMs));
+
+        assertEquals(25 * Asked.HEAP_BYTES, memory.usedBytes());
+        assertEquals(refused(Errors.FETCH_SESSION_ID_NOT_FOUND), sessions.find(first.id, 1, true, false, 0, nowMs));
+    }
+
+    @Test
+    void aFollowerKeepsItsSessionWhateverConsumersHold() {
+        memory.charge(memory.limitBytes());
+        var found = assertInstanceOf(Found.Opened.class, sessions.find(0, 0, true, true, 100, nowMs));
+
+        assertTrue(sessions.charge(with(found.session(), 100), nowMs));
+    }
+
+    @Test
+    void aSessionIsForgottenOnceItsClientHasStayedAwayAndNotWhileItIsOnlyBusy() {
+        FetchSession session = with(open(5), 5);
+        sessions.charge(session, nowMs);
+
+        assertTrue(sessions.forgetGone(nowMs + 3_600_000));
+        session.client.end();
+        assertTrue(sessions.forgetGone(nowMs + 120_000));
+        assertFalse(sessions.forgetGone(nowMs + 120_001));
+
+        assertEquals(0, memory.usedBytes());
+    }
+
+    private static FetchSession with(FetchSession session, int partitions) {
+        for (int i = 0; i < partitions; i++) {
+            session.partitions.put(new FetchSession.Key(null, Uuid.TWO, i), new Asked("orders", Uuid.TWO, i));
+        }
+        return session;
     }
 
     private FetchSession open(int size) {

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import moldau.base.MemoryShare;
 import moldau.base.Random;
 import moldau.state.share.SharePartitionKey;
+import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +23,7 @@ final class ShareSessionsTest {
     private static final List<SharePartitionKey> ALL =
             IntStream.range(0, 4).mapToObj(index -> new SharePartitionKey("g", Uuid.TWO, index)).toList();
 
+    private final MemoryShare memory = new MemoryShare("sessions", 1_000);
     private final ShareSessions sessions = new ShareSessions(10, new Random() {
         private final SplittableRandom random = new SplittableRandom(1);
 
@@ -33,8 +36,24 @@ final class ShareSessionsTest {
         public long bits() {
             return random.nextLong();
         }
-    });
+    }, memory);
     private int epoch;
+
+    @Test
+    void aSessionIsChargedUntilItsConnectionEndsAndRefusedWhileItDoesNotFit() {
+        var other = new ShareSessions.Member("g", "other");
+        assertEquals(Errors.NONE, sessions.fetch(MEMBER, ShareSessions.OPENS, "one", ALL, List.of()).error());
+        assertEquals(Errors.NONE, sessions.fetch(MEMBER, ShareSessions.OPENS, "two", ALL, List.of()).error());
+
+        assertEquals(Errors.SHARE_SESSION_LIMIT_REACHED,
+                sessions.fetch(other, ShareSessions.OPENS, "three", ALL, List.of()).error());
+        sessions.disconnected(MEMBER, "one");
+        sessions.disconnected(MEMBER, "two");
+        assertEquals(Errors.NONE, sessions.fetch(other, ShareSessions.OPENS, "three", ALL, List.of()).error());
+        sessions.acknowledge(other, ShareSessions.CLOSES);
+
+        assertEquals(0, memory.usedBytes());
+    }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3})

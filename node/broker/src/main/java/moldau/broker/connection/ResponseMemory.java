@@ -1,0 +1,61 @@
+package moldau.broker.connection;
+
+import java.util.ArrayDeque;
+import moldau.base.Buffers;
+import moldau.base.Clock;
+import moldau.base.Loop;
+import moldau.base.MemoryShare;
+import moldau.base.Task;
+
+/// The memory of responses that wait for their clients, as one event loop sees it.
+///
+/// A response lies in a pooled buffer while the pool has room to spare, and on the heap otherwise. What it holds of the
+/// heap is charged to the node's share for responses. Records that are sent from files cost nothing.
+final class ResponseMemory {
+    /// A smaller response is not charged. Only a node that is short of memory puts one on the heap, and a connection
+    /// then has few at a time.
+    static final int UNCHARGED_BYTES_MAX = 2 << 10;
+    /// A response of this size is sent even if the share is used up, so that heartbeats and commits always pass.
+    static final int GRANTED_BYTES_MAX = 8 << 10;
+    private static final long RETRY_MS = 20;
+
+    private final Loop loop;
+    private final Clock clock;
+    private final MemoryShare share;
+    private final Buffers.Budget pool;
+    private final ArrayDeque<Task> waiting = new ArrayDeque<>();
+    private boolean willRetry;
+
+    ResponseMemory(Loop loop, Clock clock) {
+        this.loop = loop;
+        this.clock = clock;
+        this.share = loop.memoryShares().responses();
+        this.pool = loop.buffers().budget();
+    }
+
+    MemoryShare share() {
+        return share;
+    }
+
+    /// Whether clients that do not read cost others something: the pool gives responses no more, or readers have used
+    /// most of their half of the share.
+    boolean isShort() {
+        return pool.isTight(Buffers.BYTES_MIN) || share.readerRoomBytes() < share.limitBytes() / 16;
+    }
+
+    /// Runs `task` later, once the share has room, and after those that have waited longer.
+    void whenRoom(Task task) {
+        waiting.add(task);
+        retryLater();
+    }
+
+    private void retryLater() {
+        if (willRetry || waiting.isEmpty()) return;
+        willRetry = true;
+        loop.at(clock.nanosIn(RETRY_MS), () -> {
+            for (int left = waiting.size(); left > 0 && share.roomBytes() > 0; left--) waiting.remove().run();
+            willRetry = false;
+            retryLater();
+        });
+    }
+}
