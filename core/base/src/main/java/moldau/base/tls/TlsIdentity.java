@@ -14,6 +14,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import moldau.base.Endpoint;
@@ -104,6 +105,11 @@ public final class TlsIdentity implements TlsEngines {
     private TlsIdentity checked() {
         configured(context.createSSLEngine(), "");
         return this;
+    }
+
+    /// For HTTPS connections with these keys and certificates.
+    public SSLSocketFactory sockets() {
+        return context.getSocketFactory();
     }
 
     /// Whether there is a key of our own: nobody can listen without.

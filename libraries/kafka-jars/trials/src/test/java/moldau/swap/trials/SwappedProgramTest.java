@@ -56,10 +56,11 @@ class SwappedProgramTest {
     }
 
     @Test
-    void oauthForASchemaRegistryIsRefusedWhenItIsConfigured() throws Exception {
-        List<String> said = run(List.of(), RegistryOauthProgram.class).out();
-        assertEquals("the provider is loaded", said.getFirst());
-        assertTrue(said.getLast().contains("bearer.auth.credentials.source"), said.toString());
+    void aSchemaRegistryClientFindsWhatItNeedsForOauth() throws Exception {
+        assertEquals(List.of("shop null", "ConfigException", "ConfigException", "shop true true", "attempt 3",
+                "ExecutionException", "shop [read, write] 2000000000000", "JwtValidatorException",
+                "OAuthBearerIllegalTokenException", "JwtValidatorException"),
+                run(List.of(), RegistryOauthProgram.class).out());
     }
 
     @Test
