@@ -34,6 +34,10 @@
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-operations</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.moldau</groupId><artifactId>moldau-proxy</artifactId><version>${project.version}</version></dependency>
+      <!-- Optional libraries of Streams: for stores on disk, and for moldau.query.port. -->
+      <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
+      <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>${jetty.version}</version></dependency>
+      <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-core</artifactId><version>${jackson.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 

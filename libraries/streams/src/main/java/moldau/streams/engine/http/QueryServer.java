@@ -25,6 +25,9 @@ import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.Fields;
+import org.eclipse.jetty.util.VirtualThreads;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+import org.eclipse.jetty.util.thread.ThreadPool;
 import org.eclipse.jetty.util.thread.VirtualThreadPool;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +42,7 @@ import org.slf4j.LoggerFactory;
 /// ```
 public final class QueryServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QueryServer.class);
+    private static final String THREAD_NAME = "queries";
     private static final int CALLS_AT_ONCE = 1_000;
     private static final int LISTENERS_MAX = 100;
 
@@ -59,9 +63,7 @@ public final class QueryServer implements AutoCloseable {
     /// @param port 0 for any
     /// @throws IOException if it cannot listen there
     public static QueryServer start(String host, int port) throws IOException {
-        var pool = new VirtualThreadPool(CALLS_AT_ONCE);
-        pool.setName("queries");
-        Server server = new Server(pool);
+        Server server = new Server(VirtualThreads.areSupported() ? virtualThreads() : platformThreads());
         var configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
         // Keys may hold what is ambiguous in a path, encoded; each part is decoded once.
@@ -84,6 +86,19 @@ public final class QueryServer implements AutoCloseable {
             queries.close();
             throw new IOException("cannot listen on " + host + ":" + port + ": " + failure.getMessage(), failure);
         }
+    }
+
+    private static ThreadPool virtualThreads() {
+        var pool = new VirtualThreadPool(CALLS_AT_ONCE);
+        pool.setName(THREAD_NAME);
+        return pool;
+    }
+
+    /// For Java 17. Each listener holds a thread, and as many again are left for other calls.
+    private static ThreadPool platformThreads() {
+        var pool = new QueuedThreadPool(2 * LISTENERS_MAX, 2);
+        pool.setName(THREAD_NAME);
+        return pool;
     }
 
     public int port() {
