@@ -180,9 +180,8 @@ public class KafkaStreams implements AutoCloseable {
         engine.start();
     }
 
-    /// Commits, stops all threads, and waits for them. Stateful tasks first keep running until other instances have
-    /// caught up, for at most `moldau.handover.timeout.ms`. Tasks with persistent state that have not moved by then
-    /// wait `session.timeout.ms` for this instance to return.
+    /// Stops all threads after a last commit, and waits for them. Tasks with state keep running here until other
+    /// instances are ready for them, or have made no progress for `moldau.handover.timeout.ms`.
     @Override
     public void close() {
         engine.close(FOR_EVER, GroupMembershipOperation.DEFAULT);

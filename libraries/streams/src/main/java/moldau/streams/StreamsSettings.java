@@ -178,8 +178,8 @@ public final class StreamsSettings {
                             + "abandons state under those names."));
     public static final Setting<Long> MOLDAU_HANDOVER_TIMEOUT_MS =
             TABLE.add(ofLong("moldau.handover.timeout.ms", 20_000).atLeast(0).low()
-                    .note("How long a closing instance keeps processing while others take over its tasks; 0 turns "
-                            + "the handover off."));
+                    .note("How long a closing instance keeps processing while the others make no progress in taking "
+                            + "over its tasks; 0 turns the handover off."));
     public static final Setting<String> MOLDAU_QUERY_HOST =
             TABLE.add(ofString("moldau.query.host", "127.0.0.1").low()
                     .note("The address of the HTTP endpoint for interactive queries. Anyone who reaches it can read "

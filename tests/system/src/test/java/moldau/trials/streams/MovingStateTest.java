@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -157,6 +158,42 @@ class MovingStateTest {
             }
         }
         assertFalse(Files.exists(home.resolve("state-one/moving/moldau-snapshots")));
+    }
+
+    @Test
+    void aHandoverGoesOnWhileItsCopiesMakeProgress() throws Exception {
+        write();
+        // At this rate the copies take about twice as long as the handover waits without progress.
+        try (KafkaStreams one = instance("one", "moldau.snapshot.bytes.per.second=6000",
+                "moldau.handover.timeout.ms=10000")) {
+            mustHaveCountedOnce();
+            try (KafkaStreams two = instance("two")) {
+                Lab.untilRunning(two);
+
+                one.close();
+
+                Lab.until("handed over", () -> tasks(two).size() == 4);
+                assertEquals(0, replayed.sum(), "the copy was given up, and the changelog read");
+            }
+        }
+    }
+
+    @Test
+    void anInstanceThatRunsOutOfTimeLeavesTheGroup() throws Exception {
+        write();
+        try (KafkaStreams one = instance("one", "moldau.snapshot.bytes.per.second=100")) {
+            mustHaveCountedOnce();
+            try (KafkaStreams two = instance("two")) {
+                Lab.untilRunning(two);
+
+                one.close(Duration.ofSeconds(10));
+
+                // The group would otherwise wait five minutes for it.
+                Lab.until("taken over", () -> tasks(two).size() == 4);
+                write();
+                mustHaveCountedOnce();
+            }
+        }
     }
 
     /// At this rate a copy takes minutes, so that it cannot be over before it was seen.

@@ -71,6 +71,9 @@ public final class ClassicMember implements GroupMember {
     private ClassicLeader leader;
     /// The answer to the last join if that was asked without a member id, until a poll has taken it.
     private CompletableFuture<Response> firstJoin;
+    /// The answer to the last join, which may be here long before a poll takes it.
+    private volatile CompletableFuture<Response> lastJoin = CompletableFuture.completedFuture(null);
+    private boolean commitsWhileJoining;
     private JoinGroupResponse joined;
     /// The topics that were wanted then; the program may have changed its mind since.
     private List<String> joinedFor;
@@ -95,6 +98,13 @@ public final class ClassicMember implements GroupMember {
         }
         this.membership = new ClassicMembership(settings.get(ConsumerSettings.HEARTBEAT_INTERVAL_MS),
                 settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS), context.backoffMs());
+    }
+
+    /// Has commits sent in the old generation for as long as the group waits for members to join. Coordinators take
+    /// them, but the generation may end at any moment, so Kafka's consumer refuses them itself.
+    public ClassicMember committingWhileJoining() {
+        commitsWhileJoining = true;
+        return this;
     }
 
     private <A> A locked(Supplier<A> step) {
@@ -193,10 +203,11 @@ public final class ClassicMember implements GroupMember {
         if (!subscribed) return CommitIdentity.NO_MEMBER;
         synchronized (membership) {
             if (hasLost || membership.generation() < 0) return CommitIdentity.OUT;
-            if (membership.state() == State.JOINING || membership.state() == State.SYNCING) {
-                return CommitIdentity.JOINING;
-            }
-            return current();
+            return switch (membership.state()) {
+                case JOINING -> commitsWhileJoining && !lastJoin.isDone() ? current() : CommitIdentity.JOINING;
+                case SYNCING -> CommitIdentity.JOINING;
+                case OUT, IN -> current();
+            };
         }
     }
 
@@ -355,6 +366,7 @@ public final class ClassicMember implements GroupMember {
                 .withMemberId(current().memberId()).withGroupInstanceId(instanceId)
                 .withProtocolType(PROTOCOL_TYPE).withProtocols(protocols);
         var answered = askToJoin(request, Timed.JOIN, answer -> joined((JoinGroupResponse) answer, said));
+        lastJoin = answered;
         firstJoin = request.memberId().isEmpty() ? answered : null;
     }
 

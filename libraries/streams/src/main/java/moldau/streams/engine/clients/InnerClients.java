@@ -20,6 +20,7 @@ import moldau.client.config.AdminSettings;
 import moldau.client.config.Given;
 import moldau.client.engine.TracingAgent;
 import moldau.client.engine.consumer.ConsumerMetrics;
+import moldau.client.engine.group.ClassicMember;
 import moldau.client.engine.group.GroupMember;
 import moldau.client.engine.metrics.ClientRegistry;
 import moldau.client.engine.producer.ProducerMetrics;
@@ -33,6 +34,10 @@ import moldau.streams.processor.internals.DefaultKafkaClientSupplier;
 /// Opens the clients of an instance, with the settings that [StreamsConfig] has for them. Their names are made as in
 /// Kafka Streams, for quotas and dashboards go by them.
 public final class InnerClients {
+    /// The classic group protocol, in which tasks that stay keep committing while a rebalance waits for a member.
+    public static final GroupMember.Protocol CLASSIC = (context, coordinator, held) ->
+            new ClassicMember(context, coordinator, held, List.of()).committingWhileJoining();
+
     /// Settings that only clients with Kafka's interfaces obey.
     private static final List<String> HOOKS = List.of("interceptor.classes", "partitioner.class");
     private static final String BRIEF_MS = "5000";
@@ -179,18 +184,20 @@ public final class InnerClients {
     }
 
     private TaskConsumer plain(Given its) {
-        return plain(its, null);
+        return plain(its, CLASSIC);
     }
 
-    /// @param protocol null to go by the settings
     private TaskConsumer plain(Given its, GroupMember.Protocol protocol) {
         String group = its.texts().get("group.id");
         return counted("kafka.consumer", its, registry -> {
             ConsumerMetrics counters = new ConsumerMetrics(registry, group != null);
             var shape = new PolledRecords.Shaping();
-            Consumer consumer = protocol == null ? Consumer.open(world, its.texts(), shape, List.of(), counters)
-                    : Consumer.openAs(world, its.texts(), shape, protocol, counters);
-            return new PlainTaskConsumer(consumer, registry, counters);
+            var member = new AtomicReference<GroupMember>();
+            Consumer consumer = Consumer.openAs(world, its.texts(), shape, (context, coordinator, held) -> {
+                member.set(protocol.member(context, coordinator, held));
+                return member.get();
+            }, counters);
+            return new PlainTaskConsumer(consumer, registry, counters, member.get());
         });
     }
 

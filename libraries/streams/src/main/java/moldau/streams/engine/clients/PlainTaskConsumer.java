@@ -14,10 +14,12 @@ import moldau.client.common.MetricName;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.consumer.ConsumerMetrics;
+import moldau.client.engine.group.GroupMember;
 import moldau.client.engine.metrics.ClientRegistry;
+import moldau.wire.Errors;
 
 /// A plain consumer, on the loop of the instance.
-record PlainTaskConsumer(Consumer consumer, ClientRegistry registry, ConsumerMetrics counters)
+record PlainTaskConsumer(Consumer consumer, ClientRegistry registry, ConsumerMetrics counters, GroupMember member)
         implements TaskConsumer {
     @Override
     public void subscribe(Inputs inputs, RebalanceListener listener, Assignor assignor) {
@@ -32,6 +34,11 @@ record PlainTaskConsumer(Consumer consumer, ClientRegistry registry, ConsumerMet
     @Override
     public boolean isSettled() {
         return consumer.isSettled();
+    }
+
+    @Override
+    public boolean mayCommit() {
+        return member.identity().refusal() == Errors.NONE;
     }
 
     @Override

@@ -63,6 +63,11 @@ record SuppliedTaskConsumer(Consumer<byte[], byte[]> consumer, AtomicReference<A
     }
 
     @Override
+    public boolean mayCommit() {
+        return true;
+    }
+
+    @Override
     public ConsumerGroupMetadata membership() {
         return consumer.groupMetadata();
     }

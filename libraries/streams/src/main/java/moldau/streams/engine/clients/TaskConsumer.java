@@ -27,8 +27,12 @@ public interface TaskConsumer extends AutoCloseable {
 
     void rejoin();
 
-    /// False while it is known that the group would refuse a commit.
+    /// False while it is known that the group is rebalancing.
     boolean isSettled();
+
+    /// False while it is known that the group would refuse a commit. It takes commits in the first part of a
+    /// rebalance, while it waits for its members to join.
+    boolean mayCommit();
 
     ConsumerGroupMetadata membership();
 

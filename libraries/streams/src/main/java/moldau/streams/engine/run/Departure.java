@@ -1,9 +1,10 @@
 package moldau.streams.engine.run;
 
 import moldau.streams.engine.group.Directions;
+import moldau.streams.engine.store.Times;
 
 /// A thread's way out of an instance that is being closed: it says so to the group, and works on until others have
-/// its tasks or the time is over.
+/// its tasks, their copies make no more progress, or the time is over.
 final class Departure {
     /// A group that takes longer to answer waits for a member that is gone.
     private static final long ANSWER_MS = 5_000;
@@ -18,18 +19,37 @@ final class Departure {
         REST,
         /// The tasks are with others.
         LEAVE,
+        /// Others have begun to take the tasks, and must not wait for this thread when they rebalance next.
+        LEAVE_EARLY,
+        /// Nobody is taking the tasks.
         GIVE_UP
     }
 
-    private final long untilMs;
+    private final long patienceMs;
+    private final long latestMs;
+    private long untilMs;
     private long askAtMs;
     private long answerByMs = Long.MAX_VALUE;
     private boolean hasAsked;
     /// Null until the group has answered.
     private Directions.Leave answer;
 
-    Departure(long untilMs) {
-        this.untilMs = untilMs;
+    /// @param patienceMs how long it goes on without progress
+    /// @param limitMs how long it goes on at most
+    Departure(long nowMs, long patienceMs, long limitMs) {
+        this.patienceMs = patienceMs;
+        this.latestMs = Times.sum(nowMs, limitMs);
+        progressed(nowMs);
+    }
+
+    /// Other instances have got further with their copies.
+    void progressed(long nowMs) {
+        untilMs = Math.min(latestMs, Times.sum(nowMs, patienceMs));
+    }
+
+    /// Whether the group has said that the tasks are on their way to others.
+    boolean isAwaited() {
+        return answer == Directions.Leave.WAIT;
     }
 
     /// @param leave in an assignment for which the thread had said that it is leaving
@@ -41,6 +61,7 @@ final class Departure {
     /// @param isSettled whether the group is through with its last rebalance
     Next next(long nowMs, boolean isSettled) {
         if (answer == Directions.Leave.GO) return Next.LEAVE;
+        if (isAwaited() && nowMs >= untilMs) return Next.LEAVE_EARLY;
         if (answer == Directions.Leave.UNHEARD || nowMs >= untilMs) return Next.GIVE_UP;
         if (answer != null) return isSettled && nowMs >= askAtMs ? Next.ASK : Next.WORK;
         if (!hasAsked) answerByMs = nowMs + ANSWER_MS;

@@ -421,14 +421,16 @@ public final class Engine {
 
     /// Tasks with state go to other instances first, unless the program wants them to wait for this one.
     private synchronized void leave(long timeoutMs, GroupMembershipOperation membership) {
-        long handOverMs = Math.min(config.settings().get(StreamsSettings.MOLDAU_HANDOVER_TIMEOUT_MS), timeoutMs / 2);
-        isHandingOver = handOverMs >= HAND_OVER_MS_MIN && !isPaused
+        long patienceMs = config.settings().get(StreamsSettings.MOLDAU_HANDOVER_TIMEOUT_MS);
+        long limitMs = timeoutMs / 2;
+        isHandingOver = Math.min(patienceMs, limitMs) >= HAND_OVER_MS_MIN && !isPaused
                 && membership != GroupMembershipOperation.REMAIN_IN_GROUP
                 && shown().stream().anyMatch(each -> each.isRunning() && !each.changelogs().isEmpty())
                 && (membership == GroupMembershipOperation.LEAVE_GROUP || !application.clients().isStatic())
                 && threads.values().stream().allMatch(TaskLoop::mayHandOver);
-        if (isHandingOver) for (TaskLoop each : threads.values()) each.handOver(handOverMs, leavesGroup(membership));
-        else endThreads(leavesGroup(membership));
+        boolean leavesGroup = leavesGroup(membership);
+        if (isHandingOver) for (TaskLoop each : threads.values()) each.handOver(patienceMs, limitMs, leavesGroup);
+        else endThreads(leavesGroup);
     }
 
     /// Staying keeps tasks with their state while the instance restarts. It is of no use without state, without

@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import moldau.client.TopicPartition;
-import moldau.client.engine.group.ClassicMember;
 import moldau.client.engine.group.HeldPartitions;
 import moldau.streams.StreamsConfig;
+import moldau.streams.engine.clients.InnerClients;
 import moldau.streams.engine.clients.TaskConsumer;
 import moldau.streams.engine.group.Announcement;
 import moldau.streams.engine.group.StreamsMembership.Orders;
@@ -59,7 +59,7 @@ final class StreamsGroupTasks {
         var tasks = new StreamsGroupTasks(application, member);
         return application.clients().consumer(thread, number, (context, coordinator, held) -> new FallbackMember(
                 new StreamsGroupMember(context, coordinator, held, tasks),
-                () -> new ClassicMember(context, coordinator, held, List.of()), why -> warn(thread, why)));
+                () -> InnerClients.CLASSIC.member(context, coordinator, held), why -> warn(thread, why)));
     }
 
     private static void warn(String thread, String why) {

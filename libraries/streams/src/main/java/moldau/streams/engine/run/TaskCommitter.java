@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import moldau.base.Clock;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
@@ -25,15 +26,21 @@ import moldau.streams.errors.TaskMigratedException;
 /// Whoever takes over after a crash reads again what was not committed.
 final class TaskCommitter {
     private static final long CHECKPOINT_RECORDS = 10_000;
+    /// Between commits during a rebalance. It is more than members take to hear of one by their heartbeats.
+    private static final long REBALANCE_COMMIT_MS = 750;
 
     private final TaskConsumer consumer;
     private final RecordSender sender;
+    private final Clock clock;
     private final boolean exactlyOnce;
     /// Of changelogs written to since the last commit that was taken.
     private final Map<TopicPartition, Long> logged = new HashMap<>();
+    /// Since when a rebalance has held commits back; -1 if it has not.
+    private long heldSinceMs = -1;
 
     /// @param exactlyOnce whether results and offsets are committed as one, in a transaction
-    TaskCommitter(TaskConsumer consumer, RecordSender sender, boolean exactlyOnce) {
+    TaskCommitter(TaskConsumer consumer, RecordSender sender, Clock clock, boolean exactlyOnce) {
+        this.clock = clock;
         this.exactlyOnce = exactlyOnce;
         this.consumer = consumer;
         this.sender = sender;
@@ -44,6 +51,7 @@ final class TaskCommitter {
     ///     next call does it
     /// @throws TaskMigratedException if the group has gone on without this thread
     Map<TopicPartition, OffsetAndMetadata> commit(Collection<HeldTask> tasks, Set<TopicPartition> deleted) {
+        if (consumer.isSettled()) heldSinceMs = -1;
         List<HeldTask> due = new ArrayList<>();
         for (HeldTask each : tasks) {
             if (!each.isRunning()) continue;
@@ -52,15 +60,14 @@ final class TaskCommitter {
             if (each.task.hasProgressed()) due.add(each);
         }
         if (due.isEmpty()) return Map.of();
-        // Until it is settled who has what, a commit would come from a generation that is over.
-        if (!consumer.isSettled()) return null;
+        if (!isGroupReady()) return null;
         for (HeldTask each : due) each.task.prepareCommit();
         for (HeldTask each : due) mustBeWhole(each);
         logged.putAll(sender.flush());
         Map<TopicPartition, OffsetAndMetadata> offsets = new TreeMap<>();
         for (HeldTask each : due) offsets.putAll(each.task.committable());
         offsets.keySet().removeAll(deleted);
-        if (!write(offsets)) return null;
+        if (!consumer.isSettled() && !consumer.mayCommit() || !write(offsets)) return null;
         // An input may be the changelog of a store, which then has it up to here.
         offsets.forEach((input, next) -> logged.put(input, next.offset() - 1));
         for (HeldTask each : due) {
@@ -70,6 +77,18 @@ final class TaskCommitter {
         }
         logged.clear();
         return offsets;
+    }
+
+    /// A commit fails if its generation ends while it is on its way, and under exactly-once all tasks then restart. So
+    /// commits wait for the end of a short rebalance. A long one waits for a member that may be gone, and must not
+    /// stop the tasks that stay here, or let their transaction time out.
+    private boolean isGroupReady() {
+        if (consumer.isSettled()) return true;
+        long nowMs = clock.nowMs();
+        if (heldSinceMs < 0) heldSinceMs = nowMs;
+        if (nowMs - heldSinceMs < REBALANCE_COMMIT_MS || !consumer.mayCommit()) return false;
+        heldSinceMs = nowMs;
+        return true;
     }
 
     /// A processor may have caught the exception, and gone on with a wrong answer or without a result.
@@ -112,6 +131,7 @@ final class TaskCommitter {
     }
 
     private boolean write(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        boolean isRebalancing = !consumer.isSettled();
         try {
             if (exactlyOnce) sender.commit(offsets, consumer.membership());
             else if (!offsets.isEmpty()) consumer.commit(offsets);
@@ -120,6 +140,8 @@ final class TaskCommitter {
             throw judged;
         } catch (Refused | Unreachable | KafkaException failure) {
             if (Refusals.isMigration(failure)) {
+                // The rebalance has ended meanwhile, and the next poll tells whether the tasks are still here.
+                if (isRebalancing && !exactlyOnce) return false;
                 throw new TaskMigratedException("The group has assigned the tasks of this thread to other members: "
                         + failure.getMessage(), failure);
             }

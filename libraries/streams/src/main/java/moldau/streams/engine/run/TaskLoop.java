@@ -67,6 +67,7 @@ final class TaskLoop implements Runnable {
     private volatile boolean leavesGroup;
     /// Null unless the instance is being closed, and hands its tasks over.
     private volatile Departure departure;
+    private final MoveProgress moves;
     private volatile boolean isPaused;
     private boolean isClosed;
     private boolean isAssigned;
@@ -89,6 +90,7 @@ final class TaskLoop implements Runnable {
                 new ThreadSummary(name, meters, settings.get(StreamsSettings.LOG_SUMMARY_INTERVAL_MS), clock.nowMs());
         meters.showFilling(() -> shown().stream().filter(OpenTask::isRestoring).count(),
                 () -> shown().stream().filter(OpenTask::isStandby).count(), () -> isPaused);
+        this.moves = new MoveProgress(application);
         this.member = new StreamsMember(application, () -> tasks.offsetSums(), this::announcement);
     }
 
@@ -322,6 +324,7 @@ final class TaskLoop implements Runnable {
 
     /// @return whether the tasks are to process records meanwhile
     private boolean depart() {
+        if (departure.isAwaited() && moves.hasAdvanced(clock.nowMs())) departure.progressed(clock.nowMs());
         Departure.Next next = departure.next(clock.nowMs(), consumer.isSettled());
         switch (next) {
             case WORK, REST -> { }
@@ -330,6 +333,10 @@ final class TaskLoop implements Runnable {
                 consumer.rejoin();
             }
             case LEAVE -> end(true);
+            case LEAVE_EARLY -> {
+                LOG.info("{} leaves its group before the other instances have all of its state", name);
+                end(true);
+            }
             case GIVE_UP -> {
                 LOG.info("{} shuts down with its tasks: no other instance took them over in time", name);
                 end(false);
@@ -370,10 +377,10 @@ final class TaskLoop implements Runnable {
         if (consumer != null) consumer.wakeup();
     }
 
-    /// As [#end], when others have its tasks or the time is over.
-    void handOver(long timeoutMs, boolean leavesGroup) {
+    /// As [#end], when its [Departure] is over.
+    void handOver(long patienceMs, long limitMs, boolean leavesGroup) {
         if (leavesGroup) this.leavesGroup = true;
-        departure = new Departure(clock.nowMs() + Math.min(timeoutMs, NEVER_MS));
+        departure = new Departure(clock.nowMs(), patienceMs, limitMs);
         if (consumer != null) consumer.wakeup();
     }
 

@@ -67,10 +67,10 @@ final class TaskWork {
         this.tasks = tasks;
         this.memory = memory;
         this.meters = meters;
-        this.committer = new TaskCommitter(consumer, sender, application.config().exactlyOnce());
         this.purger = new RepartitionPurger(application);
         this.settings = application.config().settings();
         this.clock = application.world().clock();
+        this.committer = new TaskCommitter(consumer, sender, clock, application.config().exactlyOnce());
         this.programClock = application.hooks().wallMs();
         this.commitMs = Math.min(application.config().commitIntervalMs(), TaskLoop.NEVER_MS);
         this.sendsWhenIdle = application.clients().sendsWhenIdle();

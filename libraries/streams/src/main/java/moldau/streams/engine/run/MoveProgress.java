@@ -1,0 +1,53 @@
+package moldau.streams.engine.run;
+
+import java.util.HashMap;
+import java.util.Map;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.streams.engine.task.MoveNote;
+import moldau.streams.processor.TaskId;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Tells a closing instance whether other instances are getting on with copying state, by what their [MoveReporter]s
+/// publish. A copy that cannot keep up with its changelog makes no progress, so a handover always ends.
+final class MoveProgress {
+    private static final Logger LOG = LoggerFactory.getLogger(MoveProgress.class);
+    private static final long ASK_MS = 1_000;
+
+    private final Application application;
+    /// The least that each copy had left so far.
+    private final Map<Copy, Long> least = new HashMap<>();
+    private long askAtMs = Long.MIN_VALUE;
+
+    /// A task's snapshot is counted in bytes, and the changelog after it in records.
+    private record Copy(TaskId task, boolean isSnapshot) {}
+
+    MoveProgress(Application application) {
+        this.application = application;
+    }
+
+    /// Whether a copy has begun or come further since the last call.
+    boolean hasAdvanced(long nowMs) {
+        if (nowMs < askAtMs) return false;
+        askAtMs = nowMs + ASK_MS;
+        boolean hasAdvanced = false;
+        try {
+            long wallMs = application.world().clock().wallMs();
+            for (var each : application.admin().groups().committed(MoveNote.group(application.id())).entrySet()) {
+                MoveNote note = MoveNote.read(each.getKey().partition(), each.getValue().metadata(), wallMs);
+                if (note != null) hasAdvanced |= isFurther(note);
+            }
+        } catch (Refused | Unreachable failure) {
+            LOG.debug("The progress of state transfers is not known: {}", failure.getMessage());
+        }
+        return hasAdvanced;
+    }
+
+    private boolean isFurther(MoveNote note) {
+        Copy copy = new Copy(note.task(), note.filling().areBytes());
+        if (note.filling().left() >= least.getOrDefault(copy, Long.MAX_VALUE)) return false;
+        least.put(copy, note.filling().left());
+        return true;
+    }
+}
