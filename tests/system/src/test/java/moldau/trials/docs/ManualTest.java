@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +16,11 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import moldau.trials.nodes.JavaCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The manual stays short, connected and searchable.
 @Tag("manual")
@@ -135,5 +139,26 @@ class ManualTest {
 
             assertTrue(page.blocks().contains(new Page.Block("java", program)), each.toString());
         }
+    }
+
+    @Test
+    void completeProgramsCompileOnJava17AsPrinted(@TempDir Path classes) throws IOException {
+        var arguments = new ArrayList<>(List.of("--release", "17", "-proc:none", "-nowarn", "-d", classes.toString(),
+                "-cp", JavaCommand.classPath()));
+        int options = arguments.size();
+        for (Page page : GUIDES) {
+            for (Page.Block block : page.blocks()) {
+                if (!block.language().equals("java") || !block.text().contains("void main(")) continue;
+                String name = Pattern.compile("public class (\\w+)").matcher(block.text()).results().findFirst()
+                        .map(each -> each.group(1)).orElse("Unnamed");
+                arguments.add(Files.writeString(classes.resolve(name + ".java"), block.text()).toString());
+            }
+        }
+        var errors = new ByteArrayOutputStream();
+
+        int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
+
+        assertTrue(arguments.size() > options, "no program was found");
+        assertEquals(0, status, errors::toString);
     }
 }
