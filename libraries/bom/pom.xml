@@ -49,7 +49,7 @@
         <artifactId>flatten-maven-plugin</artifactId>
         <configuration>
           <flattenMode>oss</flattenMode>
-          <pomElements><dependencyManagement>interpolate</dependencyManagement></pomElements>
+          <pomElements><dependencyManagement>extended_interpolate</dependencyManagement></pomElements>
         </configuration>
       </plugin>
     </plugins>
