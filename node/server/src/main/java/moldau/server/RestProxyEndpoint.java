@@ -34,6 +34,7 @@ final class RestProxyEndpoint {
     private final boolean acceptsPasswords;
     private final boolean acceptsAnybody;
     private final BrowserOrigins origins;
+    private final String advertised;
 
     /// @throws EndpointRefused if the settings are wrong, or would let in more than a Kafka listener does
     RestProxyEndpoint(NodeSettings settings) {
@@ -41,6 +42,11 @@ final class RestProxyEndpoint {
         this.clients = new NodeClients(settings);
         String wanted = settings.settings().get(BrokerSettings.MOLDAU_REST_LISTENERS);
         address = HttpEndpoints.address(KEY, wanted, true);
+        advertised = settings.settings().get(BrokerSettings.MOLDAU_REST_ADVERTISED_LISTENERS).strip()
+                .replaceFirst("/+$", "");
+        if (!advertised.isEmpty()) {
+            HttpEndpoints.address(BrokerSettings.MOLDAU_REST_ADVERTISED_LISTENERS.key(), advertised, true);
+        }
         boolean isEncrypted = HttpEndpoints.isEncrypted(address);
         boolean isHere = HttpEndpoints.isHere(address);
         if (isEncrypted && !HttpEndpoints.hasCertificate(settings)) {
@@ -94,6 +100,6 @@ final class RestProxyEndpoint {
         return new RestProxy(place, access, new RestProxy.Setup(origins,
                 ProxyDialect.valueOf(all.get(BrokerSettings.MOLDAU_REST_DIALECT).toUpperCase(Locale.ROOT)),
                 () -> node.ready().isDone() ? node.clusterId() : null,
-                all.get(BrokerSettings.AUTO_CREATE_TOPICS_ENABLE)));
+                all.get(BrokerSettings.AUTO_CREATE_TOPICS_ENABLE), advertised));
     }
 }

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,8 @@ public final class Call {
     private static final int BODY_COPIES = 4;
     /// The JDK copies all that it is given to write into native memory, however little the socket takes.
     private static final int PIECE_BYTES = 16 << 10;
+    private static final int DROP_BYTES = 2 << 10;
+    private static final Duration DROP_TIME_MAX = Duration.ofSeconds(10);
     private static final JsonFactory JSON = new JsonFactory();
 
     private final Request request;
@@ -226,11 +229,16 @@ public final class Call {
         return whole;
     }
 
-    /// Reads what nobody wanted, up to the same limit: with some of it left the connection would end, and with it
-    /// what the page asks next.
-    public void drain() throws IOException {
-        try (var in = Content.Source.asInputStream(request)) {
-            in.skip(BODY_BYTES_MAX);
+    /// Drops the rest of the body, after the response. Many clients read the response only when they have sent all, and
+    /// would see a broken connection instead of the refusal.
+    void dropRest() {
+        if (length() <= 0 && header("Transfer-Encoding") == null) return;
+        long endNanos = System.nanoTime() + DROP_TIME_MAX.toNanos();
+        byte[] piece = new byte[DROP_BYTES];
+        try (InputStream in = input()) {
+            for (int count = 0; count >= 0 && System.nanoTime() - endNanos < 0; ) count = in.read(piece);
+        } catch (IOException | RuntimeException _) {
+            // The response has been sent, and the connection ends.
         }
     }
 

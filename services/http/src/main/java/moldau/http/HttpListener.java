@@ -214,6 +214,7 @@ public final class HttpListener implements AutoCloseable {
                 } finally {
                     call.end();
                 }
+                call.dropRest();
                 callback.succeeded();
             } catch (Throwable e) {
                 refuse(call, e, callback);
@@ -240,8 +241,8 @@ public final class HttpListener implements AutoCloseable {
                 if (isGone || call.isAnswered()) {
                     call.abort(why);
                 } else {
-                    call.drain();
                     call.refuse(refusal.status(), refusal.getMessage());
+                    call.dropRest();
                 }
                 callback.succeeded();
             } catch (IOException | RuntimeException e) {

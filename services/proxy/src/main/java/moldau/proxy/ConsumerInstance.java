@@ -3,9 +3,12 @@ package moldau.proxy;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import moldau.client.Consumer;
+import moldau.client.RebalanceListener;
 import moldau.client.Received;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -16,6 +19,8 @@ import moldau.http.RecordReader.Read;
 import moldau.http.RecordTooLarge;
 import moldau.http.Refusal;
 import moldau.proxy.JsonSlice.Members;
+import moldau.registry.format.JsonSpelling;
+import moldau.wire.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,10 +28,10 @@ import org.slf4j.LoggerFactory;
 /// use it.
 final class ConsumerInstance {
     private static final Logger LOG = LoggerFactory.getLogger(ConsumerInstance.class);
+    private static final long MATCH_NANOS = Duration.ofSeconds(5).toNanos();
     private static final Duration CLOSING = Duration.ofSeconds(5);
 
     final ReentrantLock lock = new ReentrantLock(true);
-    final Consumer consumer;
     final ProxyDialect dialect;
     /// Brokers authorize the consumer's connections for this address.
     final String address;
@@ -34,12 +39,19 @@ final class ConsumerInstance {
     /// Whether the group assigns the partitions.
     boolean isSubscribed;
 
-    private final RecordReader reader;
+    private final Map<String, String> settings;
+    /// Whether it takes the classic group protocol if the cluster or the group lacks the newer one.
+    private final boolean mayFallBack;
     private final String group;
     private final EmbeddedFormat format;
     private final boolean commitsByItself;
     private final long timeoutMs;
     private final ReaderSlots.Slot slot;
+    private volatile RecordReader reader;
+    private boolean isClassic;
+    /// The subscription's pattern; null if it names its topics.
+    private String pattern;
+    private long matchedNanos;
     private boolean hasUncommitted;
     private boolean isClosed;
 
@@ -55,13 +67,19 @@ final class ConsumerInstance {
         if (!commitsByItself && !commits.equalsIgnoreCase("false")) {
             throw new ProxyError(ProxyError.INVALID_CONSUMER_SETTING, "automatic commits must be true or false");
         }
-        timeoutMs = given.number("consumer.request.timeout.ms", 1_000, Integer.MAX_VALUE);
+        timeoutMs = given.numberOrDefault("consumer.request.timeout.ms",
+                given.numberOrDefault("requestWaitMs", 1_000, Integer.MAX_VALUE), Integer.MAX_VALUE);
+        long bytesMin = given.numberOrDefault("fetch.min.bytes",
+                given.numberOrDefault("responseMinBytes", 1, Integer.MAX_VALUE), Integer.MAX_VALUE);
+        String protocol = given.text("group.protocol", "consumer").toLowerCase(Locale.ROOT);
+        mayFallBack = !given.has("group.protocol");
+        isClassic = protocol.equals("classic");
         String reset = given.text("auto.offset.reset", "latest");
         // Only these settings are passed on. Others could name files or classes of the node.
-        Map<String, String> settings = call.consumerSettings(Map.of("group.id", group, "group.protocol", "consumer",
+        settings = call.consumerSettings(Map.of("group.id", group, "group.protocol", protocol,
                 "auto.offset.reset", reset.replace("smallest", "earliest").replace("largest", "latest"),
                 "isolation.level", given.text("isolation.level", "read_committed"),
-                "fetch.min.bytes", "" + Math.max(1, given.number("fetch.min.bytes", 1, Integer.MAX_VALUE))));
+                "fetch.min.bytes", "" + Math.max(1, bytesMin)));
         slot = slots.take(call.caller().user());
         try {
             reader = new RecordReader(call.http().memory(), settings);
@@ -70,7 +88,62 @@ final class ConsumerInstance {
             if (!(e instanceof IllegalArgumentException)) throw e;
             throw new ProxyError(ProxyError.INVALID_CONSUMER_SETTING, e.getMessage());
         }
-        consumer = reader.consumer();
+    }
+
+    Consumer consumer() {
+        return reader.consumer();
+    }
+
+    void subscribe(List<String> topics) {
+        consumer().subscribe(topics);
+        pattern = null;
+        isSubscribed = true;
+    }
+
+    void subscribeMatching(ProxyCall call, String expression) {
+        if (isClassic) {
+            List<String> topics = new TopicPattern(expression).among(MetadataRoutes.topicNames(call));
+            if (topics.isEmpty()) consumer().unsubscribe();
+            else if (!topics.equals(consumer().topics())) consumer().subscribe(topics);
+            matchedNanos = System.nanoTime();
+        } else {
+            consumer().subscribeMatching(expression, RebalanceListener.NONE);
+        }
+        pattern = expression;
+        isSubscribed = true;
+    }
+
+    void unsubscribe() {
+        consumer().unsubscribe();
+        pattern = null;
+        isSubscribed = false;
+    }
+
+    /// Reads the next record. A cluster with the features of Kafka 3.9 refuses the consumer group protocol, and so does
+    /// a group of classic members that cannot be converted. That shows only when the member joins.
+    private Read next(ProxyCall call, Duration wait) {
+        if (isClassic && pattern != null && System.nanoTime() - matchedNanos > MATCH_NANOS) {
+            subscribeMatching(call, pattern);
+        }
+        try {
+            return reader.next(wait);
+        } catch (Refused e) {
+            boolean isOfProtocol = e.code() == Errors.UNSUPPORTED_VERSION || e.code() == Errors.GROUP_ID_NOT_FOUND;
+            if (!isOfProtocol || !isSubscribed || isClassic || !mayFallBack) throw e;
+            becomeClassic(call);
+            return reader.next(wait);
+        }
+    }
+
+    private void becomeClassic(ProxyCall call) {
+        List<String> topics = consumer().topics();
+        settings.put("group.protocol", "classic");
+        RecordReader refused = reader;
+        reader = new RecordReader(call.http().memory(), settings);
+        isClassic = true;
+        refused.close();
+        if (pattern == null) subscribe(topics);
+        else subscribeMatching(call, pattern);
     }
 
     boolean isClosed() {
@@ -93,7 +166,7 @@ final class ConsumerInstance {
         if (accepted != null && accepted != format) {
             throw new ProxyError(ProxyError.WRONG_FORMAT, "this consumer needs Accept: " + format.mediaType());
         }
-        if (!isSubscribed && consumer.assignment().isEmpty()) {
+        if (!isSubscribed && consumer().assignment().isEmpty()) {
             throw new ProxyError(ProxyError.WRONG_STATE, "the consumer has no subscription and no assignment");
         }
         commitDelivered();
@@ -113,9 +186,9 @@ final class ConsumerInstance {
     private void collect(ProxyCall call, ResponsePage page, Map<TopicPartition, Long> firsts) {
         long wanted = call.http().number("max_bytes", -1, -1, Long.MAX_VALUE);
         long bytesMax = wanted <= 0 ? ResponsePage.BYTES_MAX : Math.min(wanted, ResponsePage.BYTES_MAX);
-        var json = new RecordJson(call, format, reader::need);
+        var json = new RecordJson(call, format, JsonSpelling.STANDARD, bytes -> reader.need(bytes));
         for (Duration wait = call.timeout(timeoutMs); page.bytes() < bytesMax; wait = Duration.ZERO) {
-            Read read = reader.next(wait);
+            Read read = next(call, wait);
             if (read == null) return;
             Received record = read.record();
             var partition = new TopicPartition(record.topic(), record.partition());
@@ -134,14 +207,14 @@ final class ConsumerInstance {
     }
 
     private void goBack(TopicPartition partition, long offset) {
-        if (consumer.assignment().contains(partition)) consumer.seek(partition, offset);
+        if (consumer().assignment().contains(partition)) consumer().seek(partition, offset);
     }
 
     /// An automatic commit waits for the owner's next request, which shows that the last response has arrived.
     void commitDelivered() {
         if (!commitsByItself || !hasUncommitted) return;
         try {
-            consumer.commitSync();
+            consumer().commitSync();
         } catch (Refused e) {
             if (ProxyError.of(e).status() == 403) throw e;
             LOG.info("The REST proxy could not commit for group {}, whose records will be read again: {}", group,
@@ -155,11 +228,11 @@ final class ConsumerInstance {
     void close(boolean isAsked) {
         if (isClosed) return;
         isClosed = true;
-        try (slot; reader) {
+        try (slot; RecordReader _ = reader) {
             try {
                 if (isAsked) commitDelivered();
             } finally {
-                consumer.close(CLOSING, GroupMembershipOperation.DEFAULT);
+                consumer().close(CLOSING, GroupMembershipOperation.DEFAULT);
             }
         } catch (Refused | Unreachable e) {
             if (isAsked) throw e;

@@ -14,7 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import moldau.client.RebalanceListener;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.http.Call;
@@ -41,8 +40,11 @@ final class ConsumerRoutes implements AutoCloseable {
     private final Map<Name, ConsumerInstance> instances = new ConcurrentHashMap<>();
     private final ReaderSlots slots;
     private final ProxyDialect dialect;
+    private final String advertised;
 
-    ConsumerRoutes(ReaderSlots slots, ProxyDialect dialect) {
+    /// @param advertised the address at which callers reach this very node; empty to go by each request
+    ConsumerRoutes(ReaderSlots slots, ProxyDialect dialect, String advertised) {
+        this.advertised = advertised;
         this.slots = slots;
         this.dialect = dialect;
     }
@@ -55,7 +57,7 @@ final class ConsumerRoutes implements AutoCloseable {
         add(router, "DELETE", "/subscription", ConsumerRoutes::unsubscribe);
         add(router, "POST", "/assignments", ConsumerRoutes::assign);
         add(router, "GET", "/assignments", (call, _, instance) -> call.reply(Map.of("partitions",
-                instance.consumer.assignment().stream().sorted().map(ConsumerRoutes::json).toList())));
+                instance.consumer().assignment().stream().sorted().map(ConsumerRoutes::json).toList())));
         add(router, "GET", "/records", (call, _, instance) -> instance.sendRecords(call));
         add(router, "GET", "/topics/{topic}", ConsumerRoutes::readTopic);
         add(router, "POST", "/offsets", ConsumerRoutes::commit);
@@ -94,8 +96,10 @@ final class ConsumerRoutes implements AutoCloseable {
     }
 
     private void create(ProxyCall call) throws IOException {
-        Members given = call.members();
-        String id = given.text("name", given.text("id", "consumer-" + HttpListener.random()));
+        Members given = call.members().only("name", "id", "format", "auto.offset.reset", "auto.commit.enable",
+                "enable.auto.commit", "isolation.level", "group.protocol", "fetch.min.bytes", "responseMinBytes",
+                "consumer.request.timeout.ms", "requestWaitMs");
+        String id = given.text("id", given.text("name", "consumer-" + HttpListener.random()));
         if (id.isEmpty() || id.length() > NAME_LENGTH_MAX) {
             throw new ProxyError(ProxyError.INVALID, "name must have 1 to " + NAME_LENGTH_MAX + " characters");
         }
@@ -109,7 +113,8 @@ final class ConsumerRoutes implements AutoCloseable {
     }
 
     /// The address as the caller sees it. It is only sent back, so the caller's headers can be believed.
-    private static String origin(Call http) {
+    private String origin(Call http) {
+        if (!advertised.isEmpty()) return advertised;
         List<String> schemes = http.headerValues("X-Forwarded-Proto");
         List<String> hosts = http.headerValues("X-Forwarded-Host");
         return (schemes.isEmpty() ? http.scheme() : schemes.getFirst()) + "://" + (hosts.isEmpty()
@@ -127,36 +132,35 @@ final class ConsumerRoutes implements AutoCloseable {
     }
 
     private static void subscribe(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
+        body.only("topics", "topic_pattern");
         if (body.has("topics") && body.has("topic_pattern")) {
             throw new ProxyError(ProxyError.WRONG_STATE, "give either topics or topic_pattern, not both");
         }
-        if (!instance.isSubscribed && !instance.consumer.assignment().isEmpty()) {
+        if (!instance.isSubscribed && !instance.consumer().assignment().isEmpty()) {
             throw new ProxyError(ProxyError.WRONG_STATE, "a consumer with assigned partitions cannot subscribe");
         }
         if (body.has("topic_pattern")) {
-            instance.consumer.subscribeMatching(shortText(body.get("topic_pattern")), RebalanceListener.NONE);
+            instance.subscribeMatching(call, shortText(body.get("topic_pattern")));
         } else {
             List<String> topics = items(body.required("topics")).stream().map(ConsumerRoutes::shortText).toList();
             if (topics.isEmpty()) throw new ProxyError(ProxyError.INVALID, "the array topics is empty");
-            instance.consumer.subscribe(topics);
+            instance.subscribe(topics);
         }
-        instance.isSubscribed = true;
         call.http().noContent();
     }
 
     private static void subscription(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
-        Map<String, List<Integer>> held = instance.consumer.assignment().stream().sorted()
+        Map<String, List<Integer>> held = instance.consumer().assignment().stream().sorted()
                 .collect(Collectors.groupingBy(TopicPartition::topic,
                         Collectors.mapping(TopicPartition::partition, Collectors.toList())));
         List<?> partitions = held.keySet().stream().map(topic -> Map.of(topic, held.get(topic))).toList();
-        call.reply(PlainJson.object("topics", instance.consumer.topics(),
+        call.reply(PlainJson.object("topics", instance.consumer().topics(),
                 "partitions", instance.dialect == ProxyDialect.STRIMZI ? partitions : null));
     }
 
     private static void unsubscribe(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
         instance.commitDelivered();
-        instance.consumer.unsubscribe();
-        instance.isSubscribed = false;
+        instance.unsubscribe();
         call.http().noContent();
     }
 
@@ -167,16 +171,15 @@ final class ConsumerRoutes implements AutoCloseable {
         }
         List<TopicPartition> partitions = partitions(body);
         instance.commitDelivered();
-        instance.consumer.assign(partitions);
+        instance.consumer().assign(partitions);
         call.http().noContent();
     }
 
     /// In API v1, the first read subscribes.
     private static void readTopic(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
-        if (!instance.isSubscribed && instance.consumer.assignment().isEmpty()) {
-            instance.consumer.subscribe(List.of(MetadataRoutes.topic(call).name()));
-            instance.isSubscribed = true;
-        } else if (!instance.consumer.topics().equals(List.of(call.topic()))) {
+        if (!instance.isSubscribed && instance.consumer().assignment().isEmpty()) {
+            instance.subscribe(List.of(MetadataRoutes.topic(call).name()));
+        } else if (!instance.consumer().topics().equals(List.of(call.topic()))) {
             throw new ProxyError(ProxyError.ALREADY_SUBSCRIBED, "this consumer already reads another topic");
         }
         instance.sendRecords(call);
@@ -184,25 +187,33 @@ final class ConsumerRoutes implements AutoCloseable {
 
     private static void commit(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
         var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
-        for (JsonSlice item : items(body.get("offsets"))) {
-            Members each = item.members();
+        for (JsonSlice item : items(body.only("offsets").get("offsets"))) {
+            Members each = item.members().only("topic", "partition", "offset", "metadata");
             long offset = each.requiredNumber("offset", Long.MAX_VALUE - 1);
             offsets.put(partition(each), new OffsetAndMetadata(
                     instance.dialect == ProxyDialect.CONFLUENT ? offset + 1 : offset, each.text("metadata", "")));
         }
-        if (!body.has("offsets")) {
-            // A misspelled field must not commit more than the caller meant.
-            if (!body.all().isEmpty()) body.required("offsets");
-            offsets.putAll(instance.consumer.positions());
-        }
-        if (!offsets.isEmpty()) instance.consumer.commitOffsets(offsets);
+        checkExist(call, instance, offsets.keySet());
+        if (!body.has("offsets")) offsets.putAll(instance.consumer().positions());
+        if (!offsets.isEmpty()) instance.consumer().commitOffsets(offsets);
         if (instance.dialect == ProxyDialect.STRIMZI) call.http().noContent();
         else call.reply(offsets.keySet().stream().sorted()
                 .map(each -> json(each, "committed", offsets.get(each).offset())).toList());
     }
 
+    /// The client would retry a commit for an unknown partition until its time is over.
+    private static void checkExist(ProxyCall call, ConsumerInstance instance, Set<TopicPartition> partitions) {
+        Set<TopicPartition> assigned = instance.isSubscribed ? instance.consumer().assignment() : Set.of();
+        var counts = new HashMap<String, Integer>();
+        for (TopicPartition each : partitions) {
+            if (assigned.contains(each)) continue;
+            int count = counts.computeIfAbsent(each.topic(), it -> MetadataRoutes.topic(call, it).partitions().size());
+            if (each.partition() >= count) throw new ProxyError(ProxyError.NO_PARTITION, each + " does not exist");
+        }
+    }
+
     private static void committed(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
-        var all = instance.consumer.committed();
+        var all = instance.consumer().committed();
         call.reply(Map.of("offsets", partitions(body).stream().filter(all::containsKey).map(each -> {
             Map<String, Object> json = json(each, "offset", all.get(each).offset());
             json.put("metadata", all.get(each).metadata());
@@ -212,27 +223,43 @@ final class ConsumerRoutes implements AutoCloseable {
 
     private static void seek(ProxyCall call, Members body, ConsumerInstance instance) throws IOException {
         var offsets = new HashMap<TopicPartition, Long>();
-        for (JsonSlice item : items(body.required("offsets"))) {
-            Members each = item.members();
+        var times = new HashMap<TopicPartition, Long>();
+        if (!body.only("offsets", "timestamps").has("timestamps")) body.required("offsets");
+        for (JsonSlice item : items(body.get("offsets"))) {
+            Members each = item.members().only("topic", "partition", "offset", "metadata");
             offsets.put(partition(each), each.requiredNumber("offset", Long.MAX_VALUE));
         }
+        for (JsonSlice item : items(body.get("timestamps"))) {
+            Members each = item.members().only("topic", "partition", "timestamp", "metadata");
+            each.required("timestamp");
+            times.put(partition(each), each.timeMs("timestamp", 0));
+        }
         checkAssigned(instance, offsets.keySet());
-        offsets.forEach(instance.consumer::seek);
+        checkAssigned(instance, times.keySet());
+        if (!times.isEmpty()) {
+            // The ends come first, so that a record written between the two lookups is not skipped.
+            Map<TopicPartition, Long> ends = instance.consumer().endOffsets(times.keySet());
+            instance.consumer().admin().offsets(times).forEach((each, found) ->
+                    offsets.put(each, found.offset() < 0 ? ends.get(each) : found.offset()));
+        }
+        offsets.forEach(instance.consumer()::seek);
         call.http().noContent();
     }
 
     private static void seekToEdge(ProxyCall call, Members body, ConsumerInstance instance, boolean isBeginning)
             throws IOException {
-        List<TopicPartition> partitions = partitions(body);
-        checkAssigned(instance, Set.copyOf(partitions));
+        Set<TopicPartition> partitions = Set.copyOf(partitions(body));
+        // As in Kafka's consumer, no partitions means all.
+        if (partitions.isEmpty()) partitions = instance.consumer().assignment();
+        checkAssigned(instance, partitions);
         // The end is looked up now, so that a record written after this request is not skipped.
-        (isBeginning ? instance.consumer.beginningOffsets(partitions) : instance.consumer.endOffsets(partitions))
-                .forEach(instance.consumer::seek);
+        (isBeginning ? instance.consumer().beginningOffsets(partitions) : instance.consumer().endOffsets(partitions))
+                .forEach(instance.consumer()::seek);
         call.http().noContent();
     }
 
     private static void checkAssigned(ConsumerInstance instance, Set<TopicPartition> partitions) {
-        Set<TopicPartition> assigned = instance.consumer.assignment();
+        Set<TopicPartition> assigned = instance.consumer().assignment();
         for (TopicPartition each : partitions) {
             if (assigned.contains(each)) continue;
             throw new ProxyError(instance.dialect == ProxyDialect.STRIMZI ? ProxyError.NOT_FOUND
@@ -260,7 +287,8 @@ final class ConsumerRoutes implements AutoCloseable {
     }
 
     private static List<TopicPartition> partitions(Members body) {
-        return items(body.required("partitions")).stream().map(each -> partition(each.members())).toList();
+        return items(body.only("partitions").required("partitions")).stream()
+                .map(each -> partition(each.members().only("topic", "partition"))).toList();
     }
 
     private static TopicPartition partition(Members item) {
@@ -300,7 +328,7 @@ final class ConsumerRoutes implements AutoCloseable {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (ConsumerInstance each : instances.values()) {
                 threads.execute(() -> {
-                    each.consumer.wakeup();
+                    each.consumer().wakeup();
                     each.lock.lock();
                     try {
                         close(each);

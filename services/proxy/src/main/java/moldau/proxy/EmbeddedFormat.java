@@ -46,12 +46,12 @@ enum EmbeddedFormat {
     byte[] bytes(JsonSlice data) {
         assert schemaType == null : this;
         if (data.isNull()) return null;
-        if (this == JSON) return data.bytes();
+        if (this == JSON) return CompactJson.of(data);
         if (this == TEXT) return data.string().getBytes(StandardCharsets.UTF_8);
         try {
             return Base64.getDecoder().decode(data.string().replace("\n", "").replace("\r", ""));
         } catch (IllegalArgumentException e) {
-            throw new ProxyError(ProxyError.INVALID, "binary data must be Base64");
+            throw new ProxyError(ProxyError.BAD_REQUEST, "binary data must be Base64");
         }
     }
 }

@@ -1,11 +1,15 @@
 package moldau.proxy;
 
 import java.nio.charset.StandardCharsets;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
+import moldau.base.Printable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -50,6 +54,33 @@ record JsonSlice(byte[] body, int from, int to) {
                 // The message below covers this too.
             }
             throw new ProxyError(ProxyError.INVALID, name + " must be an integer from 0 to " + most);
+        }
+
+        /// Clients of Confluent's API write -1 for a default.
+        long numberOrDefault(String name, long otherwise, long most) {
+            return text(name, "").equals("-1") ? otherwise : number(name, otherwise, most);
+        }
+
+        /// A time in ISO 8601, or in milliseconds since 1970.
+        long timeMs(String name, long otherwise) {
+            if (!get(name).isString()) return number(name, otherwise, Long.MAX_VALUE);
+            try {
+                long ms = OffsetDateTime.parse(get(name).string()).toInstant().toEpochMilli();
+                if (ms >= 0) return ms;
+            } catch (DateTimeParseException | ArithmeticException _) {
+                // The message below covers this too.
+            }
+            throw new ProxyError(ProxyError.INVALID, name + " must be a time since 1970, such as 2026-03-01T12:00:00Z");
+        }
+
+        /// Refuses all other fields. A misspelled one, or one of another product, would change nothing without a word.
+        Members only(String... known) {
+            for (String each : all.keySet()) {
+                if (Arrays.asList(known).contains(each)) continue;
+                throw new ProxyError(ProxyError.INVALID, "the field " + Printable.of(each) + " is not known here; the"
+                        + " fields are " + String.join(", ", known));
+            }
+            return this;
         }
 
         long requiredNumber(String name, long most) {
@@ -105,7 +136,7 @@ record JsonSlice(byte[] body, int from, int to) {
         return found[0];
     }
 
-    private JsonParser parser() {
+    JsonParser parser() {
         return JSON.createParser(ObjectReadContext.empty(), body, from, to - from);
     }
 
@@ -125,6 +156,10 @@ record JsonSlice(byte[] body, int from, int to) {
 
     boolean isString() {
         return body[from] == '"';
+    }
+
+    boolean isObject() {
+        return body[from] == '{';
     }
 
     boolean isArray() {
@@ -148,7 +183,7 @@ record JsonSlice(byte[] body, int from, int to) {
     }
 
     Members members() {
-        if (body[from] != '{') throw unexpected("an object");
+        if (!isObject()) throw unexpected("an object");
         var all = new HashMap<String, JsonSlice>();
         try (JsonParser parser = parser()) {
             parser.nextToken();
@@ -159,6 +194,14 @@ record JsonSlice(byte[] body, int from, int to) {
             }
         }
         return new Members(all);
+    }
+
+    /// Empty for an object without fields.
+    String firstName() {
+        try (JsonParser parser = parser()) {
+            parser.nextToken();
+            return Objects.requireNonNullElse(parser.nextName(), "");
+        }
     }
 
     /// One field of an object of any size; [#NULL] if there is no such field.

@@ -27,8 +27,12 @@ final class MetadataRoutes {
     }
 
     static void topics(ProxyCall call) throws IOException {
-        call.reply(call.caller().admin().topics().stream().filter(each -> !each.isInternal())
-                .map(MetadataResponse.Topic::name).toList());
+        call.reply(topicNames(call));
+    }
+
+    static List<String> topicNames(ProxyCall call) {
+        return call.caller().admin().topics().stream().filter(each -> !each.isInternal())
+                .map(MetadataResponse.Topic::name).toList();
     }
 
     static void describeTopic(ProxyCall call) throws IOException {

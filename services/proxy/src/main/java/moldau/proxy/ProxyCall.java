@@ -51,7 +51,8 @@ record ProxyCall(Call http, ProxyCaller caller, Callers addresses) {
 
     /// How long the caller wants to wait for records. A longer wait is cut, because the caller simply asks again.
     Duration timeout(long otherwiseMs) {
-        return Duration.ofMillis(Math.min(TIMEOUT_MS_MAX, http.number("timeout", otherwiseMs, 0, Long.MAX_VALUE)));
+        long ms = http.number("timeout", -1, -1, Long.MAX_VALUE);
+        return Duration.ofMillis(Math.min(TIMEOUT_MS_MAX, ms < 0 ? otherwiseMs : ms));
     }
 
     /// The media type of the body, without parameters; empty if the request names none.

@@ -10,4 +10,10 @@ public enum ProxyDialect {
     int code(ProxyError error) {
         return this == CONFLUENT ? error.code() : error.status();
     }
+
+    /// For one record of a produce request. Confluent's clients retry by this code.
+    int recordCode(ProxyError error) {
+        if (this == STRIMZI || error.status() == 401 || error.status() == 403) return code(error);
+        return error.status() == ProxyError.UNAVAILABLE ? ProxyError.BROKER_MAY_RECOVER : ProxyError.BROKER_FAILED;
+    }
 }

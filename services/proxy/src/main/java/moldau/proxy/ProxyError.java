@@ -27,7 +27,11 @@ final class ProxyError extends RuntimeException {
     static final int NO_VALUE_SCHEMA = 42202;
     static final int SCHEMA_MISMATCH = 42203;
     static final int INVALID_CONSUMER_SETTING = 42204;
+    static final int INVALID_SCHEMA = 42205;
+    static final int NO_SUCH_SCHEMA = 42207;
     static final int TOO_MANY = 429;
+    static final int BROKER_FAILED = 50002;
+    static final int BROKER_MAY_RECOVER = 50003;
     static final int UNAVAILABLE = 503;
 
     private static final long serialVersionUID = 1;
@@ -69,6 +73,10 @@ final class ProxyError extends RuntimeException {
     /// The same refusal, with the place in the request that caused it.
     ProxyError at(String place) {
         return new ProxyError(code, place + ": " + getMessage());
+    }
+
+    ProxyError as(int otherCode) {
+        return new ProxyError(otherCode, getMessage());
     }
 
     int code() {

@@ -79,7 +79,13 @@ final class ProxyRouter {
             call.abort(error);
             return;
         }
-        // Nobody reads the rest of a refused body, so the connection cannot carry another request.
+        boolean passes = error.status() == 429 || error.status() == 500 || error.status() == 503;
+        if (passes && String.valueOf(call.header("Accept")).contains(ReadRoutes.EVENT_STREAM)) {
+            // A browser asks again after a stream that has ended, but never after a status other than 200.
+            ProxyCall.send(call, 200, ReadRoutes.EVENT_STREAM, ReadRoutes.failureEvent(error));
+            return;
+        }
+        // The listener drops only so much of a refused body, so the connection may not carry another request.
         if (call.length() > 0 || call.header("Transfer-Encoding") != null) call.with("Connection", "close");
         if (error.status() == 401) call.with("WWW-Authenticate", "Basic realm=\"Moldau\", charset=\"UTF-8\"");
         if (error.status() == 429 || error.status() == 503) call.with("Retry-After", "1");

@@ -22,6 +22,7 @@ import moldau.http.Refusal;
 import moldau.proxy.JsonSlice.Members;
 import moldau.proxy.QueueMember.Place;
 import moldau.proxy.QueueMember.Purpose;
+import moldau.registry.format.JsonSpelling;
 import moldau.registry.json.PlainJson;
 
 /// Take and acknowledge on a share group. Brokers lock records for one member, so each take borrows a member, and its
@@ -95,7 +96,7 @@ final class QueueRoutes implements AutoCloseable {
             throws IOException {
         out.write("{\"records\":[".getBytes(StandardCharsets.UTF_8));
         try (var unpacker = new PackedJob.Unpacker(call.http().memory())) {
-            var json = new RecordJson(call, format, unpacker::need);
+            var json = new RecordJson(call, format, JsonSpelling.PLAIN, unpacker::need);
             for (int i = 0; i < jobs.size(); i++) {
                 if (i > 0) out.write(',');
                 out.write(json(jobs.get(i), unpacker, json));

@@ -14,6 +14,7 @@ import moldau.http.Call;
 import moldau.http.RecordReader.Read;
 import moldau.http.RecordTooLarge;
 import moldau.http.Refusal;
+import moldau.registry.format.JsonSpelling;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.Where;
 
@@ -62,7 +63,7 @@ final class ReadRoutes {
         try (var page = new ResponsePage(http.memory())) {
             try (var _ = slots.take(call.caller().user());
                     var reading = new TopicReading(call, "" + call.partition(), http.query("offset", "earliest"))) {
-                var json = new RecordJson(call, format, reading::need);
+                var json = new RecordJson(call, format, JsonSpelling.STANDARD, reading::need);
                 collect(reading, read -> json.of(read.whole(), 0), page, limit, Duration.ZERO);
             }
             page.send(http, format.mediaType(), "", "");
@@ -82,7 +83,7 @@ final class ReadRoutes {
         /// Gives a record's JSON, or null if it does not match. Nobody knows whether a record that is too large would
         /// match, so it is always reported.
         Function<Read, byte[]> writer(ProxyCall call, TopicReading reading) {
-            var json = new RecordJson(call, format, reading::need);
+            var json = new RecordJson(call, format, JsonSpelling.PLAIN, reading::need);
             return read -> {
                 try {
                     Received record = read.whole();

@@ -7,6 +7,7 @@ import java.util.Base64;
 import java.util.List;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
+import moldau.registry.format.JsonSpelling;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.Decoded;
@@ -30,10 +31,10 @@ final class RecordJson {
 
     /// @param format null to choose the best form for each key and value, and to name it if it is not JSON
     /// @param meter pays for what is made of a record
-    RecordJson(ProxyCall call, EmbeddedFormat format, MemoryMeter meter) {
+    RecordJson(ProxyCall call, EmbeddedFormat format, JsonSpelling spelling, MemoryMeter meter) {
         this.format = format;
         this.meter = meter;
-        this.decoder = new RecordDecoder(call.caller().schemas(), meter);
+        this.decoder = new RecordDecoder(call.caller().schemas(), spelling, meter);
     }
 
     /// The format that the query of a plain read asks for; null for none.

@@ -69,7 +69,7 @@ final class RecordWrite {
         var headers = new ArrayList<Header>();
         array.eachItem(each -> {
             call.charge().add(BodyLimits.BYTES_PER_RECORD);
-            JsonSlice.Members header = each.members();
+            JsonSlice.Members header = each.members().only(nameField, "value");
             headers.add(Header.of(header.required(nameField).string(),
                     EmbeddedFormat.BINARY.bytes(header.get("value"))));
         });

@@ -3,10 +3,12 @@ package moldau.proxy;
 import java.util.List;
 import java.util.Map;
 import moldau.http.ServiceMemory.Charge;
+import moldau.registry.format.JsonSpelling;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.format.SchemaType;
 import moldau.registry.json.PlainJson;
 import moldau.registry.rest.RegistryClient;
+import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaDefinition;
 import moldau.registry.store.SubjectNames;
 import moldau.registry.store.SubjectVersion;
@@ -26,12 +28,43 @@ record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchem
                 registry.parse(definition, SubjectNames.USUAL_CONTEXT));
     }
 
+    /// As Confluent's API finds a schema: by at most one of an id, a version and a text, and else the latest. It must
+    /// be one of the subject's, or a reader of that subject may not be able to read the record.
+    ///
+    /// @param type null for any
+    /// @param id -1 for none; `version` and `text` are null for none
+    static RegisteredSchema named(RegistryClient registry, String subject, SchemaType type, int id, String version,
+            String text) {
+        if ((id >= 0 ? 1 : 0) + (version != null ? 1 : 0) + (text != null ? 1 : 0) > 1) {
+            throw new ProxyError(ProxyError.BAD_REQUEST, "name a schema by only one of its id, version and text");
+        }
+        if (text != null && type == null) throw new ProxyError(ProxyError.BAD_REQUEST, "a schema needs a type");
+        RegisteredSchema schema;
+        try {
+            schema = text != null ? ofText(registry, subject, type, text) : id >= 0 ? inSubject(registry, id, subject)
+                    : ofVersion(registry, subject, version == null ? RegistryClient.LATEST : version);
+        } catch (RegistryError e) {
+            if (e.code() == RegistryError.INVALID_SCHEMA) throw ProxyError.of(e).as(ProxyError.INVALID_SCHEMA);
+            if (e.status() != RegistryError.NO_PATH && e.status() != ProxyError.CONFLICT) throw e;
+            throw ProxyError.of(e).as(ProxyError.NO_SUCH_SCHEMA).at("subject " + subject);
+        }
+        if (type == null || SchemaType.named(schema.type) == type) return schema;
+        throw new ProxyError(ProxyError.BAD_REQUEST, "schema " + schema.id + " has the type " + schema.type + ", not "
+                + type);
+    }
+
+    private static RegisteredSchema inSubject(RegistryClient registry, int id, String subject) {
+        SchemaDefinition definition = registry.byId(id, subject);
+        SubjectVersion version = registry.lookUp(subject, definition);
+        return new RegisteredSchema(id, definition.type(), version, registry.parse(definition, version.context()));
+    }
+
     static RegisteredSchema ofVersion(RegistryClient registry, String subject, String version) {
         return of(registry, registry.version(subject, version));
     }
 
     /// Registers the schema, unless the subject has it already.
-    static RegisteredSchema ofText(RegistryClient registry, String subject, SchemaType type, String text) {
+    private static RegisteredSchema ofText(RegistryClient registry, String subject, SchemaType type, String text) {
         if (text.length() > JSON_BYTES_MAX) throw new ProxyError(ProxyError.TOO_LARGE, "the schema exceeds 1 MiB");
         var definition = new SchemaDefinition(type.name(), text, List.of(), null, null);
         return of(registry, registry.register(subject, definition, false, Map.of()));
@@ -43,7 +76,7 @@ record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchem
     }
 
     /// @return null for JSON's null, as serializers do
-    byte[] encode(JsonSlice json, Charge charge) {
+    byte[] encode(JsonSlice json, JsonSpelling spelling, Charge charge) {
         if (json.isNull()) return null;
         if (json.length() > JSON_BYTES_MAX) {
             throw new ProxyError(ProxyError.TOO_LARGE, "a key or value with a schema may have at most 1 MiB of JSON");
@@ -52,9 +85,10 @@ record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchem
         charge.add(tree);
         byte[] encoded;
         try {
-            encoded = SchemaMark.before(id, parsed.encode(PlainJson.read(json.toString()), null));
+            encoded = SchemaMark.before(id, parsed.encode(PlainJson.read(json.toString()), null, spelling));
         } catch (IllegalArgumentException e) {
-            throw new ProxyError(ProxyError.SCHEMA_MISMATCH, "it does not match schema " + id + ": " + e.getMessage());
+            throw new ProxyError(spelling == JsonSpelling.PLAIN ? ProxyError.SCHEMA_MISMATCH : ProxyError.BAD_REQUEST,
+                    "it does not match schema " + id + ": " + e.getMessage());
         } finally {
             charge.remove(tree);
         }

@@ -17,8 +17,9 @@ public final class RestProxy implements AutoCloseable {
 
     /// @param clusterId gives null until the node is ready
     /// @param createsTopics whether brokers create a topic that a producer asks for
+    /// @param advertised the URL at which callers reach this very node; empty to go by each request
     public record Setup(BrowserOrigins origins, ProxyDialect dialect, Supplier<String> clusterId,
-            boolean createsTopics) {}
+            boolean createsTopics, String advertised) {}
 
     private final ReaderSlots slots = ReaderSlots.ofHeap();
     private final QueueRoutes queues = new QueueRoutes(slots);
@@ -33,7 +34,7 @@ public final class RestProxy implements AutoCloseable {
     /// @throws IOException if it cannot listen there
     public RestProxy(HttpListener.Place place, Logins.Access access, Setup setup) throws IOException {
         logins = new Logins<>(access, place.context(), ProxyCaller::new);
-        consumers = new ConsumerRoutes(slots, setup.dialect);
+        consumers = new ConsumerRoutes(slots, setup.dialect, setup.advertised);
         var router = new ProxyRouter(setup.origins, logins, access, setup.dialect);
         addTopics(router, setup);
         addV3(router, setup);

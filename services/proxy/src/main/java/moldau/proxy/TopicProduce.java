@@ -8,10 +8,16 @@ import java.util.function.Consumer;
 import moldau.client.Event;
 import moldau.proxy.JsonSlice.Members;
 import moldau.proxy.RecordWrite.Result;
+import moldau.registry.format.JsonSpelling;
 import tools.jackson.core.JsonGenerator;
 
 /// `POST /topics/T`. The media type decides between the envelope of API v2 and plain values.
 final class TopicProduce {
+    private static final String V2_TYPES = "application/vnd.kafka";
+    private static final String[] ENVELOPE_FIELDS =
+            {"records", "key_schema", "key_schema_id", "value_schema", "value_schema_id"};
+    private static final String[] RECORD_FIELDS = {"key", "value", "partition", "timestamp", "headers"};
+
     private final boolean createsTopics;
     private final ProxyDialect dialect;
 
@@ -23,7 +29,7 @@ final class TopicProduce {
     void produce(ProxyCall call) throws IOException, InterruptedException {
         int partition = call.http().part("partition") != null ? call.partition()
                 : (int) call.http().number("partition", Event.ANY, 0, Integer.MAX_VALUE);
-        if (call.mediaType().startsWith("application/vnd.kafka")) envelope(call, partition);
+        if (call.mediaType().startsWith(V2_TYPES)) envelope(call, partition);
         else plain(call, partition);
     }
 
@@ -45,8 +51,7 @@ final class TopicProduce {
         } else {
             RegisteredSchema schema = plainSchema(call);
             eachValue(call, BodyText.asUtf8(body), value -> write.add(partition, Event.NOW,
-                    keyField == null ? key : keyIn(value, keyField), encoded(call, value, EmbeddedFormat.JSON, schema),
-                    List.of()));
+                    keyField == null ? key : keyIn(value, keyField), plainValue(call, value, schema), List.of()));
             if (write.size() == 0) throw new ProxyError(ProxyError.INVALID, "the body has no JSON value");
         }
         List<Result> results = write.send();
@@ -61,6 +66,11 @@ final class TopicProduce {
         }
         JsonSlice.eachLine(body, (value, line) -> {
             try {
+                if (arrays.isEmpty() && isEnvelope(value)) {
+                    throw new ProxyError(ProxyError.WRONG_MEDIA_TYPE, "this looks like a request of API v2, which needs"
+                            + " a Content-Type such as " + EmbeddedFormat.JSON.mediaType() + "; to store it as one"
+                            + " record, add array=keep to the query");
+                }
                 if (arrays.isEmpty() && value.isArrayOfObjects()) {
                     throw new ProxyError(ProxyError.INVALID, "an array of objects is ambiguous; add array=split to"
                             + " the query for a record for each object, or array=keep for one record");
@@ -71,6 +81,23 @@ final class TopicProduce {
                 throw e.at("line " + line);
             }
         });
+    }
+
+    private static boolean isEnvelope(JsonSlice value) {
+        // Most values are not, and their first name shows it without parsing them once more.
+        if (!value.isObject() || !List.of(ENVELOPE_FIELDS).contains(value.firstName())) return false;
+        try {
+            JsonSlice records = value.members().only(ENVELOPE_FIELDS).get("records");
+            records.eachItem(each -> each.members().only(RECORD_FIELDS));
+            return records.isArrayOfObjects();
+        } catch (ProxyError _) {
+            return false;
+        }
+    }
+
+    private static byte[] plainValue(ProxyCall call, JsonSlice value, RegisteredSchema schema) {
+        if (value.isNull()) return null;
+        return schema == null ? value.bytes() : schema.encode(value, JsonSpelling.PLAIN, call.charge());
     }
 
     /// @return null if values are stored as they are
@@ -90,28 +117,27 @@ final class TopicProduce {
     private static byte[] keyIn(JsonSlice value, String field) {
         JsonSlice key = value.field(field);
         if (key.isNull()) throw new ProxyError(ProxyError.INVALID, "the key field " + field + " is missing");
-        return key.isString() ? EmbeddedFormat.TEXT.bytes(key) : key.bytes();
+        return (key.isString() ? EmbeddedFormat.TEXT : EmbeddedFormat.JSON).bytes(key);
     }
 
     private void envelope(ProxyCall call, int partition) throws IOException, InterruptedException {
         EmbeddedFormat format = Objects.requireNonNullElse(
                 EmbeddedFormat.inHeader(call.mediaType(), ProxyError.WRONG_MEDIA_TYPE), EmbeddedFormat.BINARY);
-        Members body = call.members();
+        Members body = call.members().only(ENVELOPE_FIELDS);
         JsonSlice records = body.required("records");
         var write = new RecordWrite(call, createsTopics);
         RegisteredSchema keys = envelopeSchema(call, body, format, "key");
         RegisteredSchema values = envelopeSchema(call, body, format, "value");
         records.eachItem(each -> {
             try {
-                Members record = each.members();
-                for (String name : record.all().keySet()) checkField(name);
+                Members record = each.members().only(RECORD_FIELDS);
                 if (format.schemaType != null && keys == null && record.has("key")) {
                     throw new ProxyError(ProxyError.NO_KEY_SCHEMA, "a key needs key_schema or key_schema_id");
                 }
                 if (format.schemaType != null && values == null && record.has("value")) {
                     throw new ProxyError(ProxyError.NO_VALUE_SCHEMA, "a value needs value_schema or value_schema_id");
                 }
-                write.add(partition >= 0 ? partition : (int) record.number("partition", Event.ANY, Integer.MAX_VALUE),
+                write.add((int) record.number("partition", partition, Integer.MAX_VALUE),
                         record.number("timestamp", Event.NOW, Long.MAX_VALUE),
                         encoded(call, record.get("key"), format, keys),
                         encoded(call, record.get("value"), format, values),
@@ -133,28 +159,19 @@ final class TopicProduce {
         reply(call, results, isPartial ? null : failure, keys, values);
     }
 
-    /// A misspelled `value` would otherwise write a tombstone.
-    private static void checkField(String name) {
-        switch (name) {
-            case "key", "value", "partition", "timestamp", "headers" -> { }
-            default -> throw new ProxyError(ProxyError.INVALID, "a record has no field " + name
-                    + "; put your data into the field value");
-        }
-    }
-
     /// @param part `key` or `value`
     private static RegisteredSchema envelopeSchema(ProxyCall call, Members body, EmbeddedFormat format, String part) {
         if (format.schemaType == null) return null;
         String subject = call.topic() + "-" + part;
         int id = (int) body.number(part + "_schema_id", -1, Integer.MAX_VALUE);
-        if (id >= 0) return RegisteredSchema.ofId(call.caller().schemas(), id, subject);
         String text = body.text(part + "_schema", null);
-        return text == null ? null : RegisteredSchema.ofText(call.caller().schemas(), subject, format.schemaType, text);
+        if (id < 0 && text == null) return null;
+        return RegisteredSchema.named(call.caller().schemas(), subject, format.schemaType, id, null, text);
     }
 
     private static byte[] encoded(ProxyCall call, JsonSlice data, EmbeddedFormat format, RegisteredSchema schema) {
         if (data.isNull()) return null;
-        return schema == null ? format.bytes(data) : schema.encode(data, call.charge());
+        return schema == null ? format.bytes(data) : schema.encode(data, JsonSpelling.STANDARD, call.charge());
     }
 
     private static ProxyError firstFailure(List<Result> results) {
@@ -175,8 +192,9 @@ final class TopicProduce {
                 json.writeStringProperty("message", failure.getMessage());
             }
             json.writeArrayPropertyStart("offsets");
+            boolean isEnvelope = call.mediaType().startsWith(V2_TYPES);
             boolean withNulls = dialect == ProxyDialect.CONFLUENT && !type.equals(ProxyCall.JSON);
-            for (Result each : results) write(json, each, withNulls);
+            for (Result each : results) write(json, each, withNulls, isEnvelope);
             json.writeEndArray();
             if (keys != null) json.writeNumberProperty("key_schema_id", keys.id());
             if (values != null) json.writeNumberProperty("value_schema_id", values.id());
@@ -185,14 +203,15 @@ final class TopicProduce {
     }
 
     /// @param withNulls whether a record that was written has error fields too, as Confluent's clients expect
-    private void write(JsonGenerator json, Result result, boolean withNulls) {
+    private void write(JsonGenerator json, Result result, boolean withNulls, boolean isEnvelope) {
         json.writeStartObject();
         if (result.failure() == null) {
             json.writeNumberProperty("partition", result.partition()).writeNumberProperty("offset", result.offset());
             if (withNulls) json.writeNullProperty("error_code").writeNullProperty("error");
         } else {
             json.writeNullProperty("partition").writeNullProperty("offset");
-            json.writeNumberProperty("error_code", dialect.code(result.failure()));
+            json.writeNumberProperty("error_code",
+                    isEnvelope ? dialect.recordCode(result.failure()) : dialect.code(result.failure()));
             json.writeStringProperty(dialect == ProxyDialect.CONFLUENT ? "error" : "message",
                     result.failure().getMessage());
         }

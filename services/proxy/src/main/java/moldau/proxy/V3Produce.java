@@ -6,25 +6,25 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.Supplier;
 import moldau.client.Event;
 import moldau.http.Refusal;
 import moldau.proxy.JsonSlice.Members;
 import moldau.proxy.RecordWrite.Result;
+import moldau.registry.format.JsonSpelling;
 import moldau.registry.json.PlainJson;
-import moldau.registry.rest.RegistryClient;
 
 /// One produce request of Confluent's API v3. Each record gets a report of its own, in the order of the records.
 final class V3Produce {
-    private static final Set<String> FIELDS = Set.of("id", "partition_id", "headers", "key", "value", "timestamp");
+    private static final List<String> SCHEMA_FIELDS =
+            List.of("subject", "subject_name_strategy", "schema_id", "schema_version", "schema");
     private static final int BATCH_ENTRIES_MAX = 1_000;
     private static final int SCHEMAS_MAX = 16;
     /// After the brokers or the registry have failed to respond, records are refused at once for this time. Otherwise
@@ -41,7 +41,7 @@ final class V3Produce {
     private final String clusterId;
     private final RecordWrite write;
     private final List<Pending> pending = new ArrayList<>();
-    private final Map<List<String>, RegisteredSchema> schemas = new HashMap<>();
+    private final Map<List<Object>, Optional<RegisteredSchema>> schemas = new HashMap<>();
     /// What records get until `pausedUntilNanos`; null if nothing has failed.
     private ProxyError paused;
     private long pausedUntilNanos;
@@ -95,12 +95,15 @@ final class V3Produce {
 
     void batch() throws IOException, InterruptedException {
         var ids = new ArrayList<String>();
-        call.members().required("entries").eachItem(each -> {
+        call.members().only("entries").required("entries").eachItem(each -> {
             if (ids.size() == BATCH_ENTRIES_MAX) {
                 throw new ProxyError(ProxyError.TOO_LARGE, "a batch may have at most " + ids.size() + " entries");
             }
             Members entry = each.members();
             entry.required("id");
+            if (ids.contains(entry.text("id", ""))) {
+                throw new ProxyError(ProxyError.INVALID, "two entries have the id " + entry.get("id"));
+            }
             ids.add(entry.text("id", ""));
             add(() -> entry);
         });
@@ -119,14 +122,12 @@ final class V3Produce {
         call.charge().add(4 * BodyLimits.BYTES_PER_RECORD);
         try {
             if (paused != null && System.nanoTime() - pausedUntilNanos < 0) throw paused;
-            Members record = reading.get();
-            for (String name : record.all().keySet()) {
-                if (!FIELDS.contains(name)) throw new ProxyError(ProxyError.INVALID, "a record has no field " + name);
-            }
+            Members record = reading.get().only("id", "partition_id", "headers", "key", "value", "timestamp");
             Part key = part(record, "key");
             Part value = part(record, "value");
-            write.add((int) record.number("partition_id", Event.ANY, Integer.MAX_VALUE), timestampMs(record),
-                    key.bytes, value.bytes, write.headers(record.get("headers"), "name"));
+            write.add((int) record.number("partition_id", Event.ANY, Integer.MAX_VALUE),
+                    record.timeMs("timestamp", Event.NOW), key.bytes, value.bytes,
+                    write.headers(record.get("headers"), "name"));
             pending.add(new Pending(key, value, null));
         } catch (RuntimeException e) {
             ProxyError failure = ProxyError.of(e);
@@ -143,57 +144,52 @@ final class V3Produce {
         pausedUntilNanos = System.nanoTime() + PAUSE.toNanos();
     }
 
-    private static long timestampMs(Members record) {
-        if (!record.get("timestamp").isString()) return record.number("timestamp", Event.NOW, Long.MAX_VALUE);
-        try {
-            long ms = OffsetDateTime.parse(record.get("timestamp").string()).toInstant().toEpochMilli();
-            if (ms >= 0) return ms;
-        } catch (DateTimeParseException | ArithmeticException _) {
-            // The message below covers this too.
-        }
-        throw new ProxyError(ProxyError.INVALID, "timestamp must be a time since 1970, such as 2026-03-01T12:00:00Z");
-    }
-
     /// @param name `key` or `value`
     private Part part(Members record, String name) {
         if (!record.has(name)) return new Part(null, null);
-        Members part = record.get(name).members();
+        Members part = record.get(name).members()
+                .only("type", "data", "subject", "subject_name_strategy", "schema_id", "schema_version", "schema");
         if (!part.all().containsKey("data")) throw new ProxyError(ProxyError.INVALID, name + " needs the field data");
-        boolean namesSchema = part.has("schema_id") || part.has("schema_version") || part.has("subject");
-        EmbeddedFormat format = part.has("type") ? EmbeddedFormat.named(part.text("type", ""), ProxyError.INVALID)
-                : namesSchema ? null : EmbeddedFormat.JSON;
+        boolean namesSchema = SCHEMA_FIELDS.stream().anyMatch(part::has);
+        EmbeddedFormat format =
+                part.has("type") ? EmbeddedFormat.named(part.text("type", ""), ProxyError.BAD_REQUEST) : null;
         if (format != null && format.schemaType == null) {
-            if (namesSchema || part.has("schema")) {
-                throw new ProxyError(ProxyError.INVALID, "a schema needs the type AVRO, JSONSCHEMA or PROTOBUF");
-            }
-            byte[] bytes = format.bytes(part.get("data"));
-            return new Part(bytes, PlainJson.object("type", format == EmbeddedFormat.TEXT ? "STRING" : format.name(),
-                    "size", bytes == null ? 0 : bytes.length));
+            if (!namesSchema) return withoutSchema(part, format);
+            throw new ProxyError(ProxyError.BAD_REQUEST, "a schema needs the type AVRO, JSONSCHEMA or PROTOBUF");
         }
         if (!part.has("subject") && !part.text("subject_name_strategy", "TOPIC_NAME").equals("TOPIC_NAME")) {
             throw new ProxyError(ProxyError.INVALID, "only the strategy TOPIC_NAME is supported; name the subject");
         }
         String subject = part.text("subject", call.topic() + "-" + name);
-        RegisteredSchema schema = schema(part, subject, format);
-        byte[] bytes = schema.encode(part.get("data"), call.charge());
+        RegisteredSchema schema = schema(part, subject, format, format != null || namesSchema).orElse(null);
+        if (schema == null) return withoutSchema(part, EmbeddedFormat.JSON);
+        byte[] bytes = schema.encode(part.get("data"), JsonSpelling.STANDARD, call.charge());
         return new Part(bytes, PlainJson.object("type", schema.type().equals("JSON") ? "JSONSCHEMA" : schema.type(),
-                "subject", subject, "schema_id", schema.id(),
-                "schema_version", schema.version() == null ? null : schema.version().version(),
+                "subject", subject, "schema_id", schema.id(), "schema_version", schema.version().version(),
+                "size", bytes == null ? 0 : bytes.length));
+    }
+
+    private static Part withoutSchema(Members part, EmbeddedFormat format) {
+        byte[] bytes = format.bytes(part.get("data"));
+        return new Part(bytes, PlainJson.object("type", format == EmbeddedFormat.TEXT ? "STRING" : format.name(),
                 "size", bytes == null ? 0 : bytes.length));
     }
 
     /// @param format null if the request names none
-    private RegisteredSchema schema(Members part, String subject, EmbeddedFormat format) {
+    /// @param isRequired false if the request has only `data`, which is plain JSON in a topic without a subject
+    private Optional<RegisteredSchema> schema(Members part, String subject, EmbeddedFormat format, boolean isRequired) {
         int id = (int) part.number("schema_id", -1, Integer.MAX_VALUE);
-        String version = part.text("schema_version", RegistryClient.LATEST);
-        String text = part.text("schema", "");
-        if (!text.isEmpty() && format == null) throw new ProxyError(ProxyError.INVALID, "a schema needs a type");
-        RegistryClient registry = call.caller().schemas();
+        String version = part.text("schema_version", null);
+        String text = part.text("schema", null);
         if (schemas.size() > SCHEMAS_MAX) schemas.clear();
-        return schemas.computeIfAbsent(List.of(subject, "" + id, version, text, "" + format), _ -> {
-            if (id >= 0) return RegisteredSchema.ofId(registry, id, subject);
-            return text.isEmpty() ? RegisteredSchema.ofVersion(registry, subject, version)
-                    : RegisteredSchema.ofText(registry, subject, format.schemaType, text);
+        return schemas.computeIfAbsent(Arrays.asList(subject, id, version, text, format, isRequired), _ -> {
+            try {
+                return Optional.of(RegisteredSchema.named(call.caller().schemas(), subject,
+                        format == null ? null : format.schemaType, id, version, text));
+            } catch (ProxyError e) {
+                if (isRequired || e.code() != ProxyError.NO_SUCH_SCHEMA) throw e;
+                return Optional.empty();
+            }
         });
     }
 

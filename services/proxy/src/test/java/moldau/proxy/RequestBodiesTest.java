@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RequestBodiesTest {
@@ -55,6 +56,27 @@ class RequestBodiesTest {
         members.get("a").field("b").eachItem(each -> items.add(each.toString()));
         assertEquals(List.of("1.0", "\"é\\n\"", "{\"c\":[]}", "null"), items);
         assertEquals("false", members.text("d", ""));
+    }
+
+    @Test
+    void aJsonKeyHasOneFormAndLosesNoDigit() {
+        assertEquals("{\"é/\":[1.1,100.0,7,\"\\n\\uD83D\\uDE00\"]}",
+                compact("{ \"\\u00e9\\/\" : [1.10, 1e2, 7, \"\\u000a😀\"] }"));
+        Map.of("[1E2]", "[100.0]", "-0", "0", "[1,\t2]", "[1,2]", "\"😀\"", "\"\\uD83D\\uDE00\"")
+                .forEach((given, stored) -> assertEquals(stored, compact(given)));
+        for (String exact : List.of("[true,\"é 1.0\"]", "0.1000000000000000055", "12345678901234567890", "1e400")) {
+            assertEquals(exact, compact(exact));
+        }
+    }
+
+    private static String compact(String json) {
+        return new String(CompactJson.of(JsonSlice.of(json.getBytes(UTF_8))), UTF_8);
+    }
+
+    @Test
+    void aPatternCannotTakeForEver() {
+        assertEquals(List.of("a1", "a2"), new TopicPattern("a\\d").among(List.of("a2", "ba1", "a1")));
+        assertThrows(ProxyError.class, () -> new TopicPattern("(.*a){20}b").among(List.of("a".repeat(200))));
     }
 
     @Test

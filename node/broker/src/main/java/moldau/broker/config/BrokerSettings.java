@@ -248,6 +248,10 @@ public final class BrokerSettings {
             TABLE.add(ofString("moldau.rest.listeners", "").internal()
                     .note("Address of the REST proxy, such as `http://127.0.0.1:8082`; empty turns it off. With "
                             + "`https`, it uses the certificate and the users of the `SASL_SSL` listener."));
+    public static final Setting<String> MOLDAU_REST_ADVERTISED_LISTENERS =
+            TABLE.add(ofString("moldau.rest.advertised.listeners", "").internal()
+                    .note("URL at which callers reach this node's REST proxy without a load balancer. It begins the "
+                            + "`base_uri` of a consumer instance; empty takes the address from the request."));
     public static final Setting<List<String>> MOLDAU_REST_ORIGINS =
             TABLE.add(Setting.ofList("moldau.rest.origins").internal()
                     .note("Origins of the web pages that may use the REST proxy, such as `https://shop.example.com`. "

@@ -5,6 +5,7 @@ import moldau.client.Received;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
 import moldau.http.RecordTooLarge;
+import moldau.registry.format.JsonSpelling;
 import moldau.registry.record.Decoded;
 import moldau.registry.record.RecordDecoder;
 import moldau.registry.record.RecordFields;
@@ -29,7 +30,7 @@ final class RecordSearch {
         this.reader = reader;
         wanted = Where.parse(where);
         wantsAll = where.isBlank();
-        decoder = new RecordDecoder(schemas, reader::need);
+        decoder = new RecordDecoder(schemas, JsonSpelling.PLAIN, reader::need);
     }
 
     /// A record whose schema cannot be had is searched as it is stored, and [#remarks] says so. One that is too large

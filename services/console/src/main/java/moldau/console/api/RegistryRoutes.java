@@ -85,7 +85,6 @@ public final class RegistryRoutes {
                 throw new Refusal(503, "the registry is handling too many requests; try again");
             }
             try {
-                if (!hasBody) call.drain();
                 String body = hasBody ? text(call.body()) : "";
                 send(call, registry.ask(new RestRequest(call.method(), call.target(), call::header, body)));
             } finally {
@@ -93,7 +92,6 @@ public final class RegistryRoutes {
             }
         } catch (Refusal e) {
             if (e.status() == 413) call.with("Connection", "close");
-            else call.drain();
             int code = switch (e.status()) {
                 case 401 -> RegistryError.NOT_LOGGED_IN;
                 case 413 -> RegistryError.TOO_LARGE;

@@ -19,8 +19,8 @@ import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
 import org.apache.avro.io.DecoderFactory;
 
-/// Avro's bytes as plain JSON: a union is its value, a decimal a number, a time ISO 8601, bytes Base64. A value
-/// that does not tell its branch of a union is a [NamedBranch], so that it is encoded to the same bytes again.
+/// Avro's bytes as JSON, in either [JsonSpelling]. In the plain one, a value that does not tell its branch of a union
+/// is a [NamedBranch], so that it is encoded to the same bytes again.
 ///
 /// Avro's own readers believe the lengths in a record and load classes that a schema names, which a node must not.
 final class AvroReading {
@@ -33,29 +33,31 @@ final class AvroReading {
 
     private final BinaryDecoder in;
     private final int size;
+    private final boolean isStandard;
     private final MemoryMeter meter;
     private int values;
     private int comparisons;
     /// Of the names of fields and symbols, which take no room in the record.
     private long chars;
 
-    private AvroReading(ByteBuffer payload, MemoryMeter meter) {
+    private AvroReading(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
+        this.isStandard = spelling == JsonSpelling.STANDARD;
         this.meter = meter;
         size = payload.remaining();
         in = DecoderFactory.get().binaryDecoder(payload.array(), payload.arrayOffset() + payload.position(), size,
                 null);
     }
 
-    static Object read(Schema schema, ByteBuffer payload, MemoryMeter meter) {
+    static Object read(Schema schema, ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
         meter.need((long) payload.remaining() * DecodingLimits.CHAR_BYTES);
+        var reading = new AvroReading(payload, spelling, meter);
         // Confluent's serializers write a value that consists only of bytes as it is, without Avro's length.
         if (schema.getType() == Schema.Type.BYTES) {
             byte[] bytes = new byte[payload.remaining()];
             payload.get(payload.position(), bytes);
-            return binary(schema, bytes);
+            return reading.binary(schema, bytes);
         }
         try {
-            var reading = new AvroReading(payload, meter);
             Object value = reading.value(schema, 0);
             if (!reading.in.isEnd()) throw new IllegalArgumentException(
                     "the data has extra bytes after the end of the value");
@@ -75,8 +77,8 @@ final class AvroReading {
         return switch (schema.getType()) {
             case NULL -> null;
             case BOOLEAN -> in.readBoolean();
-            case INT -> AvroTime.shown(schema.getLogicalType(), in.readInt());
-            case LONG -> AvroTime.shown(schema.getLogicalType(), in.readLong());
+            case INT -> AvroTime.shown(isStandard ? null : schema.getLogicalType(), in.readInt());
+            case LONG -> AvroTime.shown(isStandard ? null : schema.getLogicalType(), in.readLong());
             case FLOAT -> in.readFloat();
             case DOUBLE -> in.readDouble();
             case STRING -> string();
@@ -104,6 +106,8 @@ final class AvroReading {
     private Object union(Schema union, int depth) throws IOException {
         Schema branch = chosen(union.getTypes());
         Object value = value(branch, depth);
+        // Confluent's deserializer returns the value of an outermost union without its branch.
+        if (isStandard) return value == null || depth == 1 ? value : Map.of(counted(branch.getFullName()), value);
         return tellsItsBranch(union, branch, value) ? value : new NamedBranch(counted(branch.getFullName()), value);
     }
 
@@ -163,7 +167,12 @@ final class AvroReading {
         return bytes;
     }
 
-    private static Object binary(Schema schema, byte[] bytes) {
+    private Object binary(Schema schema, byte[] bytes) {
+        if (isStandard) {
+            // A control character is written as six.
+            meter.need(5L * bytes.length * DecodingLimits.CHAR_BYTES);
+            return new String(bytes, StandardCharsets.ISO_8859_1);
+        }
         if (schema.getLogicalType() instanceof LogicalTypes.Decimal decimal && bytes.length > 0
                 && bytes.length <= DECIMAL_BYTES_MAX) {
             return new BigDecimal(new BigInteger(bytes), decimal.getScale());

@@ -147,13 +147,18 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public Object decode(ByteBuffer payload, MemoryMeter meter) {
-        return AvroReading.read(schema, payload, meter);
+    public Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
+        return AvroReading.read(schema, payload, spelling, meter);
     }
 
     @Override
     public byte[] encode(Object value, String message) {
-        boolean isBytes = schema.getType() == Schema.Type.BYTES;
-        return isBytes ? AvroWriting.withoutLength(schema, value) : AvroWriting.write(schema, value);
+        return encode(value, message, JsonSpelling.PLAIN);
+    }
+
+    @Override
+    public byte[] encode(Object value, String message, JsonSpelling spelling) {
+        return schema.getType() == Schema.Type.BYTES ? AvroWriting.withoutLength(schema, value, spelling)
+                : AvroWriting.write(schema, value, spelling);
     }
 }

@@ -19,7 +19,7 @@ import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.io.EncoderFactory;
 import org.apache.avro.util.internal.Accessor;
 
-/// Plain JSON as Avro's bytes: the way back of [AvroReading]. Of a union the first type that fits is taken, unless
+/// JSON as Avro's bytes: the way back of [AvroReading]. Of a union the first type that fits is taken, unless
 /// one is named as in Avro's own JSON: `{"long": 1}`. A number is rounded only if no type of the union holds it. A
 /// field that is left out has its default.
 final class AvroWriting {
@@ -37,10 +37,12 @@ final class AvroWriting {
     /// How many defaults are being written, one within the other. They spell bytes as characters, and have no logical
     /// types.
     private int presetDepth;
+    private JsonSpelling spelling = JsonSpelling.PLAIN;
 
-    static byte[] write(Schema schema, Object value) {
+    static byte[] write(Schema schema, Object value, JsonSpelling spelling) {
         try {
             var writing = new AvroWriting();
+            writing.spelling = spelling;
             writing.value(schema, value, "");
             return writing.bytes.toByteArray();
         } catch (IOException e) {
@@ -51,8 +53,10 @@ final class AvroWriting {
     }
 
     /// A key or value whose whole schema is `bytes`. See [AvroReading#read].
-    static byte[] withoutLength(Schema schema, Object value) {
-        return new AvroWriting().binary(schema, value, "");
+    static byte[] withoutLength(Schema schema, Object value, JsonSpelling spelling) {
+        var writing = new AvroWriting();
+        writing.spelling = spelling;
+        return writing.binary(schema, value, "");
     }
 
     private void value(Schema schema, Object value, String path) throws IOException {
@@ -193,7 +197,7 @@ final class AvroWriting {
         Object value = isPrimitive ? PlainJson.read(PlainJson.write(decoded)) : decoded;
         if (value instanceof BigDecimal number && rounds(branch, number)) return false;
         try {
-            write(branch, value);
+            write(branch, value, JsonSpelling.PLAIN);
             return true;
         } catch (IllegalArgumentException e) {
             return false;
@@ -250,6 +254,8 @@ final class AvroWriting {
 
     private byte[] binary(Schema schema, Object value, String path) {
         boolean isFixed = schema.getType() == Schema.Type.FIXED;
+        boolean isDecimal = value instanceof BigDecimal && schema.getLogicalType() instanceof LogicalTypes.Decimal;
+        if (spelling == JsonSpelling.STANDARD && presetDepth == 0 && !isDecimal) return characters(schema, value, path);
         try {
             if (presetDepth == 0 && schema.getLogicalType() instanceof LogicalTypes.Decimal type
                     && !(isFixed && schema.getFixedSize() > AvroReading.DECIMAL_BYTES_MAX)) {
@@ -271,6 +277,17 @@ final class AvroWriting {
             throw misfit(schema, value, path);
         }
         throw misfit(schema, value, path);
+    }
+
+    /// Avro's own JSON has a character from U+0000 to U+00FF for each byte.
+    private static byte[] characters(Schema schema, Object value, String path) {
+        boolean isFixed = schema.getType() == Schema.Type.FIXED;
+        if (value instanceof String text && text.chars().allMatch(each -> each <= 0xff)
+                && (!isFixed || text.length() == schema.getFixedSize())) {
+            return text.getBytes(StandardCharsets.ISO_8859_1);
+        }
+        throw new IllegalArgumentException((path.isEmpty() ? "it" : path) + " must be a string with one character from"
+                + " U+0000 to U+00FF for each " + (isFixed ? "of its " + schema.getFixedSize() + " bytes" : "byte"));
     }
 
     private static <T> T as(Class<T> kind, Schema schema, Object value, String path) {

@@ -104,7 +104,7 @@ final class JsonDocuments {
     }
 
     /// @param outer the nearest schema around that has an address of its own; the visitor is told the same
-    private static void walk(Object value, Object outer, BiConsumer<Map<String, Object>, Object> visitor) {
+    static void walk(Object value, Object outer, BiConsumer<Map<String, Object>, Object> visitor) {
         if (value instanceof List<?> list) list.forEach(each -> walk(each, outer, visitor));
         if (!(value instanceof Map)) return;
         Map<String, Object> schema = JsonFields.of(value).all();

@@ -2,6 +2,7 @@ package moldau.registry.format;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -199,7 +200,7 @@ final class JsonNarrowings {
     private void byChoices(JsonKeywords reader, JsonKeywords writer, String path) {
         for (String keyword : CHOICES) {
             if (!writer.all().containsKey(keyword)) continue;
-            for (Object each : writer.list(keyword)) {
+            for (Object each : choicesNotShared(reader, writer, keyword)) {
                 if (Boolean.FALSE.equals(each) || !open.add(reader.all(), each)) continue;
                 byChoices(reader, both(merged(JsonKeywords.of(each)), writer.without(keyword)), path);
                 open.remove(reader.all(), each);
@@ -217,6 +218,24 @@ final class JsonNarrowings {
             }
         }
         byKeywords(reader, writer, path);
+    }
+
+    /// Where two schemas differ only in their choices, those that the reader has too need no further comparison. An
+    /// enum whose values have titles is written as thousands of choices.
+    private List<?> choicesNotShared(JsonKeywords reader, JsonKeywords writer, String keyword) {
+        if (!asksTheSame(reader.without(keyword).all(), writer.without(keyword).all())) return writer.list(keyword);
+        Map<Object, List<Object>> alike = reader.list(keyword).stream().collect(Collectors.groupingBy(this::outline));
+        return writer.list(keyword).stream().filter(each -> alike.getOrDefault(outline(each), List.of()).stream()
+                .noneMatch(other -> asksTheSame(other, each))).toList();
+    }
+
+    /// Is equal for schemas that ask the same, and differs for most others.
+    private Object outline(Object schema) {
+        JsonKeywords keywords = JsonKeywords.of(schema);
+        if (keywords.all().get("$ref") instanceof JsonDocuments.Pointer it) keywords = JsonKeywords.of(it.target);
+        var properties = new LinkedHashMap<String, Object>(keywords.map("properties"));
+        properties.replaceAll((_, each) -> comparable(JsonKeywords.of(each).values()));
+        return Arrays.asList(comparable(keywords.values()), properties);
     }
 
     private void byKeywords(JsonKeywords reader, JsonKeywords writer, String path) {
@@ -254,10 +273,26 @@ final class JsonNarrowings {
             found.add(path + ": the reader allows only listed values, but the writer allows any value");
             return;
         }
+        Set<Object> known = allowed.stream().map(this::comparable).collect(Collectors.toSet());
         for (Object value : written) {
-            if (allowed.stream().anyMatch(each -> same(each, value))) continue;
+            if (known.contains(comparable(value))) continue;
             found.add(path + ": the writer allows " + PlainJson.write(value) + ", but the reader does not");
         }
+    }
+
+    /// The value in a form that is equal where values are the same, so that long lists need not be compared in pairs.
+    private Object comparable(Object value) {
+        step();
+        return switch (value) {
+            case BigDecimal number -> number.stripTrailingZeros();
+            case List<?> list -> list.stream().map(this::comparable).toList();
+            case Map<?, ?> map -> {
+                var each = new LinkedHashMap<Object, Object>(map);
+                each.replaceAll((_, below) -> comparable(below));
+                yield each;
+            }
+            case null, default -> value;
+        };
     }
 
     /// @param of what follows `min` and `max` in the keywords

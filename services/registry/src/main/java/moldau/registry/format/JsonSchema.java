@@ -14,6 +14,7 @@ import com.networknt.schema.resource.SchemaLoader;
 import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,17 @@ final class JsonSchema implements ParsedSchema {
         if (!(PlainJson.read(text) instanceof Map<?, ?> map)) return text;
         var known = new LinkedHashMap<Object, Object>(map);
         known.put("$schema", draft(map).getDialectId());
+        if (draft(map) != SpecificationVersion.DRAFT_4) replaceOldIds(known);
         return PlainJson.write(known);
+    }
+
+    /// Later drafts pass over draft 4's `id`, but the library refuses it. Generators still write it, and refer to it.
+    private static void replaceOldIds(Object document) {
+        var referred = new HashSet<>();
+        JsonDocuments.walk(document, document, (schema, _) -> referred.add(schema.get("$ref")));
+        JsonDocuments.walk(document, document, (schema, _) -> {
+            if (schema.remove("id") instanceof String id && referred.contains(id)) schema.putIfAbsent("$id", id);
+        });
     }
 
     private static SpecificationVersion draft(Object tree) {
@@ -179,7 +190,7 @@ final class JsonSchema implements ParsedSchema {
     }
 
     @Override
-    public Object decode(ByteBuffer payload, MemoryMeter meter) {
+    public Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
         byte[] json = new byte[payload.remaining()];
         payload.get(json);
         meter.need(PlainJson.treeBytes(json) + (long) json.length * DecodingLimits.CHAR_BYTES);

@@ -72,14 +72,19 @@ public interface ParsedSchema {
 
     /// What follows the id in a key or a value, as [moldau.registry.json.PlainJson] writes it.
     default Object decode(ByteBuffer payload) {
-        return decode(payload, MemoryMeter.UNLIMITED);
+        return decode(payload, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED);
     }
 
     /// @param meter is told what the value takes, and its JSON as text
-    Object decode(ByteBuffer payload, MemoryMeter meter);
+    Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter);
 
     /// The way back.
     ///
     /// @param message of Protobuf; null for the first
     byte[] encode(Object value, String message);
+
+    /// As above. Only Avro has spellings that cannot be told apart.
+    default byte[] encode(Object value, String message, JsonSpelling spelling) {
+        return encode(value, message);
+    }
 }

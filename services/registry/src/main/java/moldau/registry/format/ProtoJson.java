@@ -35,12 +35,14 @@ final class ProtoJson {
         return bytes;
     }
 
-    static Object read(Message message, JsonFormat.TypeRegistry types, MemoryMeter meter) throws IOException {
+    static Object read(Message message, JsonFormat.TypeRegistry types, JsonSpelling spelling, MemoryMeter meter)
+            throws IOException {
         checkTypes(message);
         var text = new BoundedJson(meter);
         // Without the fields that have their default, `value.count = 0` would find nothing.
-        JsonFormat.printer().usingTypeRegistry(types).preservingProtoFieldNames().alwaysPrintFieldsWithNoPresence()
-                .omittingInsignificantWhitespace().appendTo(message, text);
+        JsonFormat.Printer printer = JsonFormat.printer().usingTypeRegistry(types).alwaysPrintFieldsWithNoPresence()
+                .omittingInsignificantWhitespace();
+        (spelling == JsonSpelling.PLAIN ? printer.preservingProtoFieldNames() : printer).appendTo(message, text);
         return PlainJson.read(text.all.toString());
     }
 

@@ -130,13 +130,13 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
-    public Object decode(ByteBuffer payload, MemoryMeter meter) {
+    public Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
         meter.need(ProtoJson.messageBytes(payload));
         try {
             Descriptor named = named(payload);
             Descriptor type = named == null ? indexed(payload) : named;
             DynamicMessage message = DynamicMessage.parseFrom(type, CodedInputStream.newInstance(payload));
-            return ProtoJson.read(message, types, meter);
+            return ProtoJson.read(message, types, spelling, meter);
         } catch (IOException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

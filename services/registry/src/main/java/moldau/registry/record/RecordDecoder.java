@@ -12,6 +12,7 @@ import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.function.Function;
 import moldau.client.Received;
+import moldau.registry.format.JsonSpelling;
 import moldau.registry.format.NamedBranch;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.json.MemoryMeter;
@@ -45,6 +46,7 @@ public final class RecordDecoder {
     }
 
     private final RegistryClient registry;
+    private final JsonSpelling spelling;
     private final MemoryMeter meter;
     private final SequencedMap<Named, Found> schemas = new LinkedHashMap<>(16, 0.75f, true);
     /// Of a registry that is away: it is not waited for once for each id. Null if it answered.
@@ -52,11 +54,12 @@ public final class RecordDecoder {
     private ParsedSchema lastSchema;
 
     public RecordDecoder(RegistryClient registry) {
-        this(registry, MemoryMeter.UNLIMITED);
+        this(registry, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED);
     }
 
     /// @param meter is told what decoding a record and reading its fields take
-    public RecordDecoder(RegistryClient registry, MemoryMeter meter) {
+    public RecordDecoder(RegistryClient registry, JsonSpelling spelling, MemoryMeter meter) {
+        this.spelling = spelling;
         this.meter = meter;
         this.registry = registry;
     }
@@ -116,7 +119,7 @@ public final class RecordDecoder {
         Found found = find(named);
         if (lastSchema == null) return found.failure;
         try {
-            Object value = lastSchema.decode(payload, meter);
+            Object value = lastSchema.decode(payload, spelling, meter);
             String text = lastSchema.isString() ? (String) value : PlainJson.write(value);
             return new Decoded.Text(text, found.type, id, value instanceof Map || value instanceof List,
                     NamedBranch.occursIn(value) ? PlainJson.write(NamedBranch.unnamed(value)) : text);

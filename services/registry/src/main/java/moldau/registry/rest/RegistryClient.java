@@ -92,6 +92,15 @@ public final class RegistryClient {
         Map<String, Object> body = definition.into(PlainJson.object());
         body.putAll(more);
         ask("POST", path(subject) + "/versions?normalize=" + normalize, body, JsonFields::of);
+        return lookUp(subject, body, normalize);
+    }
+
+    /// The version under which a subject has this schema.
+    public SubjectVersion lookUp(String subject, SchemaDefinition definition) {
+        return lookUp(subject, definition.into(PlainJson.object()), false);
+    }
+
+    private SubjectVersion lookUp(String subject, Map<String, Object> body, boolean normalize) {
         return ask("POST", path(subject) + "?normalize=" + normalize, body,
                 answer -> SubjectVersion.of(JsonFields.of(answer)));
     }

@@ -1,5 +1,6 @@
 package moldau.registry.format;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.Any;
 import com.google.protobuf.BytesValue;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -18,9 +20,19 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
+import org.apache.avro.Schema;
+import org.apache.avro.generic.GenericDatumReader;
+import org.apache.avro.generic.GenericDatumWriter;
+import org.apache.avro.io.DecoderFactory;
+import org.apache.avro.io.EncoderFactory;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -191,6 +203,75 @@ class FormatsTest {
     private static void assertRefused(String complaint, Executable what) {
         String said = assertThrows(IllegalArgumentException.class, what).getMessage();
         assertTrue(said.contains(complaint), said);
+    }
+
+    @Test
+    void theStandardSpellingOfAvroIsWhatAvrosOwnEncoderWrites() throws IOException {
+        String text = """
+                {'type':'record','name':'R','namespace':'shop','fields':[{'name':'token','type':'bytes'},
+                 {'name':'id','type':{'type':'fixed','name':'Id','size':2}},{'name':'note','type':['null','string']},
+                 {'name':'none','type':['null','long']},{'name':'other','type':['null','Id']},
+                 {'name':'day','type':{'type':'int','logicalType':'date'}},
+                 {'name':'price','type':{'type':'bytes','logicalType':'decimal','precision':5,'scale':2}}]}""";
+        String json = ("{'token':'abcd\\u0000ÿ','id':'éa','note':{'string':'x'},'none':null,'other':{'shop.Id':'ab'},"
+                + "'day':20000,'price':'09'}").replace('\'', '"');
+        Schema avro = new Schema.Parser().parse(text.replace('\'', '"'));
+        var bytes = new ByteArrayOutputStream();
+        new GenericDatumWriter<>(avro).write(
+                new GenericDatumReader<>(avro).read(null, DecoderFactory.get().jsonDecoder(avro, json)),
+                EncoderFactory.get().directBinaryEncoder(bytes, null));
+        ParsedSchema ours = parse(SchemaType.AVRO, text);
+
+        assertArrayEquals(bytes.toByteArray(), ours.encode(PlainJson.read(json), null, JsonSpelling.STANDARD));
+        assertEquals(json, PlainJson.write(
+                ours.decode(ByteBuffer.wrap(bytes.toByteArray()), JsonSpelling.STANDARD, MemoryMeter.UNLIMITED)));
+        assertRefused("token must be a string with one character",
+                () -> ours.encode(PlainJson.read(json.replace("abcd", "€")), null, JsonSpelling.STANDARD));
+    }
+
+    @Test
+    void theStandardSpellingOfProtobufHasItsJsonNames() {
+        ParsedSchema schema = parse(SchemaType.PROTOBUF, "syntax = 'proto3'; message M { int32 order_id = 1; }");
+        assertEquals("{\"orderId\":7}", PlainJson.write(
+                schema.decode(ByteBuffer.wrap(new byte[] {0, 8, 7}), JsonSpelling.STANDARD, MemoryMeter.UNLIMITED)));
+    }
+
+    @Test
+    void decodingSaysWhatItTakesHoweverSmallTheRecordIs() {
+        var needed = new AtomicLong();
+        // A hundred thousand nulls take four bytes.
+        parse(SchemaType.AVRO, "{'type':'array','items':'null'}")
+                .decode(ByteBuffer.wrap(HexFormat.of().parseHex("c09a0c00")), JsonSpelling.PLAIN, needed::addAndGet);
+        assertTrue(needed.get() > 100_000 * 8, needed.toString());
+    }
+
+    @Test
+    void aLongListOfValuesCanGrowAndCannotShrink() {
+        for (String form : List.of("enum:'A%d'", "enum:%d.0", "oneOf:{'const':'A%d','title':'a code'}",
+                "anyOf:{'properties':{'kind':{'const':%d}},'required':['kind']}")) {
+            String[] parts = form.split(":", 2);
+            IntFunction<ParsedSchema> codes = count -> parse(SchemaType.JSON, IntStream.range(0, count)
+                    .mapToObj(parts[1]::formatted).collect(Collectors.joining(",", "{'" + parts[0] + "':[", "]}")));
+            ParsedSchema before = codes.apply(2_500);
+            ParsedSchema after = codes.apply(2_501);
+
+            assertEquals(List.of(), after.whyUnreadable(before), form);
+            List<String> why = before.whyUnreadable(after);
+            assertTrue(!why.isEmpty() && !why.toString().contains("too complex"), form + why);
+        }
+    }
+
+    @Test
+    void theIdThatJacksonsGeneratorWritesIsPassedOverOrReferredTo() {
+        ParsedSchema order = parse(SchemaType.JSON, """
+                {'type':'object','id':'urn:jsonschema:shop:Order','properties':{'id':{'type':'integer'},
+                 'from':{'type':'object','id':'urn:jsonschema:shop:Address','properties':{'zip':{'type':'string'}}},
+                 'to':{'$ref':'urn:jsonschema:shop:Address'}}}""");
+        order.checkNew();
+
+        hex(order, "{'id':1,'to':{'zip':'a'}}", null);
+        assertRefused("/id", () -> hex(order, "{'id':'a'}", null));
+        assertRefused("/to/zip", () -> hex(order, "{'to':{'zip':1}}", null));
     }
 
     @Test

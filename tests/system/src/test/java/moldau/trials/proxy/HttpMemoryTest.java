@@ -78,7 +78,8 @@ class HttpMemoryTest {
                 Apis.of(cluster, "test", List.of(), new Pulse(null, 0), NodeMemory.NONE), null);
         proxy = new RestProxy(new HttpListener.Place("127.0.0.1", program.port(), false, null, context),
                 new Logins.Access(new OneAddress(), null, _ -> new CallerClients(broker.bootstrapServers())),
-                new RestProxy.Setup(new BrowserOrigins(List.of(), false), ProxyDialect.CONFLUENT, () -> "c", false));
+                new RestProxy.Setup(new BrowserOrigins(List.of(), false), ProxyDialect.CONFLUENT, () -> "c", false,
+                        ""));
         // Offset 1 is too large to unpack, and offset 2 is too large to parse. All are in one batch.
         broker.createTopic("documents", 1);
         write("documents", 0, "zstd", json("{'n':0}"), json("{'n':1,'text':'" + "x".repeat(3 * MIB) + "'}"),
@@ -233,6 +234,9 @@ class HttpMemoryTest {
             others.add(others.limit());
             program.get("/topics/busy/records").expect(503);
             page.get("/api/topics/busy/records").expect(503);
+            // A browser gives a stream up for good at any other status.
+            assertTrue(program.get("/topics/busy/events", "Accept: text/event-stream").expect(200).body()
+                    .startsWith("event: failure\ndata: {\"error_code\":503"));
             program.post("/topics/busy?schema=none", "3").expect(200);
         }
     }

@@ -59,7 +59,8 @@ class HttpUnderFaultsTest {
                 Apis.of(cluster, "test", List.of(), new Pulse(null, 0), NodeMemory.NONE));
         proxy = new RestProxy(new HttpListener.Place("127.0.0.1", writer.port(), false, null),
                 new Logins.Access(new OneAddress(), null, _ -> cluster("delivery.timeout.ms", "200")),
-                new RestProxy.Setup(new BrowserOrigins(List.of(), false), ProxyDialect.CONFLUENT, () -> "c", false));
+                new RestProxy.Setup(new BrowserOrigins(List.of(), false), ProxyDialect.CONFLUENT, () -> "c", false,
+                        ""));
     }
 
     private static CallerClients cluster(String setting, String value) {
@@ -87,7 +88,8 @@ class HttpUnderFaultsTest {
         try (var _ = broker.refuse(RequestKind.PRODUCE, "KAFKA_STORAGE_ERROR");
                 Exchange stream = writer.begin("POST /v3/clusters/c/topics/full/records HTTP/1.1", CHUNKED)) {
             // The spaces are more than the proxy reads at once.
-            stream.writeChunk("{'value':{'data':1}}" + " ".repeat(40_000) + "{'value':{'data':2}}");
+            stream.writeChunk("{'value':{'type':'JSON','data':1}}" + " ".repeat(40_000)
+                    + "{'value':{'type':'JSON','data':2}}");
 
             assertTrue(stream.next("{\"error_code\":").startsWith("503"));
             String second = stream.next("{\"error_code\":");

@@ -101,7 +101,7 @@ class RestProxyTest {
 
         String large = "'" + "x".repeat(30_000) + "'";
         assertEquals("[0,null]", user.post(topic, "1\n" + large).expect(413).column("offset", "offsets"));
-        assertEquals("[null,413]", user.post(topic, "{'records':[{'value':1},{'value':" + large + "}]}", V2_JSON)
+        assertEquals("[null,50002]", user.post(topic, "{'records':[{'value':1},{'value':" + large + "}]}", V2_JSON)
                 .expect(200).column("error_code", "offsets"));
     }
 
@@ -166,6 +166,116 @@ class RestProxyTest {
         assertTrue(user.get(topic + "/records?format=binary&offset=1").text("records", 0, "value").startsWith("'AAAA"));
     }
 
+    @Test
+    void confluentsRoutesSpeakAvrosOwnJsonAndUseTheSubjectsSchemas() throws IOException {
+        String topic = create("tickets", 1);
+        String avro = "Content-Type: application/vnd.kafka.avro.v2+json";
+        String schema = ("{'type':'record','name':'Ticket','fields':[{'name':'token','type':['null','bytes']}]}")
+                .replace("'", "\\'");
+        String ticket = "{'token':{'bytes':'abcd'}}";
+        String records = ",'records':[{'value':" + ticket + "}]}";
+        Object id = user.post(topic, "{'value_schema':'" + schema + "'" + records, avro).at("value_schema_id");
+
+        Reply report = user.post(v3("tickets"), "{'value':{'data':" + ticket + "}}");
+        assertEquals("'AVRO'1", report.text("value", "type") + report.text("value", "schema_version"));
+        assertEquals("[" + ticket + "," + ticket + "]", user.get(topic + "/partitions/0/messages?count=2",
+                "Accept: application/vnd.kafka.avro.v2+json").column("value"));
+        assertEquals("{'token':'YWJjZA=='}", user.get(topic + "/records").text("records", 1, "value"));
+
+        String other = create("other-tickets", 1);
+        assertEquals("42207", user.post(other, "{'value_schema_id':" + id + records, avro).text("error_code"));
+        for (String each : List.of("42207 'schema_id':" + id, "42207 'type':'AVRO'", "422 'shema_id':1",
+                "400 'schema_id':1,'schema_version':1", "42205 'type':'AVRO','schema':'{'",
+                "400 'type':'PROTOBUF','subject':'tickets-value'")) {
+            String[] parts = each.split(" ");
+            assertEquals(parts[0], user.post(v3("other-tickets"), "{'value':{" + parts[1] + ",'data':" + ticket + "}}")
+                    .text("error_code"), each);
+        }
+        assertEquals("0", user.get(other + "/partitions/0/offsets").text("end_offset"));
+    }
+
+    @Test
+    void aJsonKeyIsTheSameBytesByEveryRoute() throws IOException {
+        String topic = create("keyed", 1);
+        user.post(topic, "{'records':[{'key':{'id': 1}},{'key':{'\\u0069d':1}}]}", V2_JSON).expect(200);
+        user.post(v3("keyed"), "{'key':{'type':'JSON','data':{ 'id' : 1 }}}").expect(200);
+        user.post(topic + "?key_field=k", "{'k': {'id': 1}}").expect(200);
+
+        assertEquals("[" + "'{\\'id\\':1}',".repeat(3) + "'{\\'id\\':1}']",
+                user.get(topic + "/records?format=text").column("key", "records"));
+    }
+
+    @Test
+    void aRequestOfVersion2WithTheWrongMediaTypeIsNoRecord() throws IOException {
+        String topic = create("enveloped", 1);
+        String envelope = "{'records':[{'value':1}]}";
+        user.post(topic, envelope, "Content-Type: application/json").expect(415);
+        user.post(topic + "?array=keep", envelope).expect(200);
+        assertEquals("[1]", user.post(topic, "{'records':[{'title':1}]}").column("offset", "offsets"));
+    }
+
+    @Test
+    void aClientThatSendsAllOfALargeBodyReadsItsRefusal() throws IOException {
+        user.post(create("oversized", 1), "1".repeat(30 << 20)).expect(413);
+    }
+
+    @Test
+    void positionsFollowConfluentsApi() throws IOException {
+        user.post(create("sought", 1), "{'records':[{'value':0,'timestamp':1000},{'value':1,'timestamp':2000}]}",
+                V2_JSON).expect(200);
+        String instance = "/consumers/seekers/instances/a";
+        user.post("/consumers/seekers", "{'name':'a','max.poll.records':1}").expect(422);
+        user.post("/consumers/seekers", "{'name':'a','format':'json','fetch.min.bytes':-1}").expect(200);
+        user.post(instance + "/assignments", "{'partitions':[{'topic':'sought','partition':0}]}").expect(204);
+
+        user.post(instance + "/positions/beginning", "{'partitions':[]}").expect(204);
+        assertEquals("[0,1]", user.await("GET", instance + "/records?timeout=-1", "value").column("value"));
+        user.post(instance + "/positions",
+                "{'timestamps':[{'topic':'sought','partition':0,'timestamp':'1970-01-01T00:00:02Z'}]}").expect(204);
+        assertEquals("[1]", user.await("GET", instance + "/records", "value").column("value"));
+        assertEquals("40401", user.post(instance + "/offsets",
+                "{'offsets':[{'topic':'missing','partition':0,'offset':1}]}").text("error_code"));
+        user.send("DELETE", instance, "").expect(204);
+    }
+
+    @Test
+    void consumersReadOnAClusterWithoutTheConsumerGroupProtocolAndNameTheirNode() throws IOException {
+        var old = new ProxyUser(SocketFactory.getDefault(), FreePort.next(), "127.0.0.1", null);
+        var settings = new HashMap<>(settings("classic", "http://127.0.0.1:" + old.port()));
+        settings.putAll(Map.of("group.coordinator.rebalance.protocols", "classic", "auto.create.topics.enable", "true",
+                "moldau.rest.advertised.listeners", "https://node-1.example.com/"));
+        try (Server _ = Server.startDevelopment(settings)) {
+            old.post("/topics/orders", "1").expect(200);
+            for (String subscription : List.of("'topics':['orders']", "'topic_pattern':'ord.*'")) {
+                String group = "/consumers/g" + subscription.length();
+                assertEquals("https://node-1.example.com" + group + "/instances/a",
+                        old.post(group, "{'name':'a','format':'json','auto.offset.reset':'earliest'}").at("base_uri"));
+                old.post(group + "/instances/a/subscription", "{" + subscription + "}").expect(204);
+
+                assertEquals("[1]",
+                        old.await("GET", group + "/instances/a/records", "value").expect(200).column("value"));
+            }
+        }
+    }
+
+    @Test
+    void aTakeThatDoesNotWaitGetsItsJobAndAnEmptyOneLocksNothing() throws IOException {
+        String topic = create("rare-jobs", 1);
+        admin.alterConfigs(Admin.GROUP, "hasty",
+                List.of(new Admin.ConfigOp("share.auto.offset.reset", Admin.ConfigOp.SET, "earliest")));
+        user.post(topic, "0").expect(200);
+        String take = "/queues/hasty/take?topic=rare-jobs&timeout=0&limit=";
+        user.post("/queues/hasty/acknowledge", user.await("POST", take + 1, "receipt").body()).expect(200);
+        assertEquals("[]", user.post(take + 1, "").text("records"));
+        user.post(topic, "1").expect(200);
+
+        // With another limit it is another member, which gets nothing that the first one has locked.
+        Reply taken = user.await("POST", take + 2, "receipt");
+
+        assertEquals("[1][1]", taken.column("value", "records") + taken.column("delivery_count", "records"));
+        user.post("/queues/hasty/acknowledge", taken.body()).expect(200);
+    }
+
     private static String v3(String topic) throws IOException {
         return "/v3/clusters/" + user.get("/v3/clusters").at("data", 0, "cluster_id") + "/topics/" + topic + "/records";
     }
@@ -177,7 +287,7 @@ class RestProxyTest {
             stream.writeChunk("{'value':{'type':'STRING','data':'hi'},'headers':[{'name':'h','value':'eA=='}]}{'val");
             assertTrue(stream.next("{\"error_code\":").matches("200,.*'offset':0,.*"));
             stream.writeChunk("ue':{'type':'BINARY','data':'?'}}\n{'value':{'data':[1]}}");
-            assertTrue(stream.next("{\"error_code\":").startsWith("422,"));
+            assertTrue(stream.next("{\"error_code\":").startsWith("400,"));
             assertTrue(stream.next("{\"error_code\":").matches("200,.*'offset':1,.*"));
         }
         Reply batch = user.post(v3("streamed") + ":batch",

@@ -166,7 +166,7 @@ class SecureRestProxyTest {
         as("ann", ALLOWED).send("DELETE", instance, "").expect(204);
 
         bob.post("/consumers/billing", create).expect(200);
-        bob.post(instance + "/assignments", "{'partitions':" + partition).expect(204);
+        bob.post(instance + "/assignments", "{'partitions':[{'topic':'orders','partition':0}]}").expect(204);
         bob.await("GET", instance + "/records", "value").expect(403);
         bob.post(instance + "/offsets", "{'offsets':" + partition).expect(403);
         bob.send("DELETE", instance, "").expect(204);

@@ -1,0 +1,60 @@
+package moldau.proxy;
+
+import java.io.ByteArrayOutputStream;
+import java.math.BigDecimal;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonWriteFeature;
+
+/// Gives a JSON value the bytes that Confluent's REST Proxy gives it, however a program has spelled it. The bytes of a
+/// key choose its partition and decide what a tombstone deletes, so they must not depend on spaces or escapes.
+final class CompactJson {
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .disable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8)
+            .disable(JsonWriteFeature.ESCAPE_FORWARD_SLASHES).build();
+
+    private CompactJson() {}
+
+    static byte[] of(JsonSlice value) {
+        if (isCompact(value)) return value.bytes();
+        var out = new ByteArrayOutputStream(value.length());
+        try (JsonParser in = value.parser();
+                JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
+            for (JsonToken token = in.nextToken(); token != null; token = in.nextToken()) {
+                if (token == JsonToken.VALUE_NUMBER_FLOAT) json.writeNumber(fraction(in.getString()));
+                else json.copyCurrentEvent(in);
+            }
+        }
+        return out.toByteArray();
+    }
+
+    /// Whether nothing in it could be spelled another way. Most values are so, and need not be parsed again.
+    private static boolean isCompact(JsonSlice value) {
+        boolean isInString = false;
+        byte before = 0;
+        for (int i = value.from(); i < value.to(); before = value.body()[i++]) {
+            byte each = value.body()[i];
+            boolean beginsSurrogatePair = (each & 0xf0) == 0xf0;
+            if (each == '\\' || beginsSurrogatePair) return false;
+            if (each == '"') isInString = !isInString;
+            if (isInString) continue;
+            boolean isExponent = (each == 'e' || each == 'E') && before >= '0' && before <= '9';
+            if (each <= ' ' || each == '.' || isExponent || each == '0' && before == '-') return false;
+        }
+        return true;
+    }
+
+    /// As Java prints a double, unless that would be another number.
+    private static String fraction(String text) {
+        try {
+            String printed = Double.toString(Double.parseDouble(text));
+            return new BigDecimal(printed).compareTo(new BigDecimal(text)) == 0 ? printed : text;
+        } catch (NumberFormatException _) {
+            // It is beyond the range of a double.
+            return text;
+        }
+    }
+}
