@@ -68,7 +68,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "A bug has ended a part of the node. The node's log has the stack trace."}
       - alert: SettingIgnored
-        expr: moldau_warning{rule="setting-ignored"}
+        expr: max by (job, subject) (moldau_warning{rule="setting-ignored"})
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "A stored setting has a value that the node cannot use. The node's log says which."}

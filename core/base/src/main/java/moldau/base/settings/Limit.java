@@ -7,7 +7,7 @@ public interface Limit {
     /// Takes every value. No lambda: the first of them costs every start 10 ms.
     Limit NONE = Any.VALUE;
 
-    /// Says what was expected, in the words Kafka's users know.
+    /// Says what was expected. The words are Apache Kafka's, whose tests of clients and of Streams match on them.
     ///
     /// @param value of the setting's kind
     /// @return empty if the value is fine

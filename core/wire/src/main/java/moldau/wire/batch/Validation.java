@@ -206,6 +206,7 @@ public final class Validation implements AutoCloseable {
     private Validated blame() {
         // Kafka's line: people search for it, and which records it was is said beside it.
         if (timestampsOff) {
+            // Apache Kafka's integration tests match on this text.
             return new Rejected(Errors.INVALID_TIMESTAMP,
                     "One or more records have been rejected due to invalid timestamp", errors);
         }

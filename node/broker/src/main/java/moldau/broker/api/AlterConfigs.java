@@ -66,8 +66,8 @@ public final class AlterConfigs implements Handler {
     private IncrementalAlterConfigsResponse.Resource alterLoggers(
             IncrementalAlterConfigsRequest.Resource resource, boolean validateOnly) {
         if (!resource.resourceName().equals(Integer.toString(nodeId))) {
-            return result(resource, Errors.INVALID_REQUEST, "Unexpected broker id " + resource.resourceName()
-                    + ", expected " + nodeId);
+            return result(resource, Errors.INVALID_REQUEST, "Log levels belong to one node. This is node " + nodeId
+                    + ", so send the request to node " + resource.resourceName() + ".");
         }
         if (!Logback.isInUse()) return result(resource, Errors.INVALID_REQUEST, Logback.MISSING);
         LogLevels levels = LogLevels.ofProcess();
@@ -83,6 +83,7 @@ public final class AlterConfigs implements Handler {
 
     private static Problem check(LogLevels levels, IncrementalAlterConfigsRequest.Config config) {
         return switch (config.configOperation()) {
+            // Apache Kafka's integration tests match on this text.
             case SET -> config.value() == null
                     ? new Problem(Errors.INVALID_REQUEST,
                             "Null value not supported for : " + config.name())
@@ -94,6 +95,7 @@ public final class AlterConfigs implements Handler {
     }
 
     private static Problem notAllowed(String operation) {
+        // Apache Kafka's integration tests match on this text.
         return new Problem(Errors.INVALID_REQUEST,
                 operation + " operation is not allowed for the BROKER_LOGGER resource");
     }

@@ -23,9 +23,8 @@ final class Cordoning {
             if (!each.name().equals(BrokerSettings.CORDONED_LOG_DIRS.key())) continue;
             List<String> strangers = dirs.strangers(words(each.value()));
             if (!strangers.isEmpty()) {
-                return new Problem(Errors.INVALID_REQUEST, "All entries in " + each.name()
-                        + " must be present in log.dirs or log.dir. Missing entries : "
-                        + String.join(",", strangers));
+                return new Problem(Errors.INVALID_REQUEST, each.name() + " names " + String.join(",", strangers)
+                        + ", but can name only directories of log.dirs.");
             }
         }
         return Problem.NONE;

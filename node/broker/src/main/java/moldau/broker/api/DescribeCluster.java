@@ -56,10 +56,11 @@ public final class DescribeCluster implements Handler {
     static DescribeClusterResponse refusal(byte wanted, byte here) {
         boolean known = wanted == BROKERS || wanted == CONTROLLERS;
         short error = known ? Errors.MISMATCHED_ENDPOINT_TYPE : Errors.UNSUPPORTED_ENDPOINT_TYPE;
+        // Apache Kafka's integration tests match on this text.
         String message = known
                 ? "The request was sent to an endpoint of type " + name(here)
                         + ", but we wanted an endpoint of type " + name(wanted)
-                : "Unsupported endpoint type " + wanted;
+                : "There is no endpoint type " + wanted + ". Ask for 1 (brokers) or 2 (controllers).";
         return new DescribeClusterResponse(0, error, message, here, "", -1, List.of(),
                 AuthorizedOperations.OMITTED);
     }

@@ -85,7 +85,7 @@ public final class DescribeConfigs implements Handler {
             }
             case ConfigResource.BROKER_LOGGER -> {
                 if (name.isEmpty()) {
-                    yield wrong(asked, Errors.INVALID_REQUEST, "Broker id must not be empty");
+                    yield wrong(asked, Errors.INVALID_REQUEST, "Name the id of the node whose log levels you want.");
                 }
                 if (!Logback.isInUse()) yield wrong(asked, Errors.INVALID_REQUEST, Logback.MISSING);
                 yield name.equals(Integer.toString(nodeId))
@@ -93,19 +93,20 @@ public final class DescribeConfigs implements Handler {
                         : wrong(asked, Errors.INVALID_REQUEST, notUs(name));
             }
             case ConfigResource.CLIENT_METRICS -> name.isEmpty()
-                    ? wrong(asked, Errors.INVALID_REQUEST, "Client metrics subscription name must not be empty")
+                    ? wrong(asked, Errors.INVALID_REQUEST, "Name the client metrics subscription.")
                     : found(asked, body, ConfigDescriptions.clientMetrics(
                             image.config(new ConfigResource(ConfigResource.CLIENT_METRICS, name)).toMap(), wanted));
             case ConfigResource.GROUP -> name.isEmpty()
-                    ? wrong(asked, Errors.INVALID_REQUEST, "Group name must not be empty")
+                    ? wrong(asked, Errors.INVALID_REQUEST, "Name the group.")
                     : found(asked, body, ConfigDescriptions.group(
                             layers, image.config(ConfigResource.group(name)).toMap(), wanted));
-            default -> wrong(asked, Errors.INVALID_REQUEST, "Unsupported resource type: " + asked.resourceType());
+            default -> wrong(asked, Errors.INVALID_REQUEST,
+                    "Resources of type " + asked.resourceType() + " have no settings.");
         };
     }
 
     private String notUs(String name) {
-        return "Unexpected broker id, expected " + nodeId + " or empty string, but received " + name;
+        return "This is node " + nodeId + ", which knows only its own settings. Send the request to node " + name + ".";
     }
 
     private static DescribeConfigsResponse.Resource wrong(

@@ -22,6 +22,6 @@ final class SaslOutOfPlace {
     static void authenticate(Request request, Responder responder) {
         Bodies.read(request, SaslAuthenticateRequest::read);
         responder.send(SaslAuthenticateResponse.DEFAULT.withErrorCode(Errors.ILLEGAL_SASL_STATE)
-                .withErrorMessage("SaslAuthenticate request received after successful authentication")::write);
+                .withErrorMessage("This connection needs no further SaslAuthenticate request.")::write);
     }
 }

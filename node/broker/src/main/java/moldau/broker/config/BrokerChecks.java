@@ -87,7 +87,7 @@ final class BrokerChecks {
 
     private static String misplaced(boolean isForAll, TreeMap<String, String> after) {
         List<String> keys = keys(after, StoredValues::isReadOnly);
-        // Apache Kafka's integration tests match on this sentence.
+        // Apache Kafka's integration tests match on this text.
         if (!keys.isEmpty()) return "Cannot update these configs dynamically: " + keys;
         keys = keys(after, STORES::contains);
         if (!keys.isEmpty()) {

@@ -66,12 +66,14 @@ final class GroupBounds {
         Long min = number(broker, bound(key, "min"));
         Long max = number(broker, bound(key, "max"));
         if (min != null && value < min) return tooSmall(shown, bound(key, "min"));
+        // Apache Kafka's integration tests match on this text.
         return max != null && value > max
                 ? shown + " must be less than or equal to " + bound(key, "max")
                 : "";
     }
 
     private static String tooSmall(String key, String bound) {
+        // Apache Kafka's integration tests match on this text.
         return key + " must be greater than or equal to " + bound;
     }
 

@@ -18,7 +18,7 @@ final class GroupChecks {
 
     private static String complaint(ConfigLayers layers, Map<String, String> after) {
         for (String key : after.keySet()) {
-            if (!GroupSettings.TABLE.has(key)) return "Unknown group config name: " + key;
+            if (!GroupSettings.TABLE.has(key)) return "Groups have no setting " + key + ".";
         }
         for (Setting<?> setting : GroupSettings.TABLE.all()) {
             String text = after.get(setting.key());
@@ -29,8 +29,7 @@ final class GroupChecks {
         String assignor = after.get(GroupSettings.STREAMS_ASSIGNOR_NAME.key());
         List<String> known = layers.effective().get(GroupCoordinatorSettings.GROUP_STREAMS_ASSIGNORS);
         if (assignor != null && !known.contains(assignor)) {
-            return "streams.assignor.name '" + assignor + "' is not a registered task assignor."
-                    + " Registered assignors are: " + known + ".";
+            return "streams.assignor.name must be one of " + known + ", not '" + assignor + "'.";
         }
         Settings group = GroupConfigs.effective(layers, after);
         if (group.get(GroupSettings.ERRORS_DEADLETTERQUEUE_TOPIC_NAME).startsWith("__")) {

@@ -27,7 +27,8 @@ final class ListenerChecks {
             for (Listener each : after.listeners()) {
                 if (!each.name().equals(old.name())) continue;
                 if (each.protocol() != old.protocol()) {
-                    return "Security protocol cannot be updated for existing listener " + each.name();
+                    return "Listener " + each.name() + " is open, so its security protocol cannot change. Add a new"
+                            + " listener, or change the file and restart the node.";
                 }
                 String prefix = "listener.name." + each.name().toLowerCase(Locale.ROOT) + ".";
                 Map<String, String> own = of(after.settings().given(), prefix);
@@ -35,13 +36,13 @@ final class ListenerChecks {
                 own.keySet().removeIf(key -> free.contains(key.substring(prefix.length())));
                 former.keySet().removeIf(key -> free.contains(key.substring(prefix.length())));
                 if (!own.equals(former)) {
-                    return "Configs cannot be updated dynamically for existing listener " + each.name()
-                            + ", restart broker or create a new listener for update";
+                    return "Listener " + each.name() + " is open, so only its keys, certificates and connection limits"
+                            + " can change. Add a new listener, or change the file and restart the node.";
                 }
             }
         }
         boolean sameQuorum = before.controllerListeners().equals(after.controllerListeners());
-        return sameQuorum ? "" : "Listeners of controllers cannot be updated dynamically";
+        return sameQuorum ? "" : "Controller listeners cannot change at runtime. Change the file and restart the node.";
     }
 
     private static Map<String, String> of(Map<String, String> given, String prefix) {

@@ -35,16 +35,15 @@ final class ListenerTexts {
             int colon = pair.lastIndexOf(':');
             String word = pair.substring(colon + 1).trim();
             if (colon < 0) {
-                complaints.add("Error parsing configuration property "
-                        + "'listener.security.protocol.map': "
-                        + "expected NAME:PROTOCOL, found " + word);
+                complaints.add("listener.security.protocol.map has the entry '" + word + "'. Write each entry as"
+                        + " NAME:PROTOCOL.");
                 continue;
             }
             String name = pair.substring(0, colon).trim().toUpperCase(Locale.ROOT);
             SecurityProtocol.named(word).ifPresentOrElse(
                     protocol -> protocols.put(name, protocol),
-                    () -> complaints.add("Invalid security protocol `" + word
-                            + "` defined in listener.security.protocol.map"));
+                    () -> complaints.add("listener.security.protocol.map has the unknown protocol '" + word + "'. Use"
+                            + " PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL."));
         }
         return protocols;
     }
@@ -57,13 +56,13 @@ final class ListenerTexts {
             Matcher matcher = ADDRESS.matcher(text);
             int port = matcher.matches() ? Integer.parseInt(matcher.group(4)) : -1;
             if (port < 0 || port > 65535) {
-                complain(texts, "Unable to parse " + text + " to a broker endpoint");
+                complain(texts, "write '" + text + "' as NAME://host:port, with a port from 0 to 65535");
                 continue;
             }
             String name = matcher.group(1).toUpperCase(Locale.ROOT);
             SecurityProtocol protocol = protocols.get(name);
             if (protocol == null) {
-                complain(texts, "No security protocol defined for listener " + name);
+                complain(texts, "add " + name + " to listener.security.protocol.map");
                 continue;
             }
             String host = matcher.group(2) == null ? matcher.group(3) : matcher.group(2);
@@ -78,7 +77,7 @@ final class ListenerTexts {
         Set<String> names = new HashSet<>();
         for (Listener listener : listeners) {
             if (!names.add(listener.name())) {
-                complain(texts, "Each listener must have a different name, listeners: " + texts);
+                complain(texts, "the name " + listener.name() + " is used twice");
                 return;
             }
         }
@@ -96,10 +95,8 @@ final class ListenerTexts {
             if (isIpv4(one) && isIpv6(two) || isIpv6(one) && isIpv4(two)) continue;
             boolean addresses = (isIpv4(one) || isIpv6(one)) && (isIpv4(two) || isIpv6(two));
             complain(texts, addresses
-                    ? "If you have two listeners on the same port then one needs to be IPv4 and "
-                            + "the "
-                            + "other IPv6, listeners: " + texts + ", port: " + port
-                    : "Each listener must have a different port, listeners: " + texts);
+                    ? "port " + port + " can be shared only by one IPv4 and one IPv6 address"
+                    : "port " + port + " is used twice");
             return;
         }
     }
@@ -113,6 +110,6 @@ final class ListenerTexts {
     }
 
     private void complain(List<String> texts, String what) {
-        complaints.add("Error creating broker listeners from '" + texts + "': " + what);
+        complaints.add("The listeners " + texts + " cannot be used: " + what + ".");
     }
 }

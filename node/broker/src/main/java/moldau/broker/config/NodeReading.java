@@ -80,12 +80,7 @@ final class NodeReading {
             if (!given && onlyPlaintext) {
                 protocols.put(name, SecurityProtocol.PLAINTEXT);
             } else if (!roles.contains("controller")) {
-                complaints.add("Controller listener with name " + name
-                        + " defined in controller.listener.names not found in "
-                        + "listener.security.protocol.map  (an explicit security mapping for each "
-                        + "controller listener is required if listener.security.protocol.map is "
-                        + "non-empty, or if there are security protocols other than PLAINTEXT in "
-                        + "use)");
+                complaints.add("Add the controller listener " + name + " to listener.security.protocol.map.");
             }
         }
         return protocols;
@@ -114,80 +109,65 @@ final class NodeReading {
             return settings.get(AccessSettings.SECURITY_INTER_BROKER_PROTOCOL);
         }
         if (settings.isGiven(AccessSettings.SECURITY_INTER_BROKER_PROTOCOL)) {
-            complaints.add("Only one of inter.broker.listener.name and "
-                    + "security.inter.broker.protocol should be set.");
+            complaints.add("Set inter.broker.listener.name or security.inter.broker.protocol, not both.");
         }
         String name = settings.get(BrokerSettings.INTER_BROKER_LISTENER_NAME)
                 .toUpperCase(Locale.ROOT);
         if (name.isEmpty()) {
-            complaints.add("The provided listener name is null or empty string");
+            complaints.add("inter.broker.listener.name is empty. Name a listener, or remove the setting.");
         } else if (!protocols.containsKey(name)) {
-            complaints.add("Listener with name " + name + " defined in inter.broker.listener.name "
-                    + "not found in listener.security.protocol.map.");
+            complaints.add("Add the inter-broker listener " + name + " to listener.security.protocol.map.");
         }
         return name;
     }
 
     private void checkRoles(List<Listener> listeners, List<Listener> controllers) {
         if (!roles.contains("controller")) {
-            require(controllers.isEmpty(), "controller.listener.names must not contain a value "
-                    + "appearing in the 'listeners' configuration when running KRaft with just the "
-                    + "broker role");
+            require(controllers.isEmpty(), "A node with process.roles=broker opens no controller listener. Remove those"
+                    + " of controller.listener.names from listeners.");
         } else if (!roles.contains("broker")) {
-            require(controllers.size() == listeners.size(), "The listeners config must only "
-                    + "contain "
-                    + "KRaft controller listeners from controller.listener.names when "
-                    + "process.roles=controller");
+            require(controllers.size() == listeners.size(), "A node with process.roles=controller opens only controller"
+                    + " listeners. Remove all but those of controller.listener.names from listeners.");
         } else {
-            require(!controllers.isEmpty(), "controller.listener.names must contain at least one "
-                    + "value appearing in the 'listeners' configuration when running the KRaft "
-                    + "controller role");
+            require(!controllers.isEmpty(),
+                    "A controller needs a controller listener. Add those of controller.listener.names to listeners.");
             require(controllers.isEmpty() || controllers.size() == controllerNames.size(),
-                    "controller.listener.names must only contain values appearing in the "
-                            + "'listeners' "
-                            + "configuration when running the KRaft controller role");
+                    "A controller opens all of controller.listener.names. Add the missing ones to listeners.");
         }
     }
 
     private void checkQuorum(List<Voter> voters, List<Endpoint> bootstrap) {
-        require(!voters.isEmpty() || !bootstrap.isEmpty(), "If using process.roles, either "
-                + "controller.quorum.bootstrap.servers must contain the set of bootstrap "
-                + "controllers "
-                + "or controller.quorum.voters must contain a parseable set of controllers.");
+        require(!voters.isEmpty() || !bootstrap.isEmpty(), "The node cannot find its controllers. Set"
+                + " controller.quorum.bootstrap.servers or controller.quorum.voters.");
         if (voters.isEmpty()) return;
         int id = settings.get(BrokerSettings.NODE_ID);
         String ids = voters.stream().map(voter -> Integer.toString(voter.id()))
-                .collect(Collectors.joining(", ", "Set(", ")"));
+                .collect(Collectors.joining(", "));
         boolean isVoter = voters.stream().anyMatch(voter -> voter.id() == id);
         if (roles.contains("controller")) {
-            require(isVoter, "If process.roles contains the 'controller' role, the node id " + id
-                    + " must be included in the set of voters controller.quorum.voters=" + ids);
+            require(isVoter, "Node " + id + " is a controller, but controller.quorum.voters has only the ids " + ids
+                    + ". Add it there, or correct node.id.");
         } else {
-            require(!isVoter, "If process.roles contains just the 'broker' role, the node id " + id
-                    + " must not be included in the set of voters controller.quorum.voters=" + ids);
+            require(!isVoter, "Node " + id + " is only a broker, but controller.quorum.voters has the ids " + ids
+                    + ". Give it a node.id that no controller has.");
         }
     }
 
     private void checkTold(List<Listener> listeners, List<Listener> told) {
         require(told.stream().noneMatch(one -> one.at().host().equals("0.0.0.0")),
-                "advertised.listeners cannot use the nonroutable meta-address 0.0.0.0. "
-                        + "Use a routable IP address.");
+                "Clients cannot connect to 0.0.0.0. Put a host name or an address that they can reach into"
+                + " advertised.listeners.");
         boolean known = names(listeners).containsAll(names(told));
-        require(known, "advertised.listeners listener names must be equal to or a subset of the "
-                + "ones "
-                + "defined in listeners. Found " + String.join(",", names(told)) + ". The valid "
-                + "options based on the current configuration are "
-                + String.join(",", names(listeners)));
+        require(known, "advertised.listeners has the names " + String.join(",", names(told)) + ", but can have only"
+                + " those of listeners: " + String.join(",", names(listeners)) + ".");
     }
 
     private void checkAdvertised(List<Listener> advertised, String interBroker) {
-        require(!advertised.isEmpty(), "There must be at least one broker advertised listener. "
-                + "Perhaps all listeners appear in controller.listener.names?");
+        require(!advertised.isEmpty(), "A broker needs a listener for clients. Add one to listeners that is not in"
+                + " controller.listener.names.");
         require(advertised.isEmpty() || names(advertised).contains(interBroker),
-                "inter.broker.listener.name must be a listener name defined in "
-                        + "advertised.listeners. "
-                        + "The valid options based on currently configured listeners are "
-                        + String.join(",", names(advertised)));
+                "The inter-broker listener " + interBroker + " is not advertised. Set inter.broker.listener.name to one"
+                + " of " + String.join(",", names(advertised)) + ".");
     }
 
     private void warnOpen(List<Listener> listeners) {

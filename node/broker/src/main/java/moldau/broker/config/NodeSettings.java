@@ -135,7 +135,7 @@ public record NodeSettings(
         } else if (node != null && broker == null) {
             texts.put(BrokerSettings.BROKER_ID.key(), node);
         } else if (node != null && !node.trim().equals(broker.trim())) {
-            complaints.add("You must set `node.id` to the same value as `broker.id`.");
+            complaints.add("node.id and broker.id are one setting, but have different values. Remove broker.id.");
         }
     }
 }

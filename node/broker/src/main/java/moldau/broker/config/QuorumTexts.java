@@ -21,19 +21,19 @@ final class QuorumTexts {
         for (String text : texts) {
             String[] parts = text.split("@", -1);
             if (parts.length != 2) {
-                complaints.add("Invalid configuration value for controller.quorum.voters. "
-                        + "Each entry should be in the form `{id}@{host}:{port}`.");
+                complaints.add(
+                        "controller.quorum.voters has the entry '" + text + "'. Write each entry as id@host:port.");
                 continue;
             }
             Optional<Endpoint> at = endpoint(parts[1]);
             if (!parts[0].matches("\\d{1,9}")) {
-                complaints.add("Failed to parse voter ID as an integer from " + parts[0]);
+                complaints.add("controller.quorum.voters has the entry '" + text + "', whose id is not a node id.");
             } else if (at.isEmpty()) {
-                complaints.add("Failed to parse host name from entry " + text
-                        + " for the configuration controller.quorum.voters. "
-                        + "Each entry should be in the form `{id}@{host}:{port}`.");
+                complaints.add(
+                        "controller.quorum.voters has the entry '" + text + "', whose address is not host:port.");
             } else if (at.get().host().equals("0.0.0.0")) {
-                complaints.add("Host string (" + at.get().host() + ") is not routeable");
+                complaints.add("controller.quorum.voters has the entry '" + text + "'. Replace 0.0.0.0 by an address"
+                        + " that other nodes can reach.");
             } else {
                 int id = Integer.parseInt(parts[0]);
                 voters.put(id, new Voter(id, at.get()));
@@ -47,9 +47,8 @@ final class QuorumTexts {
         List<Endpoint> endpoints = new ArrayList<>();
         for (String text : texts) {
             endpoint(text).ifPresentOrElse(endpoints::add, () -> complaints.add(
-                    "Failed to parse host name from " + text
-                            + " for the configuration controller.quorum.bootstrap.servers. "
-                            + "Each entry should be in the form \"{host}:{port}\""));
+                    "controller.quorum.bootstrap.servers has the entry '" + text + "'. Write each entry as"
+                    + " host:port."));
         }
         return endpoints;
     }

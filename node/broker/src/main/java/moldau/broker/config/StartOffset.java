@@ -16,8 +16,7 @@ enum StartOffset implements Limit {
     public String complaint(Object value) {
         String text = (String) value;
         if (WORDS.contains(text) || isDuration(text)) return "";
-        return "The value must be either 'earliest', 'latest' or of the format "
-                + "'by_duration:<PnDTnHnMn.nS>'.";
+        return "Use earliest, latest, or by_duration: and an ISO 8601 duration, such as by_duration:PT1H";
     }
 
     private static boolean isDuration(String text) {

@@ -23,9 +23,7 @@ enum ThrottledReplicas implements Limit {
         if (items.equals(List.of("*"))) return "";
         for (Object item : items) {
             if (!PAIR.matcher((String) item).matches()) {
-                return key + " must be the literal '*' or a list of replicas "
-                        + "in the following format: [partitionId]:[brokerId],"
-                        + "[partitionId]:[brokerId],...";
+                return "List the replicas as partition:broker, such as 0:1,0:2, or give * for all";
             }
         }
         return "";

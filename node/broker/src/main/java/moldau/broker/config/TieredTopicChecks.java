@@ -18,7 +18,7 @@ final class TieredTopicChecks {
             return was.get(TopicSettings.REMOTE_STORAGE_ENABLE) ? switchingOff(topic) : "";
         }
         if (!layers.effective().get(TieringSettings.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
-            return "Tiered Storage functionality is disabled in the broker. Set "
+            return "This cluster has no remote storage. Set "
                     + TieringSettings.REMOTE_LOG_STORAGE_SYSTEM_ENABLE.key()
                             + "=true on brokers and controllers first.";
         }

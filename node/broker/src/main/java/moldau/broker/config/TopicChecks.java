@@ -22,9 +22,11 @@ final class TopicChecks {
     private static String complaint(ConfigLayers layers, Map<String, String> after) {
         for (Map.Entry<String, String> set : after.entrySet()) {
             if (set.getValue() == null) {
+                // Apache Kafka's integration tests match on this text.
                 return "Null value not supported for topic configs: " + set.getKey();
             }
             if (!TopicSettings.TABLE.has(set.getKey())) {
+                // Apache Kafka's integration tests match on this text.
                 return "Unknown topic config name: " + set.getKey();
             }
         }
@@ -43,8 +45,8 @@ final class TopicChecks {
         long lagMin = topic.get(TopicSettings.MIN_COMPACTION_LAG_MS);
         long lagMax = topic.get(TopicSettings.MAX_COMPACTION_LAG_MS);
         if (lagMin > lagMax) {
-            return "conflict topic config setting min.compaction.lag.ms (" + lagMin
-                    + ") > max.compaction.lag.ms (" + lagMax + ")";
+            return "min.compaction.lag.ms (" + lagMin + ") must not be greater than max.compaction.lag.ms ("
+                    + lagMax + ").";
         }
         return "";
     }

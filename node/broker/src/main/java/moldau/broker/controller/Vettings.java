@@ -75,6 +75,7 @@ public record Vettings(World world, ClientQuotas quotas, ChangePolicy policy) {
     }
 
     private CompletableFuture<Problem> lookUp(String host, Loop loop) {
+        // Apache Kafka's integration tests match on this text.
         var unknown = new Problem(Errors.INVALID_REQUEST, host + " is not a valid IP or resolvable host.");
         var verdict = new CompletableFuture<Problem>();
         // No name under `invalid` exists, and name servers are not to be asked for one (RFC 6761).

@@ -90,16 +90,16 @@ public final class LogLevels {
     /// @param level null to inherit it again
     public Problem check(String name, String level) {
         if (context.exists(loggerName(name)) == null) {
+            // Apache Kafka's integration tests match on this text.
             return new Problem(Errors.INVALID_CONFIG, "Logger " + name + " does not exist!");
         }
         if (level == null && name.equals(ROOT)) {
             return new Problem(Errors.INVALID_REQUEST,
-                    "Removing the log level of the root logger is not allowed");
+                    "The root logger always has a level. Set another one instead of deleting it.");
         }
         if (level != null && !LEVELS.contains(level)) {
-            return new Problem(Errors.INVALID_CONFIG, "Cannot set the log level of " + name + " to "
-                    + level + " as it is not a supported log level. Valid log levels are "
-                    + String.join(", ", LEVELS));
+            return new Problem(Errors.INVALID_CONFIG,
+                    level + " is not a log level. Use one of " + String.join(", ", LEVELS) + ".");
         }
         return Problem.NONE;
     }

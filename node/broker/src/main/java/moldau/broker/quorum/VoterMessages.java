@@ -106,12 +106,11 @@ public final class VoterMessages {
             case FENCED_EPOCH, UNKNOWN_EPOCH -> "The request has a different leader epoch.";
             case BUSY -> "The voters cannot be changed now: another change is in progress, the leader was just"
                     + " elected, or the new voter has not caught up. Try again.";
-            case DUPLICATE_VOTER -> "The voter id of " + name(asked)
-                    + " is already part of the set of voters.";
+            case DUPLICATE_VOTER ->
+                    "Cannot add " + name(asked) + ": the quorum has a voter with that id. Remove that one first.";
             case VOTER_NOT_FOUND -> "Cannot remove or update " + name(asked)
                     + ": it is not a voter, or it is the only one.";
-            case UNSUPPORTED -> "The cluster doesn't support the change of voters: kraft.version "
-                    + "is 0. Its voters are fixed by controller.quorum.voters.";
+            case UNSUPPORTED -> "The voters are fixed by controller.quorum.voters, because kraft.version is 0.";
             case INVALID_VOTER, INVALID_REQUEST -> "The request does not fit this quorum: "
                     + name(asked) + " needs a listener and the quorum's kraft.version.";
         };

@@ -51,15 +51,16 @@ interface Exchange {
             String[] parts = ScramText.text(message).split("\0", -1);
             if (parts.length != 3) throw new Malformed("a PLAIN message has " + parts.length + " parts: expected 3");
             if (parts[1].isEmpty() || parts[2].isEmpty()) {
-                return new Said.Refused("Authentication failed: username or password not specified");
+                return new Said.Refused("Authentication failed: the username or the password is empty");
             }
             if (!parts[0].isEmpty() && !parts[0].equals(parts[1])) {
-                return new Said.Refused("Authentication failed: Client requested an authorization id that is "
-                        + "different from username");
+                return new Said.Refused(
+                        "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
             Secret known = passwords.getOrDefault(parts[1], NOBODY);
             // Compared in any case: nobody learns from the time whether there is such a user.
             boolean matches = known.matches(new Secret(parts[2]));
+            // Applications recognize a wrong password by this text.
             return matches && known != NOBODY
                     ? new Said.Proved(new byte[0], new Principal("User", parts[1], false))
                     : new Said.Refused("Authentication failed: Invalid username or password");
@@ -89,8 +90,8 @@ interface Exchange {
             }
             String actsFor = Bearer.actsFor(message);
             if (!actsFor.isEmpty() && !actsFor.equals(good.user())) {
-                return new Said.Refused("Authentication failed: Client requested an authorization id that is "
-                        + "different from the token's principal name");
+                return new Said.Refused(
+                        "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
             return new Said.Proved(new byte[0], new Principal("User", good.user(), false), good.lifetimeMs());
         }
@@ -124,8 +125,8 @@ interface Exchange {
             }
             // Some clients say the short name, which is the same user.
             if (!talk.actsFor().equals(talk.peer()) && !talk.actsFor().equals(name)) {
-                return new Said.Refused("Authentication failed: Client requested an authorization id that is "
-                        + "different from its principal");
+                return new Said.Refused(
+                        "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
             return new Said.Proved(answer, new Principal("User", name, false));
         }
@@ -184,8 +185,8 @@ interface Exchange {
             if (!bare.startsWith("n=")) throw new Malformed("the SCRAM message begins with an unknown attribute");
             user = ScramText.unescaped(ScramText.part(parts, "n"));
             if (!actsFor.isEmpty() && !actsFor.equals("a=" + ScramText.escaped(user))) {
-                return new Said.Refused("Authentication failed: Client requested an authorization id that is "
-                        + "different from username");
+                return new Said.Refused(
+                        "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
             if ("true".equalsIgnoreCase(parts.get("tokenauth"))) {
                 token = users.ofToken(mechanism, user);
@@ -216,6 +217,7 @@ interface Exchange {
         }
 
         private Said refused() {
+            // Applications recognize a wrong password by this text.
             return new Said.Refused("Authentication failed during authentication due to invalid credentials with "
                     + "SASL mechanism " + mechanism.saslName());
         }

@@ -176,8 +176,8 @@ final class SaslLogin implements ListenerAuthentication.Login {
     private void letIn(Exchange.Said.Proved proved, Responder responder) {
         exchange = null;
         if (client.isIn() && !client.principal().isSame(proved.principal())) {
-            refuse(responder, "Cannot change principals during re-authentication from "
-                    + client.principal() + " to " + proved.principal());
+            refuse(responder, "This connection belongs to " + client.principal() + ", and cannot re-authenticate as "
+                    + proved.principal() + ". Open a new connection.");
             return;
         }
         long lifetimeMs = lifetimeMs(proved);

@@ -45,20 +45,17 @@ class NodeConfigRulesTest {
                 + "min.cleanable.dirty.ratio: Value must be no more than 1");
         refused(TOPIC, 40, "compression.gzip.level", "0", "Invalid value 0 for configuration "
                 + "compression.gzip.level: Value must be between 1 and 9 or equal to -1");
-        refused(TOPIC, 40, "follower.replication.throttled.replicas", "1:2,a", "Invalid value "
-                + "[1:2, a] for configuration follower.replication.throttled.replicas: "
-                + "follower.replication.throttled.replicas must be the literal '*' or a list of "
-                + "replicas in the following format: "
-                + "[partitionId]:[brokerId],[partitionId]:[brokerId],...");
-        refused(TOPIC, 40, "remote.storage.enable", "true", "Tiered Storage functionality is "
-                + "disabled in the broker. Set remote.log.storage.system.enable=true on brokers and controllers first.");
+        refused(TOPIC, 40, "follower.replication.throttled.replicas", "1:2,a", "Invalid value [1:2, a] for"
+                + " configuration follower.replication.throttled.replicas: List the replicas as partition:broker, such"
+                + " as 0:1,0:2, or give * for all");
+        refused(TOPIC, 40, "remote.storage.enable", "true", "This cluster has no remote storage. Set"
+                + " remote.log.storage.system.enable=true on brokers and controllers first.");
     }
 
     @Test
     void aTopicsSettingsFitTogetherAndTheFirstMistakeInTheTableIsTold() {
         refused(TOPIC, 40, Map.of("min.compaction.lag.ms", "100", "max.compaction.lag.ms", "10"),
-                "conflict topic config setting min.compaction.lag.ms (100) > "
-                        + "max.compaction.lag.ms (10)");
+                "min.compaction.lag.ms (100) must not be greater than max.compaction.lag.ms (10).");
         refused(TOPIC, 40, Map.of("max.message.bytes", "-1", "segment.bytes", "7"),
                 "Invalid value 7 for configuration segment.bytes: Value must be at least 1048576");
         refused(ConfigResource.topic(""), 42, Map.of(), "Name a topic. The defaults of topics are settings of"
@@ -147,7 +144,7 @@ class NodeConfigRulesTest {
 
     @Test
     void aGroupStaysWithinItsBrokersBounds() {
-        refused(GROUP, 40, "foo", "10", "Unknown group config name: foo");
+        refused(GROUP, 40, "foo", "10", "Groups have no setting foo.");
         refused(GROUP, 40, "consumer.session.timeout.ms", "10", "consumer.session.timeout.ms "
                 + "must be "
                 + "greater than or equal to group.consumer.min.session.timeout.ms");

@@ -123,7 +123,7 @@ class NodeSettingsTest {
     void brokerIdIsAnotherNameOfNodeId() {
         assertEquals(3, read(BOTH.replace("node.id=1", "broker.id=3") + TWO + BOOTSTRAP).nodeId());
         assertBad(BOTH + "broker.id=3\n" + TWO + BOOTSTRAP,
-                "You must set `node.id` to the same value as `broker.id`.");
+                "node.id and broker.id are one setting, but have different values. Remove broker.id.");
     }
 
     @Test
@@ -144,77 +144,66 @@ class NodeSettingsTest {
                         + "which has no default value.",
                 "Missing required configuration \"node.id\" which has no default value.",
                 "Missing required configuration \"process.roles\" which has no default value.");
-        assertBad(BOTH + TWO, "If using process.roles, either controller.quorum.bootstrap.servers "
-                + "must contain the set of bootstrap controllers or controller.quorum.voters must "
-                + "contain a parseable set of controllers.");
+        assertBad(BOTH + TWO, "The node cannot find its controllers. Set controller.quorum.bootstrap.servers or"
+                + " controller.quorum.voters.");
     }
 
     @Test
     void theQuorumFitsTheRole() {
         assertBad(BOTH + TWO + "controller.quorum.voters=2@localhost:9093\n",
-                "If process.roles contains the 'controller' role, the node id 1 must be included "
-                        + "in "
-                        + "the set of voters controller.quorum.voters=Set(2)");
+                "Node 1 is a controller, but controller.quorum.voters has only the ids 2. Add it there, or correct"
+                + " node.id.");
         assertBad("""
                 process.roles=broker
                 node.id=1
                 controller.listener.names=CONTROLLER
                 controller.quorum.voters=1@localhost:9093
-                """, "If process.roles contains just the 'broker' role, the node id 1 must not be "
-                + "included in the set of voters controller.quorum.voters=Set(1)");
+                """, "Node 1 is only a broker, but controller.quorum.voters has the ids 1. Give it a node.id that no"
+                + " controller has.");
         assertBad(BOTH + TWO + "controller.quorum.voters=1@localhost\n",
-                "Failed to parse host name from entry 1@localhost for the configuration "
-                        + "controller.quorum.voters. Each entry should be in the form "
-                        + "`{id}@{host}:{port}`.");
+                "controller.quorum.voters has the entry '1@localhost', whose address is not host:port.");
         assertBad(BOTH + TWO + "controller.quorum.voters=x@localhost:1\n",
-                "Failed to parse voter ID as an integer from x");
+                "controller.quorum.voters has the entry 'x@localhost:1', whose id is not a node id.");
         assertBad(BOTH + TWO + "controller.quorum.bootstrap.servers=localhost\n",
-                "Failed to parse host name from localhost for the configuration "
-                        + "controller.quorum.bootstrap.servers. Each entry should be in the form "
-                        + "\"{host}:{port}\"");
+                "controller.quorum.bootstrap.servers has the entry 'localhost'. Write each entry as host:port.");
     }
 
     @Test
     void listenersFitTheRole() {
-        assertBad(BOTH + BOOTSTRAP, "controller.listener.names must contain at least one value "
-                + "appearing in the 'listeners' configuration when running the KRaft controller "
-                + "role");
+        assertBad(BOTH + BOOTSTRAP,
+                "A controller needs a controller listener. Add those of controller.listener.names to listeners.");
         assertBad(BOTH + BOOTSTRAP + "listeners=CONTROLLER://:9093\n",
-                "There must be at least one broker advertised listener. Perhaps all listeners "
-                        + "appear in controller.listener.names?");
+                "A broker needs a listener for clients. Add one to listeners that is not in"
+                        + " controller.listener.names.");
         assertBad(BOTH.replace("broker,", "") + BOOTSTRAP + TWO,
-                "The listeners config must only contain KRaft controller listeners from "
-                        + "controller.listener.names when process.roles=controller");
+                "A node with process.roles=controller opens only controller listeners. Remove all but those of"
+                + " controller.listener.names from listeners.");
         assertBad(BOTH.replace(",controller", "") + BOOTSTRAP + TWO,
-                "controller.listener.names must not contain a value appearing in the 'listeners' "
-                        + "configuration when running KRaft with just the broker role");
+                "A node with process.roles=broker opens no controller listener. Remove those of"
+                + " controller.listener.names from listeners.");
     }
 
     @Test
     void badAddressesAreNamed() {
         assertBad(BOTH + BOOTSTRAP + "listeners=PLAINTEXT//:9092,CONTROLLER://:9093\n",
-                "Error creating broker listeners from '[PLAINTEXT//:9092, CONTROLLER://:9093]': "
-                        + "Unable to parse PLAINTEXT//:9092 to a broker endpoint");
+                "The listeners [PLAINTEXT//:9092, CONTROLLER://:9093] cannot be used: write 'PLAINTEXT//:9092' as"
+                        + " NAME://host:port, with a port from 0 to 65535.");
         assertBad(BOTH + BOOTSTRAP + MAP
                         + "listeners=PLAINTEXT://:9092,SSL://:9092,CONTROLLER://:9093\n",
-                "Error creating broker listeners from '[PLAINTEXT://:9092, SSL://:9092, "
-                        + "CONTROLLER://:9093]': Each listener must have a different port, "
-                        + "listeners: "
-                        + "[PLAINTEXT://:9092, SSL://:9092, CONTROLLER://:9093]");
+                "The listeners [PLAINTEXT://:9092, SSL://:9092, CONTROLLER://:9093] cannot be used: port 9092 is used"
+                        + " twice.");
         assertBad(BOTH + BOOTSTRAP + "listeners=FOO://:1,CONTROLLER://:9093\n",
-                "Error creating broker listeners from '[FOO://:1, CONTROLLER://:9093]': "
-                        + "No security protocol defined for listener FOO",
-                "Error creating broker listeners from '[FOO://:1, CONTROLLER://:9093]': "
-                        + "No security protocol defined for listener CONTROLLER");
+                "The listeners [FOO://:1, CONTROLLER://:9093] cannot be used: add FOO to"
+                        + " listener.security.protocol.map.",
+                "The listeners [FOO://:1, CONTROLLER://:9093] cannot be used: add CONTROLLER to"
+                                + " listener.security.protocol.map.");
         assertBad(BOTH + BOOTSTRAP + TWO + "advertised.listeners=PLAINTEXT://0.0.0.0:9092\n",
-                "advertised.listeners cannot use the nonroutable meta-address 0.0.0.0. "
-                        + "Use a routable IP address.");
+                "Clients cannot connect to 0.0.0.0. Put a host name or an address that they can reach into"
+                        + " advertised.listeners.");
         assertBad(BOTH + BOOTSTRAP + TWO + MAP
                         + "advertised.listeners=PLAINTEXT://h:9092,SSL://h:9093\n",
-                "advertised.listeners listener names must be equal to or a subset of the ones "
-                        + "defined in listeners. Found PLAINTEXT,SSL. The valid options based on "
-                        + "the "
-                        + "current configuration are PLAINTEXT,CONTROLLER");
+                "advertised.listeners has the names PLAINTEXT,SSL, but can have only those of listeners:"
+                        + " PLAINTEXT,CONTROLLER.");
     }
 
     @Test
@@ -228,13 +217,10 @@ class NodeSettingsTest {
     @Test
     void theInterBrokerListenerIsKnownAndNamedOnce() {
         assertBad(BOTH + BOOTSTRAP + TWO + "inter.broker.listener.name=FOO\n",
-                "Listener with name FOO defined in inter.broker.listener.name not found in "
-                        + "listener.security.protocol.map.");
+                "Add the inter-broker listener FOO to listener.security.protocol.map.");
         assertBad(BOTH + BOOTSTRAP + TWO + "inter.broker.listener.name=PLAINTEXT\n"
                         + "security.inter.broker.protocol=PLAINTEXT\n",
-                "Only one of inter.broker.listener.name and security.inter.broker.protocol "
-                        + "should be "
-                        + "set.");
+                "Set inter.broker.listener.name or security.inter.broker.protocol, not both.");
     }
 
     @Test

@@ -64,13 +64,11 @@ class LoggingTest {
     void whatCannotBeIsRefusedAsKafkaDoes() {
         assertEquals(new Problem(Errors.INVALID_CONFIG, "Logger no.such.logger does not exist!"),
                 levels.check("no.such.logger", "DEBUG"));
-        assertEquals(new Problem(Errors.INVALID_CONFIG, "Cannot set the log level of root to FOO "
-                + "as "
-                        + "it is not a supported log level. Valid log levels are "
-                        + "DEBUG, ERROR, FATAL, INFO, TRACE, WARN"),
+        assertEquals(new Problem(Errors.INVALID_CONFIG,
+                        "FOO is not a log level. Use one of DEBUG, ERROR, FATAL, INFO, TRACE, WARN."),
                 levels.check("root", "FOO"));
         assertEquals(new Problem(Errors.INVALID_REQUEST,
-                        "Removing the log level of the root logger is not allowed"),
+                        "The root logger always has a level. Set another one instead of deleting it."),
                 levels.check("root", null));
     }
 

@@ -46,7 +46,8 @@ final class AclChange {
         }
         if (records.size() > CHANGES_MAX) {
             var tooMany = new CreateAclsResponse.Creation(
-                    Errors.POLICY_VIOLATION, "Unable to perform excessively large batch operation.");
+                    Errors.POLICY_VIOLATION,
+                    "A request can create at most " + CHANGES_MAX + " ACLs. Send them in several requests.");
             results.replaceAll(_ -> tooMany);
             records.clear();
         }
@@ -64,37 +65,41 @@ final class AclChange {
     private Problem check(CreateAclsRequest.Creation it) {
         ResourceType type = ResourceType.of(it.resourceType());
         if (type == ResourceType.CLUSTER && !it.resourceName().equals(ResourceType.CLUSTER_NAME)) {
-            return invalid("The only valid name for the CLUSTER resource is " + ResourceType.CLUSTER_NAME);
+            return invalid("An ACL on the cluster must have the resource name " + ResourceType.CLUSTER_NAME + ".");
         }
-        if (it.resourceName().isEmpty()) return invalid("Invalid empty resource name");
-        if (type == ResourceType.UNKNOWN || type == ResourceType.ANY) return invalid("Invalid resourceType " + type);
+        if (it.resourceName().isEmpty()) return invalid("An ACL needs a resource name, or * for all.");
+        if (type == ResourceType.UNKNOWN || type == ResourceType.ANY) {
+            return invalid("An ACL needs one resource type, not " + type + ".");
+        }
         PatternType pattern = PatternType.of(it.resourcePatternType());
         if (pattern != PatternType.LITERAL && pattern != PatternType.PREFIXED) {
-            return invalid("Invalid patternType " + pattern);
+            return invalid("An ACL's pattern type must be LITERAL or PREFIXED, not " + pattern + ".");
         }
         AclOperation operation = AclOperation.of(it.operation());
         if (operation == AclOperation.UNKNOWN || operation == AclOperation.ANY) {
-            return invalid("Invalid operation " + operation);
+            return invalid("An ACL needs one operation or ALL, not " + operation + ".");
         }
         AclPermission permission = AclPermission.of(it.permissionType());
         if (permission != AclPermission.ALLOW && permission != AclPermission.DENY) {
-            return invalid("Invalid permissionType " + permission);
+            return invalid("An ACL's permission must be ALLOW or DENY, not " + permission + ".");
         }
         if (it.principal().indexOf(':') < 0) {
-            return invalid("Could not parse principal from `" + it.principal() + "` (it is a type, a colon and"
-                    + " a name, such as User:alice)");
+            return invalid("'" + it.principal() + "' is not a principal. Write a type, a colon and a name, such as"
+                    + " User:alice.");
         }
         return checkHost(it.host());
     }
 
     private Problem checkHost(String host) {
-        if (host.isEmpty()) return invalid("Host pattern cannot be null or empty");
+        if (host.isEmpty()) return invalid("An ACL needs a host, or * for all.");
         if (host.indexOf('/') < 0) return Problem.NONE;
         if (scene.image().metadataVersion() < Features.METADATA_4_4_IV1) {
-            return new Problem(Errors.UNSUPPORTED_VERSION, "CIDR-based ACL host patterns require metadata version "
-                    + Features.metadataName(Features.METADATA_4_4_IV1) + " or higher.");
+            return new Problem(Errors.UNSUPPORTED_VERSION, "An ACL can name a range of addresses only from"
+                    + " metadata.version " + Features.metadataName(Features.METADATA_4_4_IV1) + " on. Upgrade that"
+                    + " feature first.");
         }
-        return HostRange.of(host) != null ? Problem.NONE : invalid("Invalid CIDR notation '" + host + "'");
+        return HostRange.of(host) != null ? Problem.NONE
+                : invalid("'" + host + "' is not a range of addresses such as 10.0.0.0/8.");
     }
 
     Decision<MetadataRecord, DeleteAclsResponse> delete(DeleteAclsRequest request) {
@@ -111,8 +116,7 @@ final class AclChange {
         if (removed.size() > CHANGES_MAX) {
             results.replaceAll(_ -> DeleteAclsResponse.Filter.DEFAULT
                     .withErrorCode(Errors.INVALID_REQUEST)
-                    .withErrorMessage("Cannot remove more than " + CHANGES_MAX
-                            + " acls in a single delete operation."));
+                    .withErrorMessage("A request can delete at most " + CHANGES_MAX + " ACLs. Use narrower filters."));
             removed.clear();
         }
         var response = DeleteAclsResponse.DEFAULT.withFilterResults(results);

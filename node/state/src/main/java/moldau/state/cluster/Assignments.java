@@ -31,10 +31,11 @@ final class Assignments {
         var placement = new Placement(usable, scene.random());
         boolean registered = replication <= scene.image().brokers().size();
         if (placement.liveCount() == 0 && registered) {
-            return unable(replication, "All brokers are currently fenced, or have all their log"
-                    + " directories cordoned.");
+            return unable(replication,
+                    "No broker can take a replica. Start one, or remove a directory from cordoned.log.dirs.");
         }
         if (replication > placement.brokerCount()) {
+            // Apache Kafka's integration tests match on this text.
             return unable(replication, "The target replication factor of " + replication
                     + " cannot be reached because only " + placement.brokerCount()
                     + " broker(s) are registered or some brokers have all their log directories"
@@ -45,7 +46,7 @@ final class Assignments {
             Ids next = placement.next(replication);
             if (next.where(scene.image()::isActive).isEmpty()) {
                 return unable(replication,
-                        "All brokers are currently fenced or in controlled shutdown.");
+                        "No broker can lead it, because all are stopped or stopping. Start one.");
             }
             replicas.add(next);
         }
@@ -57,26 +58,29 @@ final class Assignments {
     /// @param size replicas of the partitions before; -1 for the first
     static Problem check(Scene scene, List<Integer> asked, int size) {
         if (asked.isEmpty()) {
-            return invalid("The manual partition assignment includes an empty replica list.");
+            return invalid("Each partition of an assignment needs at least one broker.");
         }
         int[] brokers = Ids.of(asked).toArray();
         Arrays.sort(brokers);
         for (int i = 0; i < brokers.length; i++) {
             BrokerImage broker = scene.image().broker(brokers[i]);
             if (broker == null) {
+                // Apache Kafka's integration tests match on this text.
                 return invalid("The manual partition assignment includes broker " + brokers[i]
                         + ", but no such broker is registered.");
             }
             if (!broker.hasRoom()) {
-                return invalid("The manual partition assignment includes broker " + brokers[i]
-                        + ", but all its log directories are cordoned.");
+                return invalid("Broker " + brokers[i] + " takes no new replicas, because all its log directories are"
+                        + " cordoned. Assign another broker.");
             }
             if (i > 0 && brokers[i] == brokers[i - 1]) {
+                // Apache Kafka's integration tests match on this text.
                 return invalid("The manual partition assignment includes the broker " + brokers[i]
                         + " more than once.");
             }
         }
         if (size >= 0 && size != brokers.length) {
+            // Apache Kafka's integration tests match on this text.
             return invalid("The manual partition assignment includes a partition with "
                     + brokers.length + " replica(s), but this is not consistent with previous"
                     + " partitions, which have " + size + " replica(s).");
@@ -101,6 +105,7 @@ final class Assignments {
     }
 
     private static Assigned unable(int replication, String why) {
+        // Apache Kafka's integration tests match on this text.
         return new Assigned.Refused(new Problem(Errors.INVALID_REPLICATION_FACTOR,
                 "Unable to replicate the partition " + replication + " time(s): " + why));
     }

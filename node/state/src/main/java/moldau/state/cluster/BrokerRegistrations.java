@@ -55,8 +55,7 @@ final class BrokerRegistrations {
         if (broker == null) {
             return Decision.answer(UnregisterBrokerResponse.DEFAULT
                     .withErrorCode(Errors.BROKER_ID_NOT_REGISTERED)
-                    .withErrorMessage("Broker ID " + request.brokerId()
-                            + " is not currently registered"));
+                    .withErrorMessage("The cluster has no broker " + request.brokerId() + "."));
         }
         new Elections(scene, records).without(broker.id());
         records.add(UnregisterBrokerRecord.DEFAULT
@@ -71,8 +70,7 @@ final class BrokerRegistrations {
         if (scene.image().metadataVersion() < Features.METADATA_3_7_IV0) {
             return Decision.answer(ControllerRegistrationResponse.DEFAULT
                     .withErrorCode(Errors.UNSUPPORTED_VERSION)
-                    .withErrorMessage("The current metadata.version is too old to support"
-                            + " controller registrations."));
+                    .withErrorMessage("Upgrade metadata.version before controllers can register."));
         }
         var listeners = new ArrayList<RegisterControllerRecord.Endpoint>();
         for (var each : request.listeners()) {
@@ -99,13 +97,12 @@ final class BrokerRegistrations {
         if (scene.image().metadataVersion() < Features.METADATA_4_4_IV2) {
             return Decision.answer(UnregisterControllerResponse.DEFAULT
                     .withErrorCode(Errors.UNSUPPORTED_VERSION)
-                    .withErrorMessage("The current MetadataVersion is too old to support"
-                            + " controller unregistration."));
+                    .withErrorMessage("Upgrade metadata.version before you unregister a controller."));
         }
         if (!scene.image().controllers().has(id)) {
             return Decision.answer(UnregisterControllerResponse.DEFAULT
                     .withErrorCode(Errors.CONTROLLER_ID_NOT_REGISTERED)
-                    .withErrorMessage("Controller ID " + id + " is not currently registered."));
+                    .withErrorMessage("The cluster has no controller " + id + "."));
         }
         records.add(UnregisterControllerRecord.DEFAULT.withControllerId(id));
         return Decision.of(records, UnregisterControllerResponse.DEFAULT);

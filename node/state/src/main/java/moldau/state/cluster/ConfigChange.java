@@ -88,11 +88,13 @@ final class ConfigChange {
         var names = new HashSet<String>();
         var nulls = new ArrayList<String>();
         for (var change : changes) {
+            // Apache Kafka's integration tests match on this text.
             if (!names.add(change.name())) return invalid("Error due to duplicate config keys");
             if (change.configOperation() != DELETE && change.value() == null) {
                 nulls.add(change.name());
             }
         }
+        // Apache Kafka's integration tests match on this text.
         if (!nulls.isEmpty()) return invalid("Null value not supported for : " + join(nulls));
         for (var change : changes) {
             Problem problem = apply(resource, change, after);
@@ -110,6 +112,7 @@ final class ConfigChange {
             case APPEND, SUBTRACT -> {
                 boolean append = change.configOperation() == APPEND;
                 if (!scene.rules().isList(resource.type(), name)) {
+                    // Apache Kafka's integration tests match on this text.
                     return new Problem(Errors.INVALID_CONFIG, "Can't "
                             + (append ? "APPEND" : "SUBTRACT") + " to key " + name
                             + " because its type is not LIST.");
@@ -126,7 +129,7 @@ final class ConfigChange {
                 configs.put(name, join(parts));
             }
             default -> {
-                return invalid("Unknown config operation " + change.configOperation());
+                return invalid("There is no operation " + change.configOperation() + " on settings.");
             }
         }
         return Problem.NONE;
@@ -137,9 +140,11 @@ final class ConfigChange {
         var after = new TreeMap<String, String>();
         for (var config : configs) {
             if (config.value() == null) {
+                // Apache Kafka's integration tests match on this text.
                 return invalid("Null value not supported for : " + config.name());
             }
             if (after.put(config.name(), config.value()) != null) {
+                // Apache Kafka's integration tests match on this text.
                 return invalid("Error due to duplicate config keys");
             }
         }
@@ -207,8 +212,8 @@ final class ConfigChange {
     private Problem checkCordons(ConfigResource resource, Map<String, String> before, Map<String, String> after) {
         if (resource.type() != ConfigResource.BROKER || !after.containsKey(CORDONED)) return Problem.NONE;
         if (scene.image().metadataVersion() < Features.METADATA_4_3_IV0) {
-            return new Problem(Errors.INVALID_CONFIG, "The " + CORDONED + " configuration value cannot be set"
-                    + " because it requires metadata.version >= " + Features.METADATA_4_3_IV0);
+            return new Problem(Errors.INVALID_CONFIG, CORDONED + " needs metadata.version "
+                    + Features.metadataName(Features.METADATA_4_3_IV0) + ". Upgrade that feature first.");
         }
         List<String> cordoned = parts(before.get(CORDONED));
         boolean isLess = cordoned.containsAll(parts(after.get(CORDONED)));
@@ -219,13 +224,14 @@ final class ConfigChange {
 
     private Problem checkResource(ConfigResource resource) {
         return switch (resource.type()) {
+            // Apache Kafka's integration tests match on this text.
             case ConfigResource.TOPIC ->
                     resource.name().isEmpty() || scene.image().topic(resource.name()) != null
                             ? Problem.NONE : new Problem(Errors.UNKNOWN_TOPIC_OR_PARTITION,
                                     "The topic '" + resource.name() + "' does not exist.");
             case ConfigResource.BROKER -> checkBroker(resource.name());
             case ConfigResource.CLIENT_METRICS, ConfigResource.GROUP -> Problem.NONE;
-            default -> invalid("Unexpected resource type " + resource.type() + ".");
+            default -> invalid("Resources of type " + resource.type() + " have no settings.");
         };
     }
 
@@ -236,12 +242,12 @@ final class ConfigChange {
         try {
             id = Integer.parseInt(name);
         } catch (NumberFormatException e) {
-            return invalid("Unable to parse broker name as a base 10 number.");
+            return invalid("'" + name + "' is not a broker id. Give a number, or no name for all brokers.");
         }
-        if (id < 0) return invalid("Invalid negative broker ID.");
+        if (id < 0) return invalid("A broker id cannot be negative.");
         boolean known = scene.image().broker(id) != null || scene.image().controllers().has(id);
         return known ? Problem.NONE : new Problem(
-                Errors.BROKER_ID_NOT_REGISTERED, "No broker with id " + id + " found.");
+                Errors.BROKER_ID_NOT_REGISTERED, "The cluster has no node " + id + ".");
     }
 
     /// While eligible leader replicas are kept, the cluster has one `min.insync.replicas`, always.
@@ -254,11 +260,13 @@ final class ConfigChange {
         String is = after.get(Scene.MIN_ISR);
         if (!resource.name().isEmpty() && !Objects.equals(was, is)) {
             return new Problem(Errors.INVALID_CONFIG,
-                    "Broker-level min.insync.replicas cannot be altered while ELR is enabled.");
+                    "With eligible leader replicas (ELR), all brokers share one min.insync.replicas. Set it for all"
+                    + " brokers, or on a topic.");
         }
         if (resource.name().isEmpty() && was != null && is == null) {
             return new Problem(Errors.INVALID_CONFIG,
-                    "Cluster-level min.insync.replicas cannot be removed while ELR is enabled.");
+                    "With eligible leader replicas (ELR), the cluster always has a min.insync.replicas. Set another"
+                    + " value instead of deleting it.");
         }
         return Problem.NONE;
     }
@@ -266,9 +274,8 @@ final class ConfigChange {
     private static Problem checkLengths(Map<String, String> configs) {
         for (String value : configs.values()) {
             if (value.length() > VALUE_LENGTH_MAX) {
-                return new Problem(Errors.INVALID_CONFIG, "The configuration value cannot be added"
-                        + " because it exceeds the maximum value size of " + VALUE_LENGTH_MAX
-                        + " bytes.");
+                return new Problem(Errors.INVALID_CONFIG,
+                        "A setting's value can have at most " + VALUE_LENGTH_MAX + " characters.");
             }
         }
         return Problem.NONE;
@@ -294,7 +301,7 @@ final class ConfigChange {
     }
 
     private static Problem duplicate() {
-        return invalid("Each resource must appear at most once.");
+        return invalid("The request names this resource twice. Put all its changes into one entry.");
     }
 
     private static Problem invalid(String why) {

@@ -14,6 +14,9 @@ import moldau.wire.record.MetadataRecord;
 
 /// UpdateFeatures: all of the request or nothing (KIP-584, KIP-778). A level is finalized only if
 /// every registered node can serve it.
+///
+/// The refusals of a level have Apache Kafka's text, because `kafka-features.sh` prints them and its tests match on
+/// them.
 final class FeatureChange {
     private static final byte UPGRADE = 1;
     private static final byte SAFE_DOWNGRADE = 2;
@@ -57,7 +60,8 @@ final class FeatureChange {
         var names = new HashSet<String>();
         for (var each : updates.stream().distinct().toList()) {
             if (!names.add(each.feature())) {
-                return new Problem(Errors.INVALID_REQUEST, "Duplicate feature " + each.feature());
+                return new Problem(Errors.INVALID_REQUEST,
+                        "The request names the feature " + each.feature() + " twice.");
             }
             Problem problem = update(each);
             if (!problem.isNone()) return problem;
@@ -72,7 +76,7 @@ final class FeatureChange {
         byte type = update.upgradeType() == UPGRADE && update.allowDowngrade()
                 ? SAFE_DOWNGRADE : update.upgradeType();
         if (type < UPGRADE || type > UNSAFE_DOWNGRADE) {
-            return refused(name, level, "The controller does not support the given upgrade type.");
+            return refused(name, level, "There is no upgrade type " + type + ".");
         }
         String unsupported = unsupported(name, level);
         if (unsupported != null) return refused(name, level, unsupported);

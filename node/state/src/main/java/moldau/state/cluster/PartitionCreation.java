@@ -28,7 +28,7 @@ final class PartitionCreation {
             Integer count = counts.remove(topic.name());
             if (count == null) continue;
             Problem problem = count > 1
-                    ? new Problem(Errors.INVALID_REQUEST, "Duplicate topic name.") : grow(topic);
+                    ? new Problem(Errors.INVALID_REQUEST, "The request names this topic twice.") : grow(topic);
             results.add(CreatePartitionsResponse.Topic.DEFAULT
                     .withName(topic.name())
                     .withErrorCode(problem.code())
@@ -47,16 +47,19 @@ final class PartitionCreation {
         }
         int had = topic.partitionCount();
         if (asked.count() == had) {
+            // Apache Kafka's integration tests match on this text.
             return new Problem(Errors.INVALID_PARTITIONS,
                     "Topic already has " + had + " partition(s).");
         }
         if (asked.count() < had) {
+            // Apache Kafka's integration tests match on this text.
             return new Problem(Errors.INVALID_PARTITIONS, "The topic " + asked.name()
                     + " currently has " + had + " partition(s); " + asked.count()
                     + " would not be an increase.");
         }
         int more = asked.count() - had;
         if (more > TopicCreation.PARTITIONS_PER_REQUEST_MAX - records.size()) {
+            // Apache Kafka's integration tests match on this text.
             return new Problem(Errors.POLICY_VIOLATION,
                     "Excessively large number of partitions per request.");
         }
@@ -80,6 +83,7 @@ final class PartitionCreation {
     private Assignments.Assigned asked(
             List<CreatePartitionsRequest.Assignment> assignments, int more, int replication) {
         if (assignments.size() != more) {
+            // Apache Kafka's integration tests match on this text.
             return new Assignments.Assigned.Refused(Assignments.invalid("Attempted to add " + more
                     + " additional partition(s), but only " + assignments.size()
                     + " assignment(s) were specified."));
@@ -90,9 +94,8 @@ final class PartitionCreation {
             if (!problem.isNone()) return new Assignments.Assigned.Refused(problem);
             Ids brokers = Ids.of(assignment.brokerIds());
             if (brokers.where(scene.image()::isActive).isEmpty()) {
-                return new Assignments.Assigned.Refused(Assignments.invalid("All brokers specified"
-                        + " in the manual partition assignment for partition "
-                        + replicas.size() + " are fenced or in controlled shutdown."));
+                return new Assignments.Assigned.Refused(Assignments.invalid("Partition " + replicas.size() + " would"
+                        + " have no leader, because all its brokers are stopped or stopping. Assign one that runs."));
             }
             replicas.add(brokers);
         }

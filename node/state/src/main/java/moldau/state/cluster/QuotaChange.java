@@ -45,7 +45,7 @@ final class QuotaChange {
         var results = new ArrayList<AlterClientQuotasResponse.Entry>();
         for (var entry : request.entries()) {
             Problem problem = counts.get(entry.entity()) > 1
-                    ? invalid("Ignoring duplicate entity") : alter(entry);
+                    ? invalid("The request names this entity twice. Put all its quotas into one entry.") : alter(entry);
             var entity = new ArrayList<AlterClientQuotasResponse.Entity>();
             for (var part : entry.entity()) {
                 entity.add(new AlterClientQuotasResponse.Entity(
@@ -66,8 +66,7 @@ final class QuotaChange {
             var name = new QuotaEntity.Name(part.entityName());
             QuotaEntity.Name before = parts.put(part.entityType(), name);
             if (before != null && !before.equals(name)) {
-                return invalid("Invalid client quota entity, type " + part.entityType()
-                        + " appears twice");
+                return invalid("The entity has two names of type " + part.entityType() + ".");
             }
         }
         Problem problem = checkEntity(parts);
@@ -76,7 +75,7 @@ final class QuotaChange {
         var changes = new ArrayList<MetadataRecord>();
         var keys = new HashSet<String>();
         for (var op : entry.ops()) {
-            if (!keys.add(op.key())) return invalid("Ignoring duplicate key " + op.key());
+            if (!keys.add(op.key())) return invalid("The request changes " + op.key() + " twice.");
             problem = checkKey(parts, op);
             if (!problem.isNone()) return problem;
             Sorted<String, Double> had = scene.image().quotas().get(entity);
@@ -101,19 +100,21 @@ final class QuotaChange {
     }
 
     private static Problem checkEntity(Map<String, QuotaEntity.Name> parts) {
-        if (parts.isEmpty()) return invalid("Invalid empty client quota entity");
+        if (parts.isEmpty()) return invalid("A quota needs a user, a client-id or an ip.");
         for (var part : parts.entrySet()) {
             String type = part.getKey();
             String name = part.getValue().text();
             if (!type.equals(USER) && !type.equals(CLIENT) && !type.equals(IP)) {
-                return invalid("Unhandled client quota entity type: " + type);
+                return invalid("A quota is for a user, a client-id or an ip, not for a " + type + ".");
             }
             if (name == null) continue;
-            if (name.isEmpty()) return invalid("Empty " + type + " not supported");
+            if (name.isEmpty()) return invalid("The " + type + " is empty. Give a name, or none for the default.");
             if (type.equals(IP) && !isHost(name)) {
+                // Apache Kafka's integration tests match on this text.
                 return invalid(name + " is not a valid IP or resolvable host.");
             }
         }
+        // Apache Kafka's integration tests match on this text.
         return parts.containsKey(IP) && parts.size() > 1
                 ? invalid("Invalid quota entity combination, IP entity shouldnot be combined with"
                         + " User or ClientId")
@@ -129,17 +130,20 @@ final class QuotaChange {
             Map<String, QuotaEntity.Name> parts, AlterClientQuotasRequest.Operation op) {
         Long max = MAX.get(op.key());
         boolean fits = max != null && op.key().equals(CONNECTION_RATE) == parts.containsKey(IP);
-        if (!fits) return invalid("Invalid configuration key " + op.key());
+        if (!fits) {
+            return invalid("This entity has no quota " + op.key() + ". An ip has " + CONNECTION_RATE + ". Users and"
+                    + " clients have producer_byte_rate, consumer_byte_rate, request_percentage and"
+                    + " controller_mutation_rate.");
+        }
         if (op.remove()) return Problem.NONE;
-        if (!(op.value() > 0)) return invalid("Quota " + op.key() + " must be greater than 0");
+        if (!(op.value() > 0)) return invalid(op.key() + " must be above 0. Delete the quota to lift it.");
         if (max == 0) return Problem.NONE;
-        if (Math.rint(op.value()) < 1) return invalid("Quota " + op.key() + " must be at least 1.");
+        if (Math.rint(op.value()) < 1) return invalid(op.key() + " must be at least 1.");
         if (op.value() > max) {
-            return invalid("Proposed value for " + op.key() + " is too large for "
-                    + (max == Long.MAX_VALUE ? "a LONG." : "an INT."));
+            return invalid(op.key() + " must be at most " + max + ".");
         }
         return Math.abs(op.value() - Math.rint(op.value())) < 1e-6 ? Problem.NONE
-                : invalid(op.key() + " cannot be a fractional value.");
+                : invalid(op.key() + " must be a whole number.");
     }
 
     private static Problem invalid(String why) {

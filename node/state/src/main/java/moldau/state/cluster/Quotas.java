@@ -38,21 +38,22 @@ public final class Quotas {
         Set<String> types = new HashSet<>();
         for (var component : components) {
             String type = component.entityType();
-            if (type.isEmpty()) return invalid("Invalid empty entity type.");
+            if (type.isEmpty()) return invalid("Each part of the filter needs a type: user, client-id or ip.");
             if (!types.add(type)) {
-                return invalid("Entity type " + type
-                        + " cannot appear more than once in the filter.");
+                return invalid("The filter has the type " + type + " twice.");
             }
             if (!Set.of("user", "client-id", "ip").contains(type)) {
-                return new Problem(Errors.UNSUPPORTED_VERSION, "Unsupported entity type " + type);
+                return new Problem(Errors.UNSUPPORTED_VERSION,
+                        "A filter can have the types user, client-id and ip, not " + type + ".");
             }
             if (component.matchType() < EXACT || component.matchType() > ANY) {
-                return invalid("Unknown match type " + component.matchType());
+                return invalid("There is no match type " + component.matchType() + ".");
             }
             if (component.matchType() == EXACT && component.match() == null) {
-                return invalid("Request specified MATCH_TYPE_EXACT, but set match string to null.");
+                return invalid("An exact match needs a name.");
             }
         }
+        // Apache Kafka's integration tests match on this text.
         return types.contains("ip") && types.size() > 1
                 ? invalid("Invalid entity filter component combination. IP filter component should"
                         + " not be used with user or clientId filter component.")

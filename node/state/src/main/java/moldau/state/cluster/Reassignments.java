@@ -57,11 +57,12 @@ final class Reassignments {
         TopicImage topic = scene.image().topic(name);
         if (topic == null) {
             return new Problem(Errors.UNKNOWN_TOPIC_OR_PARTITION,
-                    "Unable to find a topic named " + name + ".");
+                    "There is no topic " + name + ".");
         }
         int index = asked.partitionIndex();
         PartitionImage partition = topic.partition(index);
         if (partition == null) {
+            // Apache Kafka's integration tests match on this text.
             return new Problem(Errors.UNKNOWN_TOPIC_OR_PARTITION,
                     "Unable to find partition " + name + ":" + index + ".");
         }
@@ -71,6 +72,7 @@ final class Reassignments {
         Ids target = Ids.of(asked.replicas());
         int size = partition.replicas().without(partition.removing()).size();
         if (!maySizeChange && target.size() != size) {
+            // Apache Kafka's integration tests match on this text.
             return new Problem(Errors.INVALID_REPLICATION_FACTOR, "The replication factor is"
                     + " changed from " + size + " to " + target.size());
         }
@@ -99,15 +101,13 @@ final class Reassignments {
             boolean isHopeless = !scene.image().isElrEnabled()
                     && replicas.where(scene.image()::isActive).isEmpty();
             if (isHopeless || !scene.isUncleanElectionEnabled(topic.name())) {
-                return Assignments.invalid("Unable to revert partition assignment for "
-                        + topic.name() + ":" + index
-                        + " because it would require an unclean leader election.");
+                return Assignments.invalid("The reassignment of " + topic.name() + "-" + index + " cannot be cancelled"
+                        + " now, because none of its former replicas is in sync. Wait until one has caught up.");
             }
             wanted = wanted.withElection(PartitionChange.Election.UNCLEAN);
         }
         if (isTooFew(topic, partition, replicas)) {
-            return Assignments.invalid("Unable to revert partition assignment for "
-                    + topic.name() + ":" + index
+            return Assignments.invalid("The reassignment of " + topic.name() + "-" + index + " cannot be cancelled now,"
                     + " because fewer than min.insync.replicas would have all its records.");
         }
         change(topic, index,
@@ -200,12 +200,13 @@ final class Reassignments {
     private Problem elect(String name, int index, byte type) {
         TopicImage topic = scene.image().topic(name);
         if (topic == null) {
+            // Apache Kafka's integration tests match on this text.
             return new Problem(Errors.UNKNOWN_TOPIC_OR_PARTITION, "No such topic as " + name);
         }
         PartitionImage partition = topic.partition(index);
         if (partition == null) {
             return new Problem(Errors.UNKNOWN_TOPIC_OR_PARTITION,
-                    "No such partition as " + name + "-" + index);
+                    "Topic " + name + " has no partition " + index + ".");
         }
         boolean isDone = type == PREFERRED
                 ? partition.leader() == partition.preferredLeader() : partition.hasLeader();

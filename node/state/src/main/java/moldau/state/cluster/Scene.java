@@ -112,11 +112,11 @@ record Scene(ClusterImage image, ConfigRules rules, Random random, int nodeId) {
         BrokerImage registered = image.broker(broker);
         if (registered == null) {
             return new Problem(Errors.STALE_BROKER_EPOCH,
-                    "No broker registration found for broker id " + broker);
+                    "Broker " + broker + " is not registered.");
         }
         if (registered.epoch() != epoch) {
-            return new Problem(Errors.STALE_BROKER_EPOCH, "Expected broker epoch "
-                    + registered.epoch() + ", but got broker epoch " + epoch);
+            return new Problem(Errors.STALE_BROKER_EPOCH,
+                    "Broker " + broker + " is registered with epoch " + registered.epoch() + ", not " + epoch + ".");
         }
         return Problem.NONE;
     }

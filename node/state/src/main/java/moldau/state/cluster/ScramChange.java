@@ -52,7 +52,7 @@ final class ScramChange {
             Scram.Key key, Problem problem) {
         if (seen.contains(key)) {
             problem = new Problem(Errors.DUPLICATE_RESOURCE,
-                    "A user credential cannot be altered twice in the same request");
+                    "The request changes this user's credentials twice. Send one change at a time.");
         }
         seen.add(key);
         Problem known = byUser.get(key.user());
@@ -63,20 +63,23 @@ final class ScramChange {
         if (ScramMechanism.of(deletion.mechanism()) == null) return unknownMechanism();
         return scene.image().scrams().has(new Scram.Key(deletion.mechanism(), deletion.name()))
                 ? Problem.NONE : new Problem(Errors.RESOURCE_NOT_FOUND,
-                        "Attempt to delete a user credential that does not exist");
+                        "The user has no credential for this mechanism.");
     }
 
     private Problem check(AlterUserScramCredentialsRequest.Upsertion upsertion) {
+        // Apache Kafka's integration tests match on this text.
         if (upsertion.name().isEmpty()) return unacceptable("Username must not be empty");
         if (ScramMechanism.of(upsertion.mechanism()) == null) return unknownMechanism();
         if (upsertion.iterations() < ScramMechanism.ITERATIONS_MIN) {
+            // Apache Kafka's integration tests match on this text.
             return unacceptable("Too few iterations");
         }
         if (upsertion.saltedPassword().length == 0 && !hasKeys(upsertion)) return unacceptable("No password");
+        // Apache Kafka's integration tests match on this text.
         if (upsertion.iterations() > ScramMechanism.ITERATIONS_MAX) return unacceptable("Too many iterations");
         return scene.image().metadataVersion() >= Features.METADATA_3_5_IV2 ? Problem.NONE
                 : new Problem(Errors.UNSUPPORTED_VERSION,
-                        "The current metadata version does not support SCRAM");
+                        "SCRAM needs a newer metadata.version. Upgrade that feature first.");
     }
 
     /// A restore has no password, only the keys that a cluster stored.
@@ -95,6 +98,7 @@ final class ScramChange {
     }
 
     private static Problem unknownMechanism() {
+        // Apache Kafka's integration tests match on this text.
         return new Problem(Errors.UNSUPPORTED_SASL_MECHANISM, "Unknown SCRAM mechanism");
     }
 

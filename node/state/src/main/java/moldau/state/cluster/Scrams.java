@@ -29,10 +29,12 @@ public final class Scrams {
         counts.forEach((user, count) -> {
             var credentials = byUser.get(user);
             if (count > 1) {
+                // Apache Kafka's integration tests match on this text.
                 results.add(refused(user, Errors.DUPLICATE_RESOURCE,
                         "Cannot describe SCRAM credentials for the same user twice in a single"
                                 + " request: " + user));
             } else if (credentials == null) {
+                // Apache Kafka's integration tests match on this text.
                 results.add(refused(user, Errors.RESOURCE_NOT_FOUND,
                         "Attempt to describe a user credential that does not exist: " + user));
             } else {

@@ -51,8 +51,9 @@ final class TopicCreation {
             Integer count = counts.remove(topic.name());
             if (count == null) continue;
             if (count > 1) {
-                results.add(refused(topic.name(), Errors.INVALID_REQUEST, "Duplicate topic name."));
+                results.add(refused(topic.name(), Errors.INVALID_REQUEST, "The request names this topic twice."));
             } else if (tooMany) {
+                // Apache Kafka's integration tests match on this text.
                 results.add(refused(topic.name(), Errors.POLICY_VIOLATION,
                         "Excessively large number of partitions per request."));
             } else {
@@ -133,17 +134,20 @@ final class TopicCreation {
 
     private Problem checkName(String name) {
         if (name.equals(TopicNames.METADATA)) {
+            // Apache Kafka's integration tests match on this text.
             return new Problem(Errors.INVALID_REQUEST,
                     "Creation of internal topic " + name + " is prohibited.");
         }
         String illegal = TopicNames.check(name);
         if (illegal != null) return new Problem(Errors.INVALID_TOPIC_EXCEPTION, illegal);
         if (scene.image().topic(name) != null) {
+            // Scripts that create a topic unless it exists match on this text.
             return new Problem(Errors.TOPIC_ALREADY_EXISTS, "Topic '" + name + "' already exists.");
         }
         String other = TopicNames.collision(scene.image(), name);
         return other == null ? Problem.NONE : new Problem(Errors.INVALID_TOPIC_EXCEPTION,
-                "Topic '" + name + "' collides with existing topic: " + other);
+                "'" + name + "' differs from the topic " + other + " only in '.' and '_', which are the same in the"
+                + " names of metrics. Choose another name.");
     }
 
     private Problem checkConfigs(CreateTopicsRequest.Topic topic, Map<String, String> into) {
@@ -154,6 +158,7 @@ final class TopicCreation {
         }
         if (!nulls.isEmpty()) {
             nulls.sort(null);
+            // Apache Kafka's integration tests match on this text.
             return new Problem(Errors.INVALID_CONFIG, "Null value not supported for topic configs: "
                     + String.join(",", nulls));
         }
@@ -166,10 +171,12 @@ final class TopicCreation {
         int count = topic.numPartitions() == -1
                 ? scene.rules().partitionsDefault() : topic.numPartitions();
         if (replication <= 0) {
+            // Apache Kafka's integration tests match on this text.
             return refused(Errors.INVALID_REPLICATION_FACTOR,
                     "Replication factor must be larger than 0, or -1 to use the default value.");
         }
         if (count <= 0) {
+            // Apache Kafka's integration tests match on this text.
             return refused(Errors.INVALID_PARTITIONS,
                     "Number of partitions was set to an invalid non-positive value.");
         }
@@ -186,12 +193,12 @@ final class TopicCreation {
 
     private Assignments.Assigned asked(CreateTopicsRequest.Topic topic) {
         if (topic.replicationFactor() != -1) {
-            return refused(Errors.INVALID_REQUEST, "A manual partition assignment was specified,"
-                    + " but replication factor was not set to -1.");
+            return refused(Errors.INVALID_REQUEST,
+                    "With an assignment of replicas, the replication factor must be -1.");
         }
         if (topic.numPartitions() != -1) {
-            return refused(Errors.INVALID_REQUEST, "A manual partition assignment was specified,"
-                    + " but numPartitions was not set to -1.");
+            return refused(Errors.INVALID_REQUEST,
+                    "With an assignment of replicas, the number of partitions must be -1.");
         }
         var byIndex = new HashMap<Integer, Ids>();
         int size = -1;
@@ -199,16 +206,15 @@ final class TopicCreation {
             int index = assignment.partitionIndex();
             if (byIndex.containsKey(index)) {
                 return refused(Errors.INVALID_REPLICA_ASSIGNMENT,
-                        "Found multiple manual partition assignments for partition " + index);
+                        "The assignment has partition " + index + " twice.");
             }
             Problem problem = Assignments.check(scene, assignment.brokerIds(), size);
             if (!problem.isNone()) return new Assignments.Assigned.Refused(problem);
             Ids replicas = Ids.of(assignment.brokerIds());
             size = replicas.size();
             if (replicas.where(scene.image()::isActive).isEmpty()) {
-                return refused(Errors.INVALID_REPLICA_ASSIGNMENT, "All brokers specified in the"
-                        + " manual partition assignment for partition " + index
-                        + " are fenced or in controlled shutdown.");
+                return refused(Errors.INVALID_REPLICA_ASSIGNMENT, "Partition " + index + " would have no leader,"
+                        + " because all its brokers are stopped or stopping. Assign one that runs.");
             }
             byIndex.put(index, replicas);
         }
@@ -216,6 +222,7 @@ final class TopicCreation {
         for (int i = 0; i < replicas.length; i++) {
             replicas[i] = byIndex.get(i);
             if (replicas[i] == null) {
+                // Apache Kafka's integration tests match on this text.
                 return refused(Errors.INVALID_REPLICA_ASSIGNMENT,
                         "partitions should be a consecutive 0-based integer sequence");
             }

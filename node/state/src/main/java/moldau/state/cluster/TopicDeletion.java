@@ -61,24 +61,23 @@ final class TopicDeletion {
         boolean byId = !topic.topicId().isZero();
         if (byId && topic.name() != null) {
             return result(topic, Errors.INVALID_REQUEST,
-                    "You may not specify both topic name and topic id.");
+                    "Give the name or the id of a topic, not both.");
         }
         if (byId) return deleteById(topic);
         if (topic.name() == null) {
             return result(topic, Errors.INVALID_REQUEST,
-                    "Neither topic name nor id were specified.");
+                    "Give the name or the id of a topic.");
         }
         Integer count = namesAsked.remove(topic.name());
         if (count == null) return null;
-        if (count > 1) return result(topic, Errors.INVALID_REQUEST, "Duplicate topic name.");
+        if (count > 1) return result(topic, Errors.INVALID_REQUEST, "The request names this topic twice.");
         if (!scene.rules().isTopicDeletionEnabled()) {
             return result(topic, Errors.TOPIC_DELETION_DISABLED, null);
         }
         TopicImage known = scene.image().topic(topic.name());
         if (known == null) return result(topic, Errors.UNKNOWN_TOPIC_OR_PARTITION, null);
         if (idsAsked.containsKey(known.id())) {
-            return result(topic, Errors.INVALID_REQUEST, "The provided topic name maps to an ID"
-                    + " that was already supplied.");
+            return result(topic, Errors.INVALID_REQUEST, "The request has this topic both by name and by id.");
         }
         return delete(known);
     }
@@ -87,7 +86,7 @@ final class TopicDeletion {
         Integer count = idsAsked.get(topic.topicId());
         if (count < 0) return null;
         idsAsked.put(topic.topicId(), -1);
-        if (count > 1) return result(topic, Errors.INVALID_REQUEST, "Duplicate topic id.");
+        if (count > 1) return result(topic, Errors.INVALID_REQUEST, "The request has this topic id twice.");
         if (!scene.rules().isTopicDeletionEnabled()) {
             return result(topic, Errors.TOPIC_DELETION_DISABLED, null);
         }
@@ -98,8 +97,7 @@ final class TopicDeletion {
         }
         if (known == null) return result(topic, Errors.UNKNOWN_TOPIC_ID, null);
         if (idsOfNames.contains(known.id())) {
-            return result(topic, Errors.INVALID_REQUEST, "The provided topic name maps to an ID"
-                    + " that was already supplied.");
+            return result(topic, Errors.INVALID_REQUEST, "The request has this topic both by name and by id.");
         }
         return delete(known);
     }

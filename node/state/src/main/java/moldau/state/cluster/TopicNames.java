@@ -15,17 +15,17 @@ public final class TopicNames {
 
     /// @return what is wrong with the name, as a sentence; null if it is legal
     public static String check(String name) {
-        if (name.isEmpty()) return "Topic name is invalid: the empty string is not allowed";
-        if (name.equals(".")) return "Topic name is invalid: '.' is not allowed";
-        if (name.equals("..")) return "Topic name is invalid: '..' is not allowed";
+        if (name.isEmpty()) return "A topic needs a name.";
+        if (name.equals(".")) return "A topic cannot be named '.'.";
+        if (name.equals("..")) return "A topic cannot be named '..'.";
         if (name.length() > LENGTH_MAX) {
-            return "Topic name is invalid: the length of '" + name
-                    + "' is longer than the max allowed length " + LENGTH_MAX;
+            return "A topic's name can have at most " + LENGTH_MAX + " characters, but '" + name + "' has "
+                    + name.length() + ".";
         }
         for (int i = 0; i < name.length(); i++) {
             if (!isLegal(name.charAt(i))) {
-                return "Topic name is invalid: '" + name + "' contains one or more characters other"
-                        + " than ASCII alphanumerics, '.', '_' and '-'";
+                return "A topic's name can have only ASCII letters, digits, '.', '_' and '-', but '" + name
+                        + "' has others.";
             }
         }
         return null;

@@ -131,7 +131,7 @@ class TopicAdminTest {
         var result = stage.create(Stage.topic("a", 1, 1));
 
         assertEquals(Errors.INVALID_REPLICATION_FACTOR, result.errorCode());
-        assertTrue(result.errorMessage().contains("All brokers are currently fenced"));
+        assertTrue(result.errorMessage().contains("No broker can take a replica"));
     }
 
     @Test

@@ -119,7 +119,7 @@ final class ConsumerPatternsTest {
         var refused = m1.ask(m1.request().withSubscribedTopicRegex("["));
 
         assertEquals(Errors.INVALID_REGULAR_EXPRESSION, refused.errorCode());
-        assertEquals("SubscribedTopicRegex `[` is not a valid regular expression: missing closing ].",
+        assertEquals("The subscription's pattern '[' cannot be used: missing closing ].",
                 refused.errorMessage());
         assertEquals(0, patternsInLog());
     }

@@ -23,7 +23,7 @@ final class Answers {
     /// Of these, order is what they say.
     private static final Set<String> ORDERED = Set.of("supportedProtocols", "protocols");
     /// The error codes of refused heartbeats that Moldau explains in its own words. Both sides must send a message.
-    private static final Set<Integer> OWN_WORDS = Set.of(25, 42, 81, 82, 110, 111);
+    private static final Set<Integer> OWN_WORDS = Set.of(25, 42, 81, 82, 110, 111, 128);
 
     private final Names names;
 

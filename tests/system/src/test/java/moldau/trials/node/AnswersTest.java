@@ -337,9 +337,9 @@ class AnswersTest {
         var answer = (DescribeProducersResponseData) ask(ApiKeys.DESCRIBE_PRODUCERS, 0,
                 new DescribeProducersRequestData().setTopics(asked));
         String unknown = "3 This server does not host this topic-partition.";
-        String strange = "17 Topic name is invalid: '../x' contains one or more characters other than"
-                + " ASCII alphanumerics, '.', '_' and '-'";
-        String empty = "17 Topic name is invalid: the empty string is not allowed";
+        String strange =
+                "17 A topic's name can have only ASCII letters, digits, '.', '_' and '-', but '../x' has others.";
+        String empty = "17 A topic needs a name.";
         assertEquals(List.of("0 null", "3 null", unknown, unknown, strange, strange, empty, empty),
                 answer.topics().stream().flatMap(topic -> topic.partitions().stream())
                         .map(each -> each.errorCode() + " " + each.errorMessage()).toList());
@@ -375,7 +375,7 @@ class AnswersTest {
                 var token = (SaslAuthenticateResponseData) wire.ask(ApiKeys.SASL_AUTHENTICATE, (short) 2,
                         new SaslAuthenticateRequestData().setAuthBytes(new byte[3])).data();
                 assertEquals(Errors.ILLEGAL_SASL_STATE.code(), token.errorCode());
-                assertEquals("SaslAuthenticate request received after successful authentication",
+                assertEquals("This connection needs no further SaslAuthenticate request.",
                         token.errorMessage());
             }
         }

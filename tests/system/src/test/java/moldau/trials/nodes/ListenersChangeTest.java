@@ -81,9 +81,9 @@ class ListenersChangeTest {
             write(0);
 
             refused(admin, "listener.security.protocol.map", "IN:PLAINTEXT,CONTROLLER:PLAINTEXT,LATE:SSL",
-                    "Security protocol cannot be updated for existing listener LATE");
+                    "Listener LATE is open, so its security protocol cannot change");
             refused(admin, "listener.name.late.sasl.enabled.mechanisms", "SCRAM-SHA-256",
-                    "Configs cannot be updated dynamically for existing listener LATE");
+                    "Listener LATE is open, so only its keys");
             refused(admin, "listeners", "LATE://127.0.0.1:" + added, "controller.listener.names");
             refused(admin, "advertised.listeners", "IN://elsewhere:1", "Cannot update these configs dynamically");
         }

@@ -97,6 +97,7 @@ public final class ConsumerHeartbeats {
             case null -> beat.joins()
                     ? stay(new ConsumerDraft(new ConsumerGroup(id)), beat)
                     : refuse(Errors.GROUP_ID_NOT_FOUND, "Consumer group " + id + " not found.");
+            // Apache Kafka's integration tests match on this text.
             case Group _ ->
                     refuse(Errors.GROUP_ID_NOT_FOUND, "Group " + id + " is not a consumer group.");
         };
@@ -134,9 +135,8 @@ public final class ConsumerHeartbeats {
         ConsumerMember told = before.with(profile(before.profile(), beat));
         String complaint = Following.complaint(before, told);
         if (!complaint.isEmpty()) {
-            return refuse(Errors.INVALID_REGULAR_EXPRESSION, "SubscribedTopicRegex `"
-                    + told.profile().regex() + "` is not a valid regular expression: "
-                    + complaint + ".");
+            return refuse(Errors.INVALID_REGULAR_EXPRESSION,
+                    "The subscription's pattern '" + told.profile().regex() + "' cannot be used: " + complaint + ".");
         }
         ConsumerMember after = following.follow(draft, new Following.Told(
                 before, told, beat.owned(), beat.limits, beat.caller.nowMs(), beat.caller.wallMs()));

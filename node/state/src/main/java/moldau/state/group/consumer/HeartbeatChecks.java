@@ -27,6 +27,7 @@ final class HeartbeatChecks {
         if (refusal == null && epoch == Heartbeat.JOINS) refusal = checkJoin(request);
         if (refusal != null) return refusal;
         String assignor = request.serverAssignor();
+        // Apache Kafka's integration tests match on this text.
         return assignor == null || assignors.contains(assignor)
                 ? null
                 : new Refusal(Errors.UNSUPPORTED_ASSIGNOR, "ServerAssignor " + assignor

@@ -40,6 +40,7 @@ public final class Upgrades {
     /// Why the group may not become a consumer group; empty if it may.
     String complaint(ClassicGroup group, ConsumerLimits limits) {
         String why = reason(group, limits);
+        // Apache Kafka's integration tests match on this text, with its reasons.
         return why.isEmpty() ? "" : "Cannot upgrade classic group " + group.id()
                 + " to consumer group because " + why + ".";
     }
