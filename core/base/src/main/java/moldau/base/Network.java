@@ -168,6 +168,13 @@ public interface Network {
             default void onSent(Connection it) {}
 
             void onClosed(Connection it, Reason reason);
+
+            /// A bug has struck while the socket was read or written, and the connection is closed.
+            ///
+            /// @return whether that is all that it costs; if not, the bug has escaped its event loop
+            default boolean containsBug(Throwable bug) {
+                return false;
+            }
         }
 
         enum Reason {

@@ -243,6 +243,11 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
         close(Reason.OURS);
     }
 
+    @Override
+    public boolean containsBug(Throwable bug) {
+        return events.containsBug(bug);
+    }
+
     /// Closes the socket; `onClosed` is told at the end of the turn.
     void close(Reason reason) {
         assert loop.isCurrent() : "closed from another loop";

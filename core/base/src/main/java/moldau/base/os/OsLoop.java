@@ -74,6 +74,11 @@ final class OsLoop implements Loop {
 
         /// After a bug in its events.
         void abandon();
+
+        /// As [moldau.base.Network.Connection.Events#containsBug].
+        default boolean containsBug(Throwable bug) {
+            return false;
+        }
     }
 
     /// The thread of a loop; also the mark by which blocking calls know where they are.
@@ -307,9 +312,18 @@ final class OsLoop implements Loop {
         try {
             if (key.isValid()) ready.ready(key.readyOps());
         } catch (Throwable e) {
-            ready.abandon();
-            bug(e);
+            failed(ready, e);
         }
+    }
+
+    private void failed(Ready ready, Throwable e) {
+        ready.abandon();
+        try {
+            if (ready.containsBug(e)) return;
+        } catch (Throwable _) {
+            // It is uncontainable, or there is no memory for its report.
+        }
+        bug(e);
     }
 
     private boolean hasMail() {
@@ -363,8 +377,7 @@ final class OsLoop implements Loop {
             try {
                 connection.sendNow();
             } catch (Throwable e) {
-                connection.abandon();
-                bug(e);
+                failed(connection, e);
             }
         }
         connections.clear();

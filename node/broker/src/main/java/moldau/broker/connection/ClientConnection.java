@@ -45,7 +45,7 @@ public final class ClientConnection implements Connection.Events, Guard {
     private final ArrayDeque<PendingResponse> owed = new ArrayDeque<>(4);
     private final UnsentResponses leaving = new UnsentResponses();
     private final Presence presence = new Presence();
-    private final Mute mute = new Mute(this::unmuted);
+    private final Mute mute = new Mute(task(this::unmuted));
     private Connection connection;
     private Software software = Software.UNKNOWN;
     private Principal principal = Principal.ANONYMOUS;
@@ -163,7 +163,7 @@ public final class ClientConnection implements Connection.Events, Guard {
         isPostponing = true;
         return () -> {
             isPostponing = false;
-            resume();
+            run(this::resume);
         };
     }
 
@@ -217,12 +217,12 @@ public final class ClientConnection implements Connection.Events, Guard {
         all.departed(this);
         all = to;
         frames.takeFrom(to.loop().buffers());
-        connection.moveTo(to.loop(), () -> {
+        connection.moveTo(to.loop(), task(() -> {
             unpack.run();
             all.arrived(this);
             if (heldBack) resume();
             else afterReading();
-        });
+        }));
     }
 
     ClientConnections first() {
@@ -341,8 +341,6 @@ public final class ClientConnection implements Connection.Events, Guard {
         } catch (Malformed malformed) {
             all.refused(this, malformed.getMessage());
             close();
-        } catch (RuntimeException | Error bug) {
-            failed(bug);
         } finally {
             isReading = false;
             if (paying != null) payFrom(clock.nowNanos(), null);
@@ -481,8 +479,12 @@ public final class ClientConnection implements Connection.Events, Guard {
 
     @Override
     public void failed(Throwable bug) {
-        all.report("connection of " + peer, bug);
+        report(bug);
         closeFromAnyLoop(loop());
+    }
+
+    void report(Throwable bug) {
+        all.report("connection of " + peer, bug);
     }
 
     public Presence presence() {

@@ -10,6 +10,7 @@ import java.util.function.BiConsumer;
 import moldau.base.Clock;
 import moldau.base.Containment;
 import moldau.base.Endpoint;
+import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.Network.Connection;
 
@@ -78,7 +79,7 @@ public final class ClientConnections {
 
     /// A new connection came in by `listener`.
     public Connection.Events welcome(BoundListener listener, Endpoint peer) {
-        return stopped ? null : new ClientConnection(listener, peer, this, loop.buffers(), clock);
+        return stopped ? null : new GuardedEvents(new ClientConnection(listener, peer, this, loop.buffers(), clock));
     }
 
     /// Closes all connections; new ones are not welcome.
@@ -189,6 +190,12 @@ public final class ClientConnections {
     private void sweep() {
         if (stopped) return;
         long now = clock.nowNanos();
+        loop.at(now + SWEEP_NANOS, this::sweep);
+        Guard guard = bug -> containment.report(Containment.Part.JOB, "sweep of connections", bug);
+        guard.run(() -> sweep(now));
+    }
+
+    private void sweep(long now) {
         for (ClientConnection each : new ArrayList<>(open)) {
             String why = each.overdue(now, limits);
             if (why != null) {
@@ -199,7 +206,6 @@ public final class ClientConnections {
         if (admission.isOverfull()) makeRoom();
         load.measure(now);
         if (neighbours.size() > 1) sendSomeBack(now);
-        loop.at(now + SWEEP_NANOS, this::sweep);
     }
 
     /// Many busy clients of one partition would all move to its loop, and then share one core.

@@ -7,7 +7,9 @@ import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import moldau.base.Containment;
 import moldau.base.LogDir;
+import moldau.base.fault.DiskFault;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.broker.logging.Seldom;
@@ -115,7 +117,11 @@ public final class KeptTopicReports implements Component {
         purgesForSpace = percent > 0;
         var reports = new ArrayList<KeptReport>();
         shard.work().run(null, () -> gather(image, epoch, percent, reports), shard.loop(), failure -> {
-            if (failure != null) LOG.warn("Cannot look at the logs of deleted topics: {}", failure.toString());
+            if (failure instanceof DiskFault) {
+                LOG.warn("Cannot look at the logs of deleted topics: {}", failure.toString());
+            } else if (failure != null) {
+                shard.containment().report(Containment.Part.JOB, "survey of deleted topics", failure);
+            }
             if (reports.isEmpty()) lookLater();
             else send(image, epoch, List.copyOf(reports.subList(0, Math.min(reports.size(), REPORTS_MAX))));
         });

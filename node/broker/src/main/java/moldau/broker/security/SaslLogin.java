@@ -141,12 +141,12 @@ final class SaslLogin implements ListenerAuthentication.Login {
             return;
         }
         var said = new AtomicReference<Exchange.Said>();
-        work.run(asker.lane(), () -> said.set(said(asker, asked.authBytes())), client.loop(), failure -> {
+        work.run(asker.lane(), () -> said.set(said(asker, asked.authBytes())), client.loop(), client.done(failure -> {
             // Strangers must not bring a node down by what the JDK stumbles over.
             if (failure != null) LOG.error("Authentication failed because of an internal error", failure);
             if (client.isClosed()) return;
             answer(failure == null ? said.get() : new Exchange.Said.Refused("Authentication failed"), responder);
-        });
+        }));
     }
 
     private static Exchange.Said said(Exchange exchange, byte[] proof) {

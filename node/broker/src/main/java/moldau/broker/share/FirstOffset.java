@@ -3,6 +3,8 @@ package moldau.broker.share;
 import java.time.Duration;
 import java.util.function.LongConsumer;
 import moldau.base.Guard;
+import moldau.base.fault.DiskFault;
+import moldau.base.fault.Malformed;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.log.TimeSearch;
@@ -52,6 +54,9 @@ final class FirstOffset {
             var offset = new long[1];
             partition.shard().work().run(null, () -> offset[0] = search.run().offset(), partition.shard().loop(),
                     guard.done(failure -> {
+                        if (failure != null && !(failure instanceof DiskFault || failure instanceof Malformed)) {
+                            throw failure;
+                        }
                         if (partition.isRemote(start)) byTime(partition, timestampMs, start, guard, found);
                         else found.accept(failure != null ? UNKNOWN : offset[0] < 0 ? end : offset[0]);
                     }));

@@ -88,24 +88,24 @@ public final class ShardTier implements Component {
     private void tick() {
         if (isStopped) return;
         shard.loop().at(shard.clock().nanosIn(Math.min(TICK_MS, tier.intervalMs())), this::tick);
-        for (TieredPartition each : List.copyOf(partitions.values())) {
-            try {
-                if (each.isOver()) {
-                    runs.forget(partitions.remove(each.partition));
-                    steps.uploadFailures.forget(each.id);
-                } else {
-                    each.tick();
-                }
-            } catch (DiskFault fault) {
-                shard.broken(each.partition, fault);
-            } catch (RuntimeException | Error bug) {
-                each.job.failed(bug);
-            }
-        }
+        for (TieredPartition each : List.copyOf(partitions.values())) each.job.run(() -> tick(each));
         deleted.tick();
         reads.run(runs::tick);
         topic.tick();
         if (reader != null) reader.tick();
+    }
+
+    private void tick(TieredPartition one) {
+        try {
+            if (one.isOver()) {
+                runs.forget(partitions.remove(one.partition));
+                steps.uploadFailures.forget(one.id);
+            } else {
+                one.tick();
+            }
+        } catch (DiskFault fault) {
+            shard.broken(one.partition, fault);
+        }
     }
 
     private void changed(Partition partition) {
