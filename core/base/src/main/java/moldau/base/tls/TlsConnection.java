@@ -537,6 +537,11 @@ final class TlsConnection implements Connection, Connection.Events {
     }
 
     @Override
+    public boolean containsBug(Throwable bug) {
+        return user != null && user.containsBug(bug);
+    }
+
+    @Override
     public Loop loop() {
         return below.loop();
     }

@@ -64,6 +64,26 @@ class LateMarkerTest {
         assertEquals(0, broker.shards.of(NAMESAKE, 0).partition(NAMESAKE, 0).log().endOffset());
     }
 
+    /// On a real event loop, timers run between a task and the end of its turn.
+    @Test
+    void aMarkerIsWrittenBeforeItsTaskEnds() {
+        Shard owner = broker.shard(0);
+        var marker = new WriteTxnMarkersRequest.Marker(PRODUCER, (short) 0, true,
+                List.of(new WriteTxnMarkersRequest.Topic("orders", List.of(0), TwoLoops.TOPIC)), 0, (byte) 0);
+        var local = new Local(null, null, null, null, new Participation(owner, null, null, null, null), null, null);
+        var ends = new ArrayList<Long>();
+
+        broker.on(owner.loop(), () -> {
+            new WriteTxnMarkers(broker.shards, List.of(local, local)).write(new WriteTxnMarkersRequest(List.of(marker)),
+                    Requester.on(owner.loop(), bug -> fail(bug)), _ -> {});
+            owner.partition(TwoLoops.TOPIC, 0).log().expireProducers(0, Long.MAX_VALUE);
+            ends.add(owner.partition(TwoLoops.TOPIC, 0).log().endOffset());
+        });
+
+        await(() -> !ends.isEmpty());
+        assertEquals(List.of(1L), ends);
+    }
+
     private void create(String name, Uuid id) {
         broker.metadata.apply(new TopicRecord(name, id));
         broker.partition(id, 0);

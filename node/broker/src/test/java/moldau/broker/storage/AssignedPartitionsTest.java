@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import moldau.base.LogDir;
@@ -68,6 +69,20 @@ class AssignedPartitionsTest {
 
         assertNull(broker.shards.of(topic, 0).held(topic, 0));
         assertNotNull(broker.shards.of(topic, 1).held(topic, 1));
+    }
+
+    @Test
+    void aPartitionThatCannotExistIsAbsentAlsoWhileLogsAreOpened() {
+        var broker = new TwoLoops(1, SLOW);
+        broker.metadata.apply(new TopicRecord("new", new Uuid(9, 5)));
+        for (int i = 0; i < 8; i++) broker.partition(new Uuid(9, 5), i);
+        broker.publish();
+        assertTrue(broker.universe.runUntil(() -> broker.assigned[0].openingCount() > 0, SECOND));
+
+        for (int index : new int[] {-1, Integer.MIN_VALUE, Integer.MAX_VALUE}) {
+            assertNull(broker.at[0].partition("orders", index));
+            assertNull(broker.at[0].partition(TOPIC, index));
+        }
     }
 
     /// Drawn shapes, seed 0x112a8f8.

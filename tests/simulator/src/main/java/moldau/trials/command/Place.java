@@ -75,6 +75,6 @@ public record Place(List<String> methods) {
 
     @Override
     public String toString() {
-        return methods.getFirst() + " under " + methods.getLast();
+        return methods.getFirst();
     }
 }

@@ -18,26 +18,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.ProtectionDomain;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import moldau.base.Containment.Part;
 import moldau.base.fault.Planted;
 
 /// A Java agent that throws [Planted] at the entry of a random method of a node. The shipped code knows nothing of it.
 public final class Planter implements ClassFileTransformer {
     private static final ClassDesc SELF = ClassDesc.of(Planter.class.getName());
-    private static final MethodTypeDesc TAKES_INT = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_int);
+    private static final MethodTypeDesc ENTERED = MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_int);
+    private static final MethodTypeDesc REPORTED = MethodTypeDesc.of(
+            ConstantDescs.CD_void, ClassDesc.of("moldau.base.Containment$Part"), ConstantDescs.CD_String);
     private static final String REPORT = "moldau/base/Containment.report";
     /// At first one method in so many is a candidate, so that rare methods have a chance beside the hot ones.
     private static final int ONE_IN = 256;
     private static final int CALLS_PER_HALVING = 20_000;
 
     private static final AtomicReference<Wish> WISH = new AtomicReference<>();
-    private static final AtomicInteger REPORTS = new AtomicInteger();
+    private static volatile BiConsumer<Part, String> listener = (_, _) -> {};
 
     /// One exception that is to be thrown.
     public static final class Wish {
@@ -85,9 +88,9 @@ public final class Planter implements ClassFileTransformer {
         WISH.set(wish);
     }
 
-    /// How many bugs all nodes of this process have reported.
-    static int reports() {
-        return REPORTS.get();
+    /// @param reports hears of the part and the subject of each bug that a node of this process reports
+    static void listen(BiConsumer<Part, String> reports) {
+        listener = reports;
     }
 
     /// Every method of a node calls this first.
@@ -101,8 +104,8 @@ public final class Planter implements ClassFileTransformer {
     }
 
     /// `Containment.report` calls this first.
-    public static void reported(int method) {
-        REPORTS.incrementAndGet();
+    public static void reported(Part part, String subject) {
+        listener.accept(part, subject);
     }
 
     @Override
@@ -130,7 +133,8 @@ public final class Planter implements ClassFileTransformer {
     private record CallFirst(MethodModel method, String hook, int id) implements CodeTransform {
         @Override
         public void atStart(CodeBuilder code) {
-            code.loadConstant(id).invokestatic(SELF, hook, TAKES_INT);
+            if (hook.equals("entered")) code.loadConstant(id).invokestatic(SELF, hook, ENTERED);
+            else code.aload(1).aload(2).invokestatic(SELF, hook, REPORTED);
         }
 
         @Override

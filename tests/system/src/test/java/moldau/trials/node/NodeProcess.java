@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import moldau.trials.nodes.FreePort;
+import moldau.trials.nodes.HaltWatch;
 import moldau.trials.nodes.JavaCommand;
 
 /// Our node in a process of its own: on free ports, on a directory that outlives it.
@@ -69,6 +70,7 @@ public final class NodeProcess implements AutoCloseable {
                     .redirectErrorStream(true)
                     .redirectOutput(log().toFile())
                     .start();
+            HaltWatch.watch(process, log());
             awaitLine("Kafka Server started");
             for (String each : more) if (each.startsWith(PAGES)) awaitPages(URI.create(each.substring(PAGES.length())));
             return this;

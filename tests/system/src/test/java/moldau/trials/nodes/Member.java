@@ -38,6 +38,7 @@ public final class Member implements AutoCloseable {
     private final List<MetadataRecord> users = new ArrayList<>();
     private String clusterId = RunningNode.CLUSTER;
     private Path installation;
+    private final List<String> jvmOptions = new ArrayList<>();
     private Process process;
     private int starts;
 
@@ -105,6 +106,12 @@ public final class Member implements AutoCloseable {
         return this;
     }
 
+    /// One more option of its virtual machine, from the next start on.
+    Member withJvmOption(String option) {
+        jvmOptions.add(option);
+        return this;
+    }
+
     /// From the next start on, the node is formatted and run by the scripts of this clone or package.
     public Member installedIn(Path directory) {
         installation = directory;
@@ -154,8 +161,8 @@ public final class Member implements AutoCloseable {
             Files.write(file, lines);
             if (installation == null) format();
             else formatByScript(file);
-            process = new ProcessBuilder(command(file))
-                    .redirectErrorStream(true).redirectOutput(log().toFile()).start();
+            process = HaltWatch.watch(new ProcessBuilder(command(file))
+                    .redirectErrorStream(true).redirectOutput(log().toFile()).start(), log());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -179,7 +186,7 @@ public final class Member implements AutoCloseable {
         }
         String launcher = installation == null ? System.getProperty("moldau.launcher", "")
                 : installation.resolve("moldau").toString();
-        return launcher.isEmpty() ? JavaCommand.server(List.of(), "server", "start", "-c", file.toString())
+        return launcher.isEmpty() ? JavaCommand.server(jvmOptions, "server", "start", "-c", file.toString())
                 : List.of(launcher, "server", "start", "-c", file.toString());
     }
 

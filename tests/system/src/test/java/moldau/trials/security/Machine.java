@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import moldau.trials.nodes.HaltWatch;
 import moldau.trials.nodes.JavaCommand;
 
 /// A folder in which people type `moldau`, as they would on a machine of their own.
@@ -57,7 +58,7 @@ final class Machine implements AutoCloseable {
         Path out = home.resolve("said" + outputs++);
         Process process = new ProcessBuilder(command).directory(home.toFile())
                 .redirectErrorStream(true).redirectOutput(out.toFile()).start();
-        started.add(process);
+        started.add(HaltWatch.watch(process, out));
         try (var in = process.outputWriter()) {
             in.write(input);
         } catch (IOException e) {
