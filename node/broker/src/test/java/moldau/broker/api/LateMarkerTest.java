@@ -70,7 +70,8 @@ class LateMarkerTest {
         Shard owner = broker.shard(0);
         var marker = new WriteTxnMarkersRequest.Marker(PRODUCER, (short) 0, true,
                 List.of(new WriteTxnMarkersRequest.Topic("orders", List.of(0), TwoLoops.TOPIC)), 0, (byte) 0);
-        var local = new Local(null, null, null, null, new Participation(owner, null, null, null, null), null, null);
+        var participation = new Participation(owner, null, null, null, null, null);
+        var local = new Local(null, null, null, null, participation, null, null);
         var ends = new ArrayList<Long>();
 
         broker.on(owner.loop(), () -> {
