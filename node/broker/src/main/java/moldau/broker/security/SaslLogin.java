@@ -3,6 +3,7 @@ package moldau.broker.security;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -34,6 +35,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// Who chooses by version 0 of SaslHandshake proves itself in frames that hold nothing but the proof.
 final class SaslLogin implements ListenerAuthentication.Login {
+    private static final long CENTURY_MS = TimeUnit.DAYS.toMillis(36_500);
     static final String NAMELESS =
             "the principal.builder.class plug-in could not build a principal for this connection";
 
@@ -186,10 +188,12 @@ final class SaslLogin implements ListenerAuthentication.Login {
                 .withSessionLifetimeMs(lifetimeMs)::write);
     }
 
+    /// Returns 0 for a session that never ends. Clients could not add a time beyond a century to their clocks.
     private long lifetimeMs(Exchange.Said.Proved proved) {
-        return proved.lifetimeMs() == 0 || terms.lifetimeMs() == 0
+        long ms = proved.lifetimeMs() == 0 || terms.lifetimeMs() == 0
                 ? Math.max(proved.lifetimeMs(), terms.lifetimeMs())
                 : Math.min(proved.lifetimeMs(), terms.lifetimeMs());
+        return ms > CENTURY_MS ? 0 : ms;
     }
 
     private void refuse(Responder responder, String why) {

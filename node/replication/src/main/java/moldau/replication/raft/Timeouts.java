@@ -1,6 +1,7 @@
 package moldau.replication.raft;
 
 import moldau.base.Random;
+import moldau.base.Saturating;
 
 /// How long the quorum waits, in milliseconds. The settings are `controller.quorum.*`.
 ///
@@ -28,6 +29,6 @@ public record Timeouts(int electionMs, int fetchMs, int requestMs, int retryBack
     long successorMs(int rank, Random random) {
         if (rank == 0) return 0;
         return Math.min(electionMs, (long) retryBackoffMs << Math.min(rank, 16))
-                + random.below(retryBackoffMs + 1);
+                + random.below(Saturating.toInt(retryBackoffMs + 1L));
     }
 }

@@ -42,8 +42,21 @@ class QuotaAdminTest {
         assertRefused("user", "", "producer_byte_rate", 1);
         assertRefused("user", "u", "producer_byte_rate", 0);
         assertRefused("user", "u", "producer_byte_rate", 1.5);
+        assertRefused("ip", "127.0.0.1", "connection_creation_rate", 1e-7);
         assertRefused("user", "u", "producer_byte_rate", 1e20);
         assertEquals(0, find(false));
+    }
+
+    @Test
+    void thePartsOfAnEntityAreAnsweredInApachesOrder() {
+        var entity = List.of(new AlterClientQuotasRequest.Entity("user", "u"),
+                new AlterClientQuotasRequest.Entity("client-id", "c"));
+        var request = AlterClientQuotasRequest.DEFAULT
+                .withEntries(List.of(new AlterClientQuotasRequest.Entry(entity, List.of())));
+
+        var answered = stage.ask(it -> it.alterClientQuotas(request)).entries().getFirst().entity();
+
+        assertEquals(List.of("client-id", "user"), answered.stream().map(each -> each.entityType()).toList());
     }
 
     /// The example of RFC 7677 §3: user "user", password "pencil".

@@ -18,7 +18,7 @@ final class RebalanceClock {
         initial = true;
         newcomers = false;
         this.delayMs = delayMs;
-        remainingMs = Math.max(timeoutMs - delayMs, 0);
+        remainingMs = Math.max(timeoutMs, delayMs) - delayMs;
         joinDeadlineMs = nowMs + delayMs;
         syncDeadlineMs = Machine.NEVER;
     }
