@@ -75,6 +75,13 @@ public final class ClusterFold {
         return delta;
     }
 
+    /// For an owner that never publishes. What was touched would otherwise pile up, deleted topics included.
+    void forgetTouched() {
+        topicsTouched.clear();
+        brokersTouched.clear();
+        configsTouched.clear();
+    }
+
     /// Starts again from another image, one loaded from a snapshot. What differs is published next.
     public void reset(ClusterImage to) {
         if (inTransaction) throw new Malformed("a snapshot inside a metadata transaction");

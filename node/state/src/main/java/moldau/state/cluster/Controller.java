@@ -130,6 +130,7 @@ public final class Controller implements Machine<MetadataRecord> {
     @Override
     public void apply(MetadataRecord record, long offset) {
         fold.apply(record);
+        fold.forgetTouched();
         if (record instanceof RegisterBrokerRecord it) registeredAt.put(it.brokerId(), offset);
         if (!(record instanceof NoOpRecord)) isBusy = true;
         if (record instanceof ConfigRecord it && Scene.allowsUnclean(it)) uncleanDeadlineMs = 0;
