@@ -6,7 +6,6 @@ import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -100,14 +99,19 @@ class MonthOfUse {
 
     /// Classes that fill up for a time that no setting shortens. Their instances are counted from that time on.
     private static final Map<String, Duration> FILLING = Map.of(
-            "moldau.base.metrics.Spread", Duration.ofMinutes(3),
+            "moldau.base.metrics.Spread", Duration.ofMinutes(4),
             "moldau.server.watch.Findings$Past", Duration.ofHours(1),
             "moldau.history.Measured", Duration.ofMinutes(10),
-            "moldau.client.net.Leaders$Topic", Duration.ofMinutes(10),
-            // A producer keeps the sequence number of each partition for its whole life, and so does the REST proxy's.
-            "moldau.client.TopicPartition", ChronoUnit.FOREVER.getDuration(),
-            "moldau.client.engine.producer.BatchQueue", ChronoUnit.FOREVER.getDuration(),
-            "moldau.client.engine.producer.Partitioning$Sticky", ChronoUnit.FOREVER.getDuration());
+            "moldau.client.net.Leaders$Topic", Duration.ofMinutes(10));
+
+    /// The instances that each tenant leaves by design. The REST proxy's producer keeps the sequence number of each
+    /// partition for its whole life, and a topic's id for some minutes. A broker with remote storage keeps the ids of
+    /// the last 10,000 deleted topics.
+    private static final Map<String, Integer> LEFT_BY_TENANT = Map.of(
+            "moldau.client.TopicPartition", 1,
+            "moldau.client.engine.producer.BatchQueue", 1,
+            "moldau.client.engine.producer.Partitioning$Sticky", 1,
+            "moldau.wire.Uuid", 3);
 
     /// After a failure it has the node's log, and each round's histogram of objects.
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -225,17 +229,20 @@ class MonthOfUse {
         return leaks.stream().sorted().toList();
     }
 
-    /// Whether it grows in both halves of the run, so that one round's burst does not count.
+    /// Whether it grows from each of the first two rounds to each of the last two, so that neither one round's burst
+    /// counts, nor a cache that is emptied now and then.
     private boolean keepsGrowing(String type) {
         long filledSeconds = FILLING.getOrDefault(type, Duration.ZERO).toSeconds();
         int first = 1;
         while (first < rounds.size() && rounds.get(first).process().seconds() < filledSeconds) first++;
         int last = rounds.size() - 1;
-        int middle = (first + last) / 2;
-        return last - first >= 2 && grows(type, first, middle) && grows(type, middle, last);
+        return last - first >= 3 && grows(type, first, last) && grows(type, first, last - 1)
+                && grows(type, first + 1, last) && grows(type, first + 1, last - 1);
     }
 
     private boolean grows(String type, int fromRound, int toRound) {
-        return rounds.get(toRound).growth(type, rounds.get(fromRound)) >= (toRound - fromRound) * TENANTS_PER_ROUND / 2;
+        int tenants = (toRound - fromRound) * TENANTS_PER_ROUND;
+        int byDesign = tenants * LEFT_BY_TENANT.getOrDefault(type, 0);
+        return rounds.get(toRound).growth(type, rounds.get(fromRound)) - byDesign >= tenants / 2;
     }
 }

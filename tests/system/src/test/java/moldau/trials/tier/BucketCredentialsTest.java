@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import moldau.log.tier.ObjectStore;
 import moldau.log.tier.StoreFault;
@@ -140,6 +142,22 @@ class BucketCredentialsTest {
             assertRenewedOnce(store);
             assertEquals(List.of("first", "second"), proofs);
         }
+    }
+
+    @Test
+    void aClosedStoreWithAWebIdentityLeavesNoThreads() throws Exception {
+        set("aws.webIdentityTokenFile", Files.writeString(directory.resolve("token"), "first").toString());
+        set("aws.roleArn", "arn:aws:iam::123456789012:role/broker");
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        List<Thread> started;
+        try (ObjectStore store = open(null, null)) {
+            signer(store);
+            started = Thread.getAllStackTraces().keySet().stream()
+                    .filter(each -> each.getName().startsWith("sdk-") && !before.contains(each)).toList();
+        }
+
+        assertTrue(started.size() >= 2, started::toString);
+        for (Thread each : started) assertTrue(each.join(Duration.ofSeconds(30)), each::getName);
     }
 
     @Test
