@@ -1,5 +1,7 @@
 package moldau.state.transaction;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -91,6 +93,7 @@ final class SimulatedProducer {
     }
 
     private void becomes(long newId, short newEpoch) {
+        assertTrue(newEpoch < Short.MAX_VALUE, "the epoch that only fences was handed out");
         producerId = newId;
         epoch = newEpoch;
         sequences.clear();
@@ -148,7 +151,13 @@ final class SimulatedProducer {
                 crash();
             }
         };
-        cluster.ask(coordinator -> coordinator.end(request, END_VERSION,
-                coordinator.needsNextProducerId(id) ? cluster.stage.freshProducerId() : -1), answered);
+        cluster.ask(coordinator -> {
+            short current = coordinator.describe(id).answer().producerEpoch();
+            var decision = coordinator.end(request, END_VERSION,
+                    coordinator.needsNextProducerId(id) ? cluster.stage.freshProducerId() : -1);
+            assertTrue(decision.records().isEmpty() || request.producerEpoch() == current,
+                    "a request of another epoch has ended a transaction");
+            return decision;
+        }, answered);
     }
 }

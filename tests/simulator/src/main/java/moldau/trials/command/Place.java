@@ -22,7 +22,7 @@ public record Place(List<String> methods) {
     /// The methods that run under a guard, with all that they call. The few lines between guards and the code that
     /// applies metadata are under none: `docs/internals/decisions/0023-a-failure-ends-the-smallest-part.md`.
     private static final List<String> GUARDED = of("base.Guard.run", "base.os.JobGuard.attempt",
-            "http.HttpListener$Dispatcher.handle", "broker.connection.GuardedEvents.", "broker.api.Appends.append",
+            "http.HttpListener$Dispatcher.answer", "broker.connection.GuardedEvents.", "broker.api.Appends.append",
             "broker.api.Producing.allHanded", "broker.api.Producing$Part.awaitReplicas", "broker.fetch.Part.readHere",
             "broker.share.ShareReading.look", "broker.partition.Partition.write", "log.Logs.open", "log.Log.create",
             // These are jobs of `Work`, whose failures go to a guard.
