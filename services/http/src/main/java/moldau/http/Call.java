@@ -85,8 +85,15 @@ public final class Call {
     }
 
     /// Has something done when the request ends, however it ends.
-    public void onEnd(Runnable ending) {
+    void onEnd(Runnable ending) {
         endings.add(ending);
+    }
+
+    /// For work that goes on behind the response: the caller's clients stay open until the result is run.
+    public Runnable holdClients() {
+        List<Runnable> later = List.copyOf(endings).reversed();
+        endings.clear();
+        return () -> later.forEach(Runnable::run);
     }
 
     void end() {
@@ -98,6 +105,11 @@ public final class Call {
     /// Reports a failure that is neither the caller's nor the cluster's.
     public void reportBug(Throwable bug) {
         context.bugs().accept("HTTP " + method() + " " + path(), bug);
+    }
+
+    /// For work that goes on behind the response.
+    public ServiceContext context() {
+        return context;
     }
 
     /// Whether a failure only means that the caller has gone, or has stopped reading or sending.

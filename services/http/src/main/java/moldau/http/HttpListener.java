@@ -15,6 +15,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.UriCompliance;
+import org.eclipse.jetty.io.ArrayByteBufferPool;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -38,6 +39,11 @@ public final class HttpListener implements AutoCloseable {
     private static final int PORTS_TRIED = 20;
     private static final int HEADER_BYTES_MAX = 8 << 10;
     private static final int BUFFER_BYTES = 16 << 10;
+    /// Buffers that are kept for their next use.
+    private static final int SPARE_BYTES_MAX = 512 << 10;
+    /// What a connection takes between its requests.
+    private static final int CONNECTION_BYTES = 4 << 10;
+    private static final int TLS_CONNECTION_BYTES = 32 << 10;
     private static final int CALLS_AT_ONCE = 1_000;
     /// Nothing from elsewhere, nothing inline, and no frame of another site around it.
     private static final String CONTENT_POLICY = "default-src 'none'; script-src 'self'; "
@@ -75,18 +81,20 @@ public final class HttpListener implements AutoCloseable {
 
     /// @throws IOException if it cannot listen there
     public static HttpListener start(Place place, Routes routes) throws IOException {
-        return start(place, routes, 0);
+        return start(place, routes, Integer.MAX_VALUE);
     }
 
-    /// @param connectionsMax beyond which new connections wait to be accepted; 0 for no limit
+    /// @param connectionsMax beyond which new connections wait to be accepted; a small heap allows fewer
     public static HttpListener start(Place place, Routes routes, int connectionsMax) throws IOException {
         String token = random();
         routes.get("/api/token", call -> call.text(200, token));
         // A name that leads here by TLS has a certificate that says so.
         Gate gate = new Gate(place.tls == null ? names(place.host) : null, token);
+        long affordable =
+                place.context.memory().totalBytes() / 2 / (place.tls == null ? CONNECTION_BYTES : TLS_CONNECTION_BYTES);
         for (int tried = 0; ; tried++) {
             Server server = server(place, place.port + tried, new Dispatcher(routes, gate, place.context));
-            if (connectionsMax > 0) server.addBean(new NetworkConnectionLimit(connectionsMax, server));
+            server.addBean(new NetworkConnectionLimit(Math.clamp(affordable, 1, connectionsMax), server));
             try {
                 server.start();
                 int bound = ((ServerConnector) server.getConnectors()[0]).getLocalPort();
@@ -112,7 +120,8 @@ public final class HttpListener implements AutoCloseable {
     private static Server server(Place place, int port, Handler handler) {
         var pool = new VirtualThreadPool(CALLS_AT_ONCE);
         pool.setName("http");
-        var server = new Server(pool);
+        var server = new Server(pool, null,
+                new ArrayByteBufferPool(0, -1, -1, Integer.MAX_VALUE, SPARE_BYTES_MAX, SPARE_BYTES_MAX));
         var configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
         configuration.setRequestHeaderSize(HEADER_BYTES_MAX);
@@ -120,6 +129,8 @@ public final class HttpListener implements AutoCloseable {
         configuration.setUseOutputDirectByteBuffers(false);
         configuration.setUseInputDirectByteBuffers(false);
         configuration.setOutputBufferSize(BUFFER_BYTES);
+        // The cache takes about 100 kB for each connection that has carried two requests.
+        configuration.setHeaderCacheSize(0);
         // Names of topics may hold what is ambiguous in a path, encoded; each part is decoded once.
         configuration.setUriCompliance(UriCompliance.from(
                 Set.of(UriCompliance.Violation.AMBIGUOUS_PATH_SEPARATOR,

@@ -31,6 +31,7 @@ import moldau.http.CallerClients;
 import moldau.http.Given;
 import moldau.http.Refusal;
 import moldau.http.Routes;
+import moldau.http.ServiceContext;
 import moldau.status.ReplicaCensus;
 import moldau.wire.Errors;
 import org.slf4j.Logger;
@@ -139,7 +140,7 @@ final class MoveApi {
             throw new Refusal(409, "an earlier plan is still being carried out; wait for it, or cancel it");
         }
         shown = null;
-        begin(moves, plan);
+        begin(call, moves, plan);
         if (what.equals("balance")) moves.forgetDrained();
         if (what.equals("drain") && plan.loads().stream().anyMatch(each -> each.broker() == given.count("broker"))) {
             moves.listAsDrained(given.count("broker"));
@@ -202,23 +203,27 @@ final class MoveApi {
     }
 
     /// Starts the first moves while the caller waits, so that a refusal reaches the page. The others follow on a thread
-    /// that ends with the plan, or with the session whose permissions it uses.
-    private void begin(CommandedMoves moves, BalancePlan plan) {
+    /// that ends with the plan, or when its user logs out.
+    private void begin(Call call, CommandedMoves moves, BalancePlan plan) {
         moves.begin(plan);
         var refusals = new TreeMap<TopicPartition, Replicas.Outcome>();
         moves.refused().forEach((name, why) -> refusals.put(name, new Replicas.Outcome(why.code(), why.words())));
         if (!refusals.isEmpty()) moves.abandon();
         running = moves;
+        Runnable release = call.holdClients();
+        ServiceContext context = call.context();
         Thread.ofVirtual().name("moves").start(() -> {
             try {
                 while (!moves.isOver()) moves.advance();
                 moves.ended().stream().filter(each -> each.end() == MoveRunner.End.FAILED).findFirst().ifPresent(each ->
                         LOG.warn("The console could not move {}: {}", each.move().partition(), each.why()));
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
+                if (Refusal.of(e) == null) context.bugs().accept("the console's moves", e);
                 LOG.warn("The console stopped a plan before {} of its moves had started: {}", moves.work().waiting(),
                         e.toString());
             } finally {
                 forget(moves);
+                release.run();
             }
         });
         check(refusals, Set.of());

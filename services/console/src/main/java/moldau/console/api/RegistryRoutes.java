@@ -11,6 +11,8 @@ import java.util.function.BiConsumer;
 import moldau.http.Call;
 import moldau.http.Refusal;
 import moldau.http.Routes;
+import moldau.http.ServiceMemory.Charge;
+import moldau.http.ServiceMemory.Use;
 import moldau.registry.json.PlainJson;
 import moldau.registry.rest.Registry;
 import moldau.registry.rest.RestRequest;
@@ -28,6 +30,8 @@ public final class RegistryRoutes {
     private static final int READS_AT_ONCE = 32;
     private static final int BODY_BYTES_AT_ONCE = 4 * Call.BODY_BYTES_MAX;
     private static final int BODY_BYTES_LEAST = 32 << 10;
+    /// A response of this size is part of what every request costs, so serializers get their schemas in any case.
+    private static final int SMALL_CHARS = 16 << 10;
     private static final int WAIT_SECONDS = 20;
 
     /// The registry as whoever asks may use it.
@@ -107,8 +111,14 @@ public final class RegistryRoutes {
         if (response.items() != null) {
             call.json(response.type(), json -> PlainJson.write(json, response.items()));
         } else {
-            call.with("Cache-Control", "no-store")
-                    .send(response.status(), response.type(), response.body().getBytes(StandardCharsets.UTF_8));
+            try (Charge charge = call.memory().open(Use.PAGES)) {
+                // The text and its bytes wait for the caller. A schema that is stored is served whatever its size.
+                if (response.body().length() > SMALL_CHARS) {
+                    charge.add(Math.min(2L * response.body().length(), charge.limit() / 2));
+                }
+                call.with("Cache-Control", "no-store")
+                        .send(response.status(), response.type(), response.body().getBytes(StandardCharsets.UTF_8));
+            }
         }
     }
 

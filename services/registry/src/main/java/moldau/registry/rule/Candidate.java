@@ -240,9 +240,11 @@ public final class Candidate {
                     ? "'" + subject + "' is in IMPORT mode, so the request must include the schema id"
                     : "a schema id can be specified only in IMPORT mode");
         }
-        if (subjects.size() + sent.size() > SIZE_MAX) {
-            throw new RegistryError(RegistryError.TOO_LARGE, "the registry has reached its limit of " + (SIZE_MAX >> 20)
-                    + " MB of schemas: permanently delete some schemas");
+        long sizeMax = Math.min(SIZE_MAX, cache.schemaBytesMax());
+        if (subjects.size() + sent.size() > sizeMax) {
+            throw new RegistryError(RegistryError.TOO_LARGE, "the registry has reached its limit of " + (sizeMax >> 20)
+                    + " MB of schemas: permanently delete some schemas"
+                    + (sizeMax < SIZE_MAX ? ", or raise the heap" : ""));
         }
         SubjectVersion last = subjects.latest(subject, true);
         int next = last == null ? 1 : after(last.version());

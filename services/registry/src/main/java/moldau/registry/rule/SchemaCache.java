@@ -75,6 +75,11 @@ public final class SchemaCache {
         this.memory = memory;
     }
 
+    /// The most memory that one parsed schema may take. The texts of all schemas together may take as much.
+    long schemaBytesMax() {
+        return schemaBytesMax;
+    }
+
     /// @param context in which its references are meant
     /// @param versions by subject and number; gives null for one that is not there
     /// @throws RegistryError if it is no schema, or lacks a reference
