@@ -30,6 +30,17 @@ public record MemoryBudget(long heapBytes, long directBytes) {
         return Buffers.Budget.frameBytesMax(connectionBytes());
     }
 
+    /// The array elements of one request, such as its topics and partitions. Each costs a few hundred bytes of heap
+    /// while the request is handled.
+    public int requestElementsMax() {
+        return (int) Math.min(heapBytes >> 10, Integer.MAX_VALUE);
+    }
+
+    /// The connections that the heap has room for, with what each holds without being charged for it.
+    public int connectionsMax(boolean withTls) {
+        return (int) Math.min(heapBytes / (withTls ? 32 << 10 : 8 << 10), Integer.MAX_VALUE);
+    }
+
     /// What other nodes answer, which is mostly records for followers. Clients cannot use this share up.
     public long replicationBytes() {
         return directBytes / 16 * 3;

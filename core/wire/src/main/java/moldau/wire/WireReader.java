@@ -42,6 +42,8 @@ public final class WireReader {
     private ByteBuffer buffer;
     private int position;
     private int limit;
+    private int elementsMax = Integer.MAX_VALUE;
+    private long elements;
     /// Where strings of direct buffers are copied to on their way to the heap.
     private byte[] scratch = NO_BYTES;
 
@@ -56,6 +58,13 @@ public final class WireReader {
         this.buffer = buffer;
         position = buffer.position();
         limit = buffer.limit();
+        elements = 0;
+        return this;
+    }
+
+    /// Limits the elements of all arrays together, because a message of a few megabytes may have millions.
+    public WireReader elementsMax(int count) {
+        elementsMax = count;
         return this;
     }
 
@@ -174,6 +183,11 @@ public final class WireReader {
         }
         if ((long) count * elementBytesMin > remaining()) {
             throw new Malformed("array of " + count + " elements in " + remaining() + " bytes");
+        }
+        elements += count;
+        if (elements > elementsMax) {
+            throw new Malformed("more than " + elementsMax + " topics, partitions and other array elements, which is"
+                    + " all that this node's heap allows in one request");
         }
         return count;
     }

@@ -132,4 +132,15 @@ class WireReaderTest {
         assertEquals(2, Api.FETCH.requestHeaderVersion(12));
         assertTrue(Api.CREATE_TOPICS.forwarded());
     }
+
+    @Test
+    void theElementsOfAllArraysCountTogetherUntilTheNextMessage() {
+        ByteBuffer arrays = ByteBuffer.allocate(100).putInt(0, 6).putInt(4, 4).putInt(8, 1);
+        var in = new WireReader(arrays).elementsMax(10);
+
+        assertEquals(6, in.count(false, 1));
+        assertEquals(4, in.count(false, 1));
+        assertThrows(Malformed.class, () -> in.count(false, 1));
+        assertEquals(6, in.over(arrays).count(false, 1));
+    }
 }

@@ -28,6 +28,7 @@ import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Configs;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.ReplicationSettings;
+import moldau.broker.config.SecurityProtocol;
 import moldau.broker.config.ShareGroupSettings;
 import moldau.broker.config.StoredValues;
 import moldau.broker.config.WithoutEffect;
@@ -217,7 +218,9 @@ final class BrokerSide {
         String spared = node.listeners().size() - node.controllerListeners().size() > 1
                 ? node.interBrokerListener() : null;
         BrokerLoop first = loops.getFirst();
-        int connectionsMax = world.openFiles().connectionsMax();
+        boolean hasTls = node.listeners().stream().anyMatch(
+                each -> each.protocol() == SecurityProtocol.SSL || each.protocol() == SecurityProtocol.SASL_SSL);
+        int connectionsMax = Math.min(world.openFiles().connectionsMax(), world.memory().connectionsMax(hasTls));
         return new Admission(world.clock(), connectionsMax,
                 () -> first.local().configs().connections(first.shard().image()),
                 new HostLimits(world, first.loop()), spared);

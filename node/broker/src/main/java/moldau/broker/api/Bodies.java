@@ -14,6 +14,6 @@ final class Bodies {
     }
 
     static <T> T read(Request request, Reader<T> reader) {
-        return reader.read(new WireReader(request.body()), request.version());
+        return reader.read(request.reader(), request.version());
     }
 }

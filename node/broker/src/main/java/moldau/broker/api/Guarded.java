@@ -124,7 +124,7 @@ final class Guarded implements Handler {
 
     /// The body stays as it was for the handler.
     private moldau.wire.message.Request read(Request request) {
-        return api.readRequest(new WireReader(request.body().duplicate()), request.version());
+        return api.readRequest(request.reader(), request.version());
     }
 
     private static ByteBuffer bytes(moldau.wire.message.Request question, int version) {

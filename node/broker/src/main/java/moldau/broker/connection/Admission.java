@@ -75,7 +75,7 @@ public final class Admission {
         }
     }
 
-    /// @param affordable connections for which the process has descriptors, whatever the settings allow
+    /// @param affordable connections for which the process has descriptors and memory, whatever the settings allow
     /// @param limits in force; asked on the loop that accepts
     /// @param ofAddresses the limits of single hosts by their addresses
     /// @param spared the listener that stays open beyond the limit of all; null for none
@@ -101,8 +101,8 @@ public final class Admission {
         ConnectionLimits now = limits.get();
         max = Math.min(now.max(), affordable);
         if (all.open >= affordable && isTimeToTell()) {
-            LOG.warn("New connections wait: {} are open, which is all that this process's limit of open files allows."
-                    + " Raise `ulimit -n` or LimitNOFILE", all.open);
+            LOG.warn("New connections wait: {} are open, which is all that this process's open files or heap allow."
+                    + " Raise `ulimit -n` or LimitNOFILE, or the heap", all.open);
         }
         var own = now.of(listener);
         long nanos = clock.nowNanos();

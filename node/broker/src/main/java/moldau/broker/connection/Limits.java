@@ -11,12 +11,13 @@ import moldau.broker.config.BrokerSettings;
 /// The guards are against those who stop in the middle, for they hold memory.
 ///
 /// @param frameBytesMax `socket.request.max.bytes`, or less on a node that has no memory for such a request
+/// @param elementsMax of all arrays in a request to a broker
 /// @param idleNanosMax `connections.max.idle.ms`; [Long#MAX_VALUE] for ever
 /// @param halfFrameNanosMax silence within a frame that has begun (T2)
 /// @param unreadNanosMax how long no byte of an answer may be read (T46): longer than a
 ///     consumer usually works on what it got before
 public record Limits(
-        int frameBytesMax, long idleNanosMax, long halfFrameNanosMax, long unreadNanosMax) {
+        int frameBytesMax, int elementsMax, long idleNanosMax, long halfFrameNanosMax, long unreadNanosMax) {
     private static final long SECOND = 1_000_000_000L;
 
     /// Silence of who has not logged in: nobody knows whom to be patient with.
@@ -26,7 +27,7 @@ public record Limits(
     static final long STALLED_NANOS_MAX = 15 * SECOND;
 
     public static final Limits DEFAULT =
-            new Limits(100 << 20, 600 * SECOND, 120 * SECOND, 330 * SECOND);
+            new Limits(100 << 20, Integer.MAX_VALUE, 600 * SECOND, 120 * SECOND, 330 * SECOND);
 
     public Limits {
         assert frameBytesMax > 0 : frameBytesMax;
@@ -38,6 +39,7 @@ public record Limits(
         long idleMsMax = settings.get(BrokerSettings.CONNECTIONS_MAX_IDLE_MS);
         return new Limits(
                 Math.min(settings.get(BrokerSettings.SOCKET_REQUEST_MAX_BYTES), memory.requestBytesMax()),
+                memory.requestElementsMax(),
                 idleMsMax < 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(idleMsMax),
                 DEFAULT.halfFrameNanosMax(), DEFAULT.unreadNanosMax());
     }

@@ -5,6 +5,7 @@ import java.util.function.Predicate;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.state.cluster.ClusterImage;
+import moldau.wire.WireReader;
 import moldau.wire.message.Api;
 
 /// One request: what its header said, where it came from, and its body.
@@ -174,6 +175,12 @@ public final class Request implements Requester {
     /// From the first byte after the header to the end of the frame.
     public ByteBuffer body() {
         return body;
+    }
+
+    /// A reader of the body. What brokers tell a controller grows with the cluster, so only clients are limited.
+    public WireReader reader() {
+        var reader = new WireReader(body);
+        return listener().controller() ? reader : reader.elementsMax(client.first().limits().elementsMax());
     }
 
     public long arrivedNanos() {

@@ -16,7 +16,6 @@ import moldau.broker.partition.Shards;
 import moldau.broker.plugin.ReplicaChooser;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Uuid;
-import moldau.wire.WireReader;
 import moldau.wire.message.FetchRequest;
 
 /// Reads record batches for consumers and followers (behaviours 84-100): resolves the session,
@@ -67,7 +66,7 @@ public final class Fetch {
 
     /// Called on the connection's loop; the request's body is borrowed for the call.
     public void handle(Request request, Responder responder) {
-        FetchRequest body = FetchRequest.read(new WireReader(request.body()), request.version());
+        FetchRequest body = FetchRequest.read(request.reader(), request.version());
         Shard home = shards.on(request.loop());
         boolean byId = request.version() >= TOPIC_IDS;
         int follower = follower(body);

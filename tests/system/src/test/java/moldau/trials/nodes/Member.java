@@ -107,7 +107,7 @@ public final class Member implements AutoCloseable {
     }
 
     /// One more option of its virtual machine, from the next start on.
-    Member withJvmOption(String option) {
+    public Member withJvmOption(String option) {
         jvmOptions.add(option);
         return this;
     }

@@ -1,0 +1,125 @@
+package moldau.trials.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import moldau.trials.nodes.Member;
+import moldau.wire.message.MetadataRequest;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/// A node that is sized for 256 MB meets readers that ask for records and do not read them, of each kind in turn.
+/// Meanwhile it serves a producer, and its followers stay in sync.
+///
+/// As a benchmark, with `-Dreaders=1000 -Dreaders.seconds=20 -Dreaders.p99.ms=1000`, it also fails on the producer's
+/// 99th percentile, and waits until a reader that does read is served among the others.
+@Tag("long")
+@Timeout(600)
+class SlowReadersTest {
+    private static final int READERS = Integer.getInteger("readers", 120);
+    private static final int SECONDS = Integer.getInteger("readers.seconds", 2);
+    /// Null unless this runs as a benchmark.
+    private static final Integer P99_MS_MAX = Integer.getInteger("readers.p99.ms");
+    private static final String CHARGED = "moldau_memory_budget_usedbytes{share=\"responses\"}";
+
+    private static SmallCluster cluster;
+
+    @BeforeAll
+    static void start(@TempDir Path home) throws Exception {
+        cluster = new SmallCluster(home, P99_MS_MAX != null);
+        cluster.start(Math.min(READERS, 400));
+    }
+
+    @AfterAll
+    static void stop() {
+        if (cluster != null) cluster.close();
+    }
+
+    @ParameterizedTest
+    @EnumSource(ReaderKind.class)
+    void producersAndFollowersGoOn(ReaderKind kind) throws Exception {
+        var readers = new ArrayList<Socket>();
+        var isOver = new AtomicBoolean();
+        var latenciesMs = new ArrayList<Long>();
+        long chargedMax = 0;
+        String served = "";
+        try (KafkaProducer<byte[], byte[]> producer = cluster.producer("acks", "all", "linger.ms", "0")) {
+            pay(producer, 1);
+            var paying = CompletableFuture.runAsync(() -> {
+                for (int i = 0; !isOver.get(); i++) latenciesMs.add(pay(producer, i % 10 == 0 ? 200_000 : 1_000));
+            }, task -> Thread.ofPlatform().start(task));
+            try {
+                for (int i = 0; i < READERS; i++) readers.add(kind.ask(cluster, i));
+                long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
+                do {
+                    chargedMax = Math.max(chargedMax, (long) cluster.scrape().one(CHARGED));
+                    if (P99_MS_MAX != null && served.isEmpty() && kind != ReaderKind.REST) served = serve(kind);
+                    TimeUnit.MILLISECONDS.sleep(500);
+                } while (System.nanoTime() < untilNanos);
+            } finally {
+                isOver.set(true);
+            }
+            paying.get();
+        } finally {
+            for (Socket each : readers) each.close();
+        }
+
+        while (cluster.scrape().one(CHARGED) > 0) Member.pause();
+        serve(kind);
+        latenciesMs.sort(null);
+        long p99Ms = latenciesMs.get(latenciesMs.size() * 99 / 100);
+        System.out.printf("%s: %d readers, %d writes, p99 %d ms, at most %d ms; %d KB of responses charged%s%n",
+                kind, READERS, latenciesMs.size(), p99Ms, latenciesMs.getLast(), chargedMax >> 10, served);
+        assertEquals(0, cluster.scrape().sum("kafka_server_replicamanager_isrshrinks_total"));
+        assertEquals(List.of(), cluster.errors());
+        assertTrue(P99_MS_MAX == null || p99Ms < P99_MS_MAX, "p99 of " + p99Ms + " ms");
+    }
+
+    @Test
+    void aRequestThatWouldFillTheHeapClosesOnlyItsConnection() throws Exception {
+        try (var socket = new Socket("127.0.0.1", cluster.port)) {
+            var topics = Collections.nCopies(500_000, MetadataRequest.Topic.DEFAULT.withName("a"));
+            socket.getOutputStream().write(ReaderKind.frame(MetadataRequest.DEFAULT.withTopics(topics), 4));
+
+            assertEquals(-1, socket.getInputStream().read());
+        }
+        assertTrue(cluster.log().contains("all that this node's heap allows in one request"), cluster.log());
+        serve(ReaderKind.PLAIN);
+    }
+
+    /// Asks as the others do, but reads, until it gets records.
+    private static String serve(ReaderKind kind) throws Exception {
+        long beganNanos = System.nanoTime();
+        while (!kind.getsRecords(cluster, READERS)) Member.pause();
+        return "; another reader served after " + (System.nanoTime() - beganNanos) / 1_000_000 + " ms";
+    }
+
+    /// @return how many milliseconds it took until all replicas had the record
+    private static long pay(KafkaProducer<byte[], byte[]> producer, int bytes) {
+        long beganNanos = System.nanoTime();
+        var written = new CompletableFuture<Long>();
+        producer.send(new ProducerRecord<>(SmallCluster.PAYMENTS, new byte[bytes]), (_, failure) -> {
+            if (failure == null) written.complete((System.nanoTime() - beganNanos) / 1_000_000);
+            else written.completeExceptionally(failure);
+        });
+        long ms = written.join();
+        Member.pause();
+        return ms;
+    }
+}
