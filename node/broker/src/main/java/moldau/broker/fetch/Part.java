@@ -69,7 +69,7 @@ final class Part {
         for (Asked each : now) {
             each.forgetFindings();
             lookUp(each, Math.max(0, left), first);
-            if (abortedCount + each.abortedCount() > ABORTED_FEW) limitAborted(each, abortedCount, first);
+            if (each.abortedCount() > 0) limitAborted(each, abortedCount, first);
             abortedCount += each.abortedCount();
             left -= each.recordBytes();
             first &= !each.hasRecords();
@@ -81,7 +81,7 @@ final class Part {
     /// the consumer gets fewer records.
     private void limitAborted(Asked one, int countBefore, boolean first) {
         int portion = shard.loop().memoryShares().responses().portionBytes();
-        int room = Math.max(0, Math.max(ABORTED_FEW, portion / ABORTED_BYTES) - countBefore);
+        int room = Math.max(0, Math.max(ABORTED_FEW, portion / ABORTED_BYTES) / reading.partCount() - countBefore);
         if (one.abortedCount() <= room) return;
         int bytes = (int) ((long) one.recordBytes() * room / one.abortedCount());
         one.releaseRecords();

@@ -117,6 +117,10 @@ final class Reading implements Guard {
         for (Part part : new ArrayList<>(parts)) part.read(watch);
     }
 
+    int partCount() {
+        return parts.size();
+    }
+
     Terms terms() {
         return terms;
     }
