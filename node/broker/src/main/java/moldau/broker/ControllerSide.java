@@ -10,7 +10,9 @@ import moldau.base.settings.Settings;
 import moldau.broker.api.ControllerApis;
 import moldau.broker.api.Dispatch;
 import moldau.broker.api.Handler;
+import moldau.broker.config.ConfigLayers;
 import moldau.broker.config.Configs;
+import moldau.broker.config.ConnectionLimits;
 import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.connection.Admission;
@@ -62,8 +64,10 @@ final class ControllerSide {
         var configs = new Configs(node);
         OpenFiles allowed = world.openFiles();
         int connectionsMax = node.isBroker() ? allowed.controllerConnectionsMax() : allowed.connectionsMax();
-        admission = new Admission(world.clock(), connectionsMax, () -> configs.connections(needs.feed().image()),
-                new HostLimits(world, loop), null);
+        // A dynamic limit that shut brokers and operators out of the controller could never be taken back.
+        ConnectionLimits ofFile = ConnectionLimits.of(ConfigLayers.of(node));
+        admission = new Admission(world.clock(), connectionsMax,
+                () -> configs.connections(needs.feed().image()).atLeast(ofFile), new HostLimits(world, loop), null);
         connections = new ClientConnections(loop, world.clock(), Limits.of(settings, world.memory()), admission,
                 needs.quotas(), new Dispatch(table, null), Refusals::log);
         connections.containment(needs.containment());

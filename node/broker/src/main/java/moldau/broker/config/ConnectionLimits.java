@@ -26,6 +26,12 @@ public record ConnectionLimits(
         return ofListeners.getOrDefault(listener.toLowerCase(Locale.ROOT), OfListener.NONE);
     }
 
+    /// These limits, with those for all listeners and addresses raised to `least`.
+    public ConnectionLimits atLeast(ConnectionLimits least) {
+        return new ConnectionLimits(Math.max(max, least.max), Math.max(perAddress, least.perAddress), ofHosts,
+                Math.max(perSecond, least.perSecond), ofListeners);
+    }
+
     public static ConnectionLimits of(ConfigLayers layers) {
         Settings settings = layers.effective();
         var ofListeners = new HashMap<String, OfListener>();

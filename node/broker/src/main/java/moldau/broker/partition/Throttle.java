@@ -22,6 +22,8 @@ public final class Throttle {
     private static final long PACE_MS = 10;
     /// After this long, a copy that is held back looks again, because the limit may have changed.
     private static final long PAUSE_MS_MAX = 100;
+    /// A window of more samples is measured in fewer and longer ones.
+    private static final int SAMPLES_MAX = 1024;
 
     private final Clock clock;
     private final long sampleNanos;
@@ -43,8 +45,8 @@ public final class Throttle {
         assert samples > 0 : samples;
         assert sampleSeconds > 0 : sampleSeconds;
         this.clock = clock;
-        this.bytes = new long[samples];
-        this.sampleNanos = sampleSeconds * 1_000_000_000L;
+        this.bytes = new long[Math.min(samples, SAMPLES_MAX)];
+        this.sampleNanos = (long) (1e9 * sampleSeconds * ((double) samples / bytes.length));
         this.creditSeconds = creditSeconds;
     }
 

@@ -20,6 +20,9 @@ import moldau.wire.conversation.Link;
 /// Copies what others lead to the partitions of one shard: one or several [Fetcher]s for each leader.
 /// On the shard's loop.
 public final class Fetchers implements Component {
+    /// One event loop gains nothing from more connections to one leader.
+    private static final int PER_LEADER_MAX = 256;
+
     private final Self self;
     private final Shard shard;
     private final AssignedPartitions assigned;
@@ -47,8 +50,8 @@ public final class Fetchers implements Component {
         this.shard = shard;
         this.assigned = assigned;
         this.rules = rules;
-        this.perLeader = perLeader;
-        this.count = perLeader.getAsInt();
+        this.perLeader = () -> Math.min(perLeader.getAsInt(), PER_LEADER_MAX);
+        this.count = this.perLeader.getAsInt();
         this.way = new Link.Way(self.network(), shard.loop(), shard.clock(),
                 "broker-" + self.id() + "-fetcher-" + shard.loop().index(), rules.requestMs());
     }
