@@ -21,8 +21,12 @@ public final class SimClock implements Clock {
 
     @Override
     public long nowNanos() {
-        return anchorLocalNanos
-                + scale(universe.nowNanos() - anchorNanos, rate, MILLION);
+        return ownNanos() + universe.leapedNanos();
+    }
+
+    /// What it would show if the universe had never leaped.
+    private long ownNanos() {
+        return anchorLocalNanos + scale(universe.nowNanos() - anchorNanos, rate, MILLION);
     }
 
     @Override
@@ -34,7 +38,7 @@ public final class SimClock implements Clock {
     /// From now on runs at `perMillion` millionths of true time.
     public void rate(long perMillion) {
         assert perMillion > 0 : perMillion;
-        anchorLocalNanos = nowNanos();
+        anchorLocalNanos = ownNanos();
         anchorNanos = universe.nowNanos();
         rate = perMillion;
     }
@@ -50,8 +54,9 @@ public final class SimClock implements Clock {
         else if (frozenWallMs < 0) frozenWallMs = wallMs();
     }
 
-    /// The universe's time at which this clock shows at least `localNanos`.
-    long universeNanos(long localNanos) {
+    /// The universe's time at which this clock shows at least `shownNanos`.
+    long universeNanos(long shownNanos) {
+        long localNanos = Math.max(0, shownNanos) - universe.leapedNanos();
         if (localNanos <= anchorLocalNanos) return anchorNanos;
         long at = anchorNanos + scale(localNanos - anchorLocalNanos, MILLION, rate);
         while (anchorLocalNanos + scale(at - anchorNanos, rate, MILLION) < localNanos) at++;

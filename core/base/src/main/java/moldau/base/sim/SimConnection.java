@@ -260,6 +260,10 @@ final class SimConnection implements Network.Connection {
         loop.sendAtTurnEnd(this);
     }
 
+    SimOutgoing outgoing() {
+        return outgoing;
+    }
+
     boolean waitsForRoom() {
         return waitsForRoom;
     }

@@ -16,6 +16,8 @@ final class SimLoop implements Loop {
     private static final long CENTURY_NANOS = TimeUnit.DAYS.toNanos(36_500);
     /// After which that arrives which did not fit.
     private static final long LATE_NANOS = 1_000_000;
+    /// How long a timer that is due waits for a wide turn.
+    private static final long OVERDUE_NANOS = 50_000_000;
     static final int SHARED_BYTES = 64 * 1024;
     private static final long KEPT_BYTES_MAX = 1024 * 1024;
 
@@ -28,6 +30,7 @@ final class SimLoop implements Loop {
     private final Buffers buffers;
     private final Buffers replicationBuffers;
     private final ArrayDeque<Task> mailbox = new ArrayDeque<>();
+    private final ArrayDeque<SimTimer> overdue = new ArrayDeque<>();
     private ByteBuffer shared;
     private long busyNanos;
     private ArrayList<Task> turnEnd = new ArrayList<>();
@@ -62,18 +65,21 @@ final class SimLoop implements Loop {
     @Override
     public Timer at(long deadlineNanos, Task task) {
         assert isCurrent() : "timers are set on their loop";
-        return new SimTimer(deadlineNanos, task);
+        return new SimTimer(deadlineNanos, world.universe().watched(task));
     }
 
     /// The clock's rate may change while a timer waits: it looks again when it is woken.
     private final class SimTimer implements Timer {
         private final long deadlineNanos;
         private final Task task;
+        /// Such a timer paces work, which would crawl if it were late each time.
+        private final boolean isSoon;
         private Universe.Happening happening;
 
         SimTimer(long deadlineNanos, Task task) {
             this.deadlineNanos = deadlineNanos;
             this.task = task;
+            this.isSoon = deadlineNanos < world.clock().nowNanos() + 2 * OVERDUE_NANOS;
             set();
         }
 
@@ -81,19 +87,29 @@ final class SimLoop implements Loop {
             // No run lasts a century, and a slow clock could not convert what lies far beyond.
             if (deadlineNanos > CENTURY_NANOS) return;
             happening = happen(world.host().clock().universeNanos(deadlineNanos), this::wake);
+            happening.isTimer = true;
         }
 
         private void wake() {
-            if (world.clock().nowNanos() >= deadlineNanos) {
-                task.run();
-            } else {
+            if (world.clock().nowNanos() < deadlineNanos) {
                 set();
+            } else if (world.universe().hasWideTurns() && !isSoon && ties.below(2) == 0) {
+                overdue.add(this);
+                happening = happen(world.universe().nowNanos() + OVERDUE_NANOS, this::run);
+            } else {
+                task.run();
             }
+        }
+
+        private void run() {
+            cancel();
+            task.run();
         }
 
         @Override
         public void cancel() {
             if (happening != null) happening.cancel();
+            overdue.remove(this);
         }
     }
 
@@ -110,7 +126,12 @@ final class SimLoop implements Loop {
     void deliver(Task task) {
         mailbox.add(task);
         long delay = delays.tail(world.host().mailNanos());
-        happen(world.universe().nowNanos() + delay, () -> mailbox.remove().run());
+        happen(world.universe().nowNanos() + delay, this::takeMail);
+    }
+
+    /// A wide turn may have taken the mail already.
+    private void takeMail() {
+        if (!mailbox.isEmpty()) mailbox.remove().run();
     }
 
     /// Runs `task` as a turn of this loop.
@@ -137,11 +158,17 @@ final class SimLoop implements Loop {
 
     void turn(Task task) {
         task.run();
+        if (world.universe().hasWideTurns() && !turnEnd.isEmpty()) widen();
         do {
             runTurnEnd();
             for (int i = 0; i < unsent.size(); i++) unsent.get(i).sendNow();
             unsent.clear();
         } while (!turnEnd.isEmpty());
+    }
+
+    private void widen() {
+        if (ties.below(2) == 0) for (int left = mailbox.size(); left > 0; left--) takeMail();
+        while (!overdue.isEmpty()) overdue.peek().run();
     }
 
     private void runTurnEnd() {

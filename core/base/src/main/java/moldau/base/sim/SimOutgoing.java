@@ -2,6 +2,7 @@ package moldau.base.sim;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.stream.Stream;
 import moldau.base.Buffers;
 import moldau.base.Disk;
 import moldau.base.fault.DiskFault;
@@ -28,6 +29,10 @@ final class SimOutgoing {
         }
         items.add(item);
         bytes += size;
+    }
+
+    Stream<ByteBuffer> buffers() {
+        return items.stream().filter(ByteBuffer.class::isInstance).map(ByteBuffer.class::cast);
     }
 
     /// The next bytes, at most `max`.

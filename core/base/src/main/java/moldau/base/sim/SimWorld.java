@@ -1,5 +1,6 @@
 package moldau.base.sim;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
@@ -113,6 +114,12 @@ public final class SimWorld implements World {
 
     MemoryShares memoryShares() {
         return memoryShares;
+    }
+
+    /// For each of its connections, the buffers that it has yet to send, other than pooled ones.
+    public List<List<ByteBuffer>> unsentBuffers() {
+        return universe().fabric().open().stream().filter(each -> each.world() == this)
+                .map(each -> each.outgoing().buffers().toList()).toList();
     }
 
     public List<MemoryUse> memoryInUse() {

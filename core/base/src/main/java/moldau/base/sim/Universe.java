@@ -1,9 +1,11 @@
 package moldau.base.sim;
 
+import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import moldau.base.Task;
 import moldau.base.Witness;
 
@@ -21,6 +23,9 @@ import moldau.base.Witness;
 ///
 /// All chance comes from the seed by [Chance]: the same seed gives the same [#fingerprint], always.
 public final class Universe {
+    /// So many events at one moment are a loop that would keep a real core busy.
+    private static final int EVENTS_AT_ONCE_MAX = 500_000;
+
     private final long seed;
     private Weather weather;
     private final Fabric fabric;
@@ -33,6 +38,11 @@ public final class Universe {
     private long events;
     private long fingerprint;
     private SimLoop current;
+    private long leapedNanos;
+    private boolean hasWideTurns;
+    private UnaryOperator<Task> timerWatch = UnaryOperator.identity();
+    /// How many events have happened without any time passing.
+    private int eventsAtOnce;
 
     /// One entry of the heap. `world` null: it happens to nobody's process.
     static final class Happening implements Comparable<Happening> {
@@ -41,6 +51,8 @@ public final class Universe {
         private final SimWorld world;
         private final SimLoop loop;
         private Task task;
+        /// Whether it waits for a time on a clock, and looks at that clock when it happens.
+        boolean isTimer;
 
         private Happening(long atNanos, long tie, SimWorld world, SimLoop loop, Task task) {
             this.atNanos = atNanos;
@@ -108,6 +120,38 @@ public final class Universe {
         this.costs = costs;
     }
 
+    /// Lets a turn of a loop do what one of a real loop does: take more mail, and run the timers that are due, before
+    /// what was gathered for its end is written. Timers are a little late then, so that they meet such turns.
+    public void widenTurns() {
+        hasWideTurns = true;
+    }
+
+    boolean hasWideTurns() {
+        return hasWideTurns;
+    }
+
+    /// Hands the task of each timer to `watch` when it is set. What that returns runs in its place.
+    public void watchTimers(UnaryOperator<Task> watch) {
+        timerWatch = watch;
+    }
+
+    Task watched(Task timer) {
+        return timerWatch.apply(timer);
+    }
+
+    /// Moves the clocks of all hosts forward, as if all had been suspended for so long. [#nowNanos] stays.
+    public void leap(long nanos) {
+        leapedNanos += nanos;
+        List<Happening> timers = heap.stream().filter(each -> each.isTimer).toList();
+        heap.removeIf(each -> each.isTimer);
+        for (Happening each : timers) each.atNanos = nowNanos;
+        heap.addAll(timers);
+    }
+
+    long leapedNanos() {
+        return leapedNanos;
+    }
+
     Witness witness() {
         return witness;
     }
@@ -166,6 +210,8 @@ public final class Universe {
                 continue;
             }
             assert next.atNanos >= nowNanos : "time went back";
+            eventsAtOnce = next.atNanos == nowNanos ? eventsAtOnce + 1 : 0;
+            if (eventsAtOnce > EVENTS_AT_ONCE_MAX) throw new AssertionError("time stands still on " + next.loop);
             nowNanos = next.atNanos;
             events++;
             fingerprint = Chance.mix(fingerprint ^ nowNanos, next.loop == null ? -1 : next.loop.id());
