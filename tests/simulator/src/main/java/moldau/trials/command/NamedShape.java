@@ -28,7 +28,9 @@ enum NamedShape {
     MIGRATING(2, seed -> Shape.focused(Focus.MIGRATING, seed)),
     FOREIGN(2, seed -> Shape.focused(Focus.FOREIGN, seed)),
     BACKLOGGED(1, seed -> Shape.focused(Focus.BACKLOGGED, seed)),
-    FILLING(2, seed -> Shape.focused(Focus.FILLING, seed));
+    FILLING(2, seed -> Shape.focused(Focus.FILLING, seed)),
+    WILD(22, seed -> Shape.focused(Focus.WILD, seed)),
+    OLD(12, seed -> Shape.focused(Focus.OLD, seed));
 
     private final int weight;
     private final LongFunction<Shape> cluster;

@@ -21,8 +21,17 @@ record SeedRun(long seed, NamedShape shape, Options options) {
     record Result(String invariant, String what, long nanos, long events, long fingerprint,
             Map<String, Integer> reached, Report report) {
         static Result of(Report report) {
-            return new Result(report.invariant(), report.held() ? "" : report.violation().what(), report.nanos(),
-                    report.events(), report.fingerprint(), report.reached(), report);
+            String what = report.held() ? "" : report.violation().what() + where(report.cause());
+            return new Result(report.invariant(), what, report.nanos(), report.events(), report.fingerprint(),
+                    report.reached(), report);
+        }
+
+        private static String where(Throwable cause) {
+            if (cause == null) return "";
+            if (cause.getCause() != null) return where(cause.getCause());
+            return Stream.of(cause.getStackTrace()).filter(each -> each.getClassName().startsWith("moldau.")).limit(4)
+                    .map(each -> each.getFileName() + ':' + each.getLineNumber())
+                    .collect(Collectors.joining(", ", " at ", ""));
         }
 
         static Result failure(String invariant, String what) {

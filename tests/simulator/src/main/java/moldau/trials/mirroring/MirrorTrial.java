@@ -3,6 +3,7 @@ package moldau.trials.mirroring;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import moldau.base.Witness;
 import moldau.base.sim.Chance;
@@ -56,7 +57,13 @@ public final class MirrorTrial {
     }
 
     public static Outcome run(long seed) {
+        return run(seed, _ -> { });
+    }
+
+    /// @param observer is shown the universe before anything happens in it
+    public static Outcome run(long seed, Consumer<Universe> observer) {
         var trial = new MirrorTrial(seed);
+        observer.accept(trial.universe);
         Throwable cause = null;
         try {
             trial.tell();

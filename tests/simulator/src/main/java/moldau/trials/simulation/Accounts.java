@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import moldau.base.Disk;
 import moldau.base.Endpoint;
@@ -38,6 +39,7 @@ final class Accounts implements Witness {
     /// What each machine's latest life holds of it.
     private final Map<Replica, Partition> replicas = new HashMap<>();
     private final long[] starts = new long[PARTITIONS];
+    private BooleanSupplier mayBegin = () -> true;
 
     private record Replica(String host, int partition) {}
 
@@ -45,7 +47,8 @@ final class Accounts implements Witness {
         this.stage = stage;
         this.cluster = cluster;
         this.ledger = new TransactionLedger(stage.verdict(), stage.reached(), this::start);
-        int count = stage.profile().shape().isEverything() ? TRANSACTORS - 1 : TRANSACTORS;
+        int count = stage.profile().shape().isEverything() || stage.profile().shape().hasFocus() ? TRANSACTORS - 1
+                : TRANSACTORS;
         for (int i = 1; i <= count; i++) transactors.add(new Transactor(stage, cluster, this, i));
         this.reader = new CommittedReader(stage, this);
     }
@@ -59,12 +62,13 @@ final class Accounts implements Witness {
         boolean keepsAll = stage.profile().shape().focus() == Focus.FILLING && chance.below(2) == 0;
         // A replica or a copy that is behind for longer than that misses markers, as with Apache Kafka.
         boolean markersAge = stage.profile().shape().brokers() == 1 && !stage.profile().shape().isChanging();
+        long markersKeptMs = stage.profile().shape().focus() == Focus.OLD ? Long.MAX_VALUE : 86_400_000;
         var configs = new ArrayList<>(List.of(
                 config("internal.segment.bytes", 1024 << chance.below(3)),
                 config("cleanup.policy", keepsAll ? "delete" : policies.get(chance.below(policies.size()))),
                 config("retention.bytes", keepsAll ? -1 : 4096 << chance.below(4)),
                 config("min.cleanable.dirty.ratio", 0.0),
-                config("delete.retention.ms", markersAge ? 1000 : 86_400_000),
+                config("delete.retention.ms", markersAge ? 1000 : markersKeptMs),
                 config("min.insync.replicas", storage.inSyncMin())));
         boolean isTiered = stage.profile().shape().isEverything() && !keepsAll && chance.below(4) > 0;
         if (isTiered) configs.addAll(RemoteStorage.topicConfigs(chance));
@@ -88,6 +92,19 @@ final class Accounts implements Witness {
         var all = new ArrayList<Resident>(transactors);
         all.add(reader);
         return all;
+    }
+
+    List<String> transactionalIds() {
+        return transactors.stream().map(each -> each.host().name()).toList();
+    }
+
+    /// Keeps the writers from using their transactional ids until `condition` holds.
+    void beginWhen(BooleanSupplier condition) {
+        mayBegin = condition;
+    }
+
+    boolean mayBegin() {
+        return mayBegin.getAsBoolean();
     }
 
     void quiet() {

@@ -38,9 +38,10 @@ final class Cluster {
     Cluster(Stage stage) {
         Profile.Shape shape = stage.profile().shape();
         var chance = new Chance(stage.plan().seed(), "cluster", 0);
+        boolean hasManyLoops = shape.isEverything() || shape.focus().isWild();
         for (int id = 1; id <= shape.machines(); id++) {
             machines.add(new Machine(stage, stage.universe().host(name(id)), addresses(id, stage),
-                    shape.disks(), shape.isEverything() ? 2 + chance.below(3) : 1 + chance.below(2)));
+                    shape.disks(), hasManyLoops ? 2 + chance.below(3) : 1 + chance.below(2)));
         }
     }
 

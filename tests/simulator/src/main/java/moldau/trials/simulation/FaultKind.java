@@ -113,7 +113,19 @@ public enum FaultKind {
     /// [Migration].
     RUN_APACHE("F91", 3, On.CLUSTER),
     /// A broker runs for a while without the settings of its object store, see [StorelessBroker].
-    OMIT_STORE("F92", 1, On.CLUSTER);
+    OMIT_STORE("F92", 1, On.CLUSTER),
+    /// Settings get any values that the controller accepts. This and the next ones are drawn apart, see [WildProfile].
+    WILD_SETTINGS("F93", 1, On.CLUSTER),
+    /// A node runs for a while with any values in its file.
+    WILD_FILE("F94", 1, On.CLUSTER),
+    /// A client sends wrong numbers.
+    WRONG_NUMBERS("F95", 1, On.CLUSTER),
+    /// A hundred clients come, read nothing, and vanish.
+    CROWD("F96", 1, On.CLUSTER),
+    /// A batch is large, and compresses fiftyfold.
+    LARGE_BATCH("F97", 1, On.CLUSTER),
+    /// All clocks leap forward, by up to days.
+    LEAP_CLOCKS("F98", 1, On.CLUSTER);
 
     /// What is drawn for [Profile.Shape#isChanging] clusters only, with draws of its own.
     static final List<FaultKind> CHANGES = List.of(RECREATE, REASSIGN, MOVE, LOSE_DISK, OLD_DISK);
@@ -131,7 +143,8 @@ public enum FaultKind {
     /// What befalls the object store and the quotas, with draws of its own.
     static final List<FaultKind> OF_SERVICES = List.of(FAIL_STORE, STALL_STORE, SLOW_STORE, THROTTLE);
     private static final List<FaultKind> APART = List.of(AMBUSH, EXILE, CHANGE_VOTERS, RECONFIGURE, UPGRADE,
-            RETIRE, ROT, FLOOD, DELETE_BY_MISTAKE, RUN_APACHE, OMIT_STORE);
+            RETIRE, ROT, FLOOD, DELETE_BY_MISTAKE, RUN_APACHE, OMIT_STORE, WILD_SETTINGS, WILD_FILE, WRONG_NUMBERS,
+            CROWD, LARGE_BATCH, LEAP_CLOCKS);
 
     /// Whom it befalls.
     enum On { MACHINE, ANY_HOST, TWO_HOSTS, ALL, CLUSTER }

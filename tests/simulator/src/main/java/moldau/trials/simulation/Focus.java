@@ -11,5 +11,14 @@ public enum Focus {
     /// Thousands of jobs wait in a queue that has little room, and a replica catches up under a low throttle.
     BACKLOGGED,
     /// [Everything] is on, and a disk fills again and again while transactions abort and topics come and go.
-    FILLING
+    FILLING,
+    /// Settings take any values, clients are faulty or come in crowds, and nodes have little memory.
+    WILD,
+    /// As [#WILD] with the usual settings, on a cluster whose counters are near their limits and whose clocks leap.
+    OLD;
+
+    /// Whether its runs have a [moldau.trials.wild.Wilderness].
+    boolean isWild() {
+        return this == WILD || this == OLD;
+    }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import moldau.base.sim.Chance;
+import moldau.trials.wild.Wilderness;
 
 /// What a seed of a shape with a [Focus] draws. Timeouts, load and weather are those of [EverythingProfile]. Every
 /// cluster flushes before it acknowledges, so that any node may be restarted at any time.
@@ -24,6 +25,7 @@ final class FocusProfile {
     private FocusProfile() {}
 
     static Profile.Shape shape(Focus focus, long seed) {
+        if (focus.isWild()) return WildProfile.shape(focus, seed);
         if (focus != Focus.FILLING) return new Profile.Shape(1, 3, false, 1, false, false, false, false, focus);
         int brokers = 1 + new Chance(seed, "focus", 0).below(2);
         return new Profile.Shape(1, brokers, true, 2, true, true, true, false, focus);
@@ -36,7 +38,8 @@ final class FocusProfile {
         var chance = new Chance(seed, "focus", 1);
         var troubles = new Profile.Troubles(
                 USUAL, 500 << chance.below(4), 150 << chance.below(4), 3000 * chance.below(2), List.of(), 0);
-        return new Profile(shape, storage, like.load(), troubles, like.weather(), SECONDS);
+        var profile = new Profile(shape, storage, like.load(), troubles, like.weather(), SECONDS);
+        return shape.focus().isWild() ? WildProfile.of(profile) : profile;
     }
 
     /// Nodes always write snapshots of the metadata, so that there are some for Apache Kafka to have written.
@@ -61,6 +64,7 @@ final class FocusProfile {
                 // New logs go where there are fewest, so two topics of one name would hardly meet on the full disk.
                 if (restarts(seed) == Restarts.NEVER) into.put("cordoned.log.dirs", Machine.paths(1));
             }
+            case WILD, OLD -> Wilderness.settings(seed, into);
             case NONE -> { }
         }
     }
@@ -80,6 +84,7 @@ final class FocusProfile {
         if (focus == Focus.MIGRATING) {
             faults.addAll(Fault.drawn(seed, "migration", OWN_FROM, OF_MIGRATION, 1500, troubles, nanos));
         }
+        if (focus.isWild()) faults.addAll(WildProfile.faults(seed, profile, OWN_FROM, nanos));
         faults.replaceAll(each -> new Fault(each.number(), each.kind(), CALM_NANOS + each.atNanos(), each.lastsNanos(),
                 each.victim(), each.other()));
         return faults;

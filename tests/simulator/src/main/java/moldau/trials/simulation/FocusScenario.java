@@ -20,6 +20,9 @@ interface FocusScenario extends Witness {
     /// All faults have ended.
     default void quiet() {}
 
+    /// The run has been audited, and the usual clients have gone for good. Only the wild shapes go on then.
+    default void desert() {}
+
     /// What keeps it from being settled; empty if nothing does.
     default String whatIsMissing() {
         return "";

@@ -51,10 +51,15 @@ final class Founder implements Resident {
 
     private CreateTopicsRequest request() {
         Profile.Storage storage = stage.profile().storage();
-        var configs = List.of(
+        var configs = new ArrayList<>(List.of(
                 config("internal.segment.bytes", storage.segmentBytes()),
                 config("segment.ms", storage.segmentMs()),
-                config("min.insync.replicas", storage.inSyncMin()));
+                config("min.insync.replicas", storage.inSyncMin())));
+        // Neither the brokers' defaults nor the days that pass there may take its records.
+        if (stage.profile().shape().focus().isWild()) {
+            configs.addAll(List.of(config("retention.ms", -1), config("retention.bytes", -1),
+                    new CreateTopicsRequest.Config("cleanup.policy", "delete")));
+        }
         var topics = new ArrayList<CreateTopicsRequest.Topic>();
         for (int i = 0; i < storage.topics(); i++) {
             topics.add(CreateTopicsRequest.Topic.DEFAULT.withName(Stage.topic(i))

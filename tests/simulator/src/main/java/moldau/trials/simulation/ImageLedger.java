@@ -8,6 +8,7 @@ import moldau.client.TopicPartition;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.TopicImage;
+import moldau.trials.wild.WildTopics;
 
 /// What the metadata says makes sense whenever it changes: an image is whole (I52), nobody is in sync who is
 /// fenced (I22), whoever is in sync has all that was committed (I14), a new leader has a new epoch (I15), no
@@ -93,7 +94,9 @@ final class ImageLedger implements Witness {
         if (before != null && before.partitionEpoch() >= partition.partitionEpoch()) return;
         newest.put(log, partition);
         replicas.inSync(log, name, partition);
-        if (before != null) assignments.changed(name, before, partition, id -> isAnew(image, id));
+        if (before != null && !WildTopics.has(name.topic())) {
+            assignments.changed(name, before, partition, id -> isAnew(image, id));
+        }
         if (before == null || !partition.hasLeader()) return;
         boolean isNew = partition.leader() == before.leader()
                 || partition.leaderEpoch() > before.leaderEpoch();

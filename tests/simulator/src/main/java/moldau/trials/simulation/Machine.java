@@ -207,6 +207,13 @@ final class Machine implements Resident {
         return read(changed);
     }
 
+    /// Whether a node would start if these settings of its file were changed.
+    boolean accepts(Map<String, String> changes) {
+        var changed = new TreeMap<>(texts.getFirst());
+        changed.putAll(changes);
+        return NodeSettings.read(changed) instanceof NodeSettings.Read.Good;
+    }
+
     /// Ends its node, and starts it again in another disguise.
     ///
     /// @param isClean whether the node is asked to stop, and not killed

@@ -18,12 +18,14 @@ import moldau.client.Unreachable;
 import moldau.wire.Errors;
 
 /// A member of a group: works on records, then commits how far it came. It speaks the classic protocol; where
-/// [Everything] is on, each life draws one of the two.
+/// [Everything] is on and in the wild shapes, each life draws one of the two.
 final class Member implements Resident {
+    static final String GROUP = "group";
     private static final long POLL_NANOS = 50_000_000L;
     /// With a larger lag it polls sooner. Where fetches are small, its own pauses would otherwise limit its speed.
     private static final long BACKLOG_RECORDS = 5_000;
     private static final long BACKLOG_POLL_NANOS = 5_000_000L;
+    private static final long RESTART_NANOS = 500_000_000L;
 
     private final Stage stage;
     private final SimHost host;
@@ -57,13 +59,14 @@ final class Member implements Resident {
         uncommitted = new TreeMap<>();
         var settings = new HashMap<>(Map.of(
                 "bootstrap.servers", stage.bootstrap(),
-                "group.id", "group",
+                "group.id", GROUP,
                 "auto.offset.reset", "earliest",
                 "fetch.max.bytes", "" + stage.profile().portionBytes(),
                 "enable.auto.commit", "false",
                 "max.poll.interval.ms", "20000",
                 "request.timeout.ms", "" + stage.profile().load().requestTimeoutMs()));
-        settings.putAll(stage.profile().shape().isEverything() ? EverythingProfile.groupProtocol(chance)
+        Profile.Shape shape = stage.profile().shape();
+        settings.putAll(shape.isEverything() || shape.focus().isWild() ? EverythingProfile.groupProtocol(chance)
                 : Map.of("session.timeout.ms", "6000", "heartbeat.interval.ms", "1000"));
         consumer = Consumer.open(world, settings);
         var topics = new LinkedHashSet<String>();
@@ -116,11 +119,25 @@ final class Member implements Resident {
             }
             if (!uncommitted.isEmpty() && chance.below(4) == 0) commit();
         } catch (Refused | Unreachable why) {
+            if (stage.profile().shape().focus() == Focus.WILD) {
+                restart();
+                return;
+            }
             // It goes on once that is mended.
             boolean isDamage = why instanceof Refused refused && refused.code() == Errors.CORRUPT_MESSAGE;
             stage.verdict().check(isDamage, "client", host.name() + " cannot go on: " + why);
         }
         world.loops().data(0).at(world.clock().nowNanos() + pauseNanos, this::turn);
+    }
+
+    /// Wild settings may make brokers refuse what is correct. A program then ends, and is started again.
+    private void restart() {
+        SimWorld refused = world;
+        stage.universe().after(RESTART_NANOS, () -> {
+            if (!refused.isAlive()) return;
+            end();
+            start();
+        });
     }
 
     private void work(TopicPartition partition, Received received) {

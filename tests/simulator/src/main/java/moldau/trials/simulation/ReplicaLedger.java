@@ -10,6 +10,7 @@ import moldau.broker.partition.Partition;
 import moldau.client.TopicPartition;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
+import moldau.trials.wild.WildTopics;
 
 /// One life of one machine leads in an epoch (I15). A follower takes nothing for committed that no leader
 /// committed (I16). What a leader commits every replica in sync holds, as the metadata says who that is (I14, I17), and
@@ -53,6 +54,7 @@ final class ReplicaLedger implements Witness {
             stage.verdict().check(before == null || before == by.life(), "I15", by + " leads " + name + " in epoch "
                     + b + ", as another did, or its process before");
         }
+        if (WildTopics.has(name.topic())) return;
         if (what.equals("committed")) {
             ends.merge(log, a, Math::max);
             if (++moves % EVERY == 0) committed(partition, name, a - 1, (int) b);

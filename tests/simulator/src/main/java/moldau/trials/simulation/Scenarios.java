@@ -7,7 +7,8 @@ final class Scenarios implements FocusScenario {
     private final List<FocusScenario> all;
 
     /// @param residents the machines and the usual clients
-    Scenarios(Stage stage, Cluster cluster, ReplicaLedger replicas, List<Resident> residents) {
+    /// @param accounts null where nobody writes in transactions
+    Scenarios(Stage stage, Cluster cluster, ReplicaLedger replicas, List<Resident> residents, Accounts accounts) {
         this.all = switch (stage.profile().shape().focus()) {
             case NONE -> List.of();
             case MIGRATING -> List.of(new Migration(stage, cluster, replicas));
@@ -15,6 +16,7 @@ final class Scenarios implements FocusScenario {
                     new FeatureProbe(stage, cluster));
             case BACKLOGGED -> List.of(new WaitingJobs(stage, cluster), new ThrottledReplica(stage, cluster, replicas));
             case FILLING -> List.of(new TopicChurn(stage, cluster));
+            case WILD, OLD -> List.of(new WildScenario(stage, cluster, replicas, accounts));
         };
     }
 
@@ -42,6 +44,11 @@ final class Scenarios implements FocusScenario {
     @Override
     public void quiet() {
         all.forEach(FocusScenario::quiet);
+    }
+
+    @Override
+    public void desert() {
+        all.forEach(FocusScenario::desert);
     }
 
     @Override

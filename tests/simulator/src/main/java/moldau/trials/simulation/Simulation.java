@@ -23,6 +23,7 @@ import moldau.state.cluster.TopicImage;
 /// 3. *Audit.* The files of all replicas are read and compared with each other (I13) and with what
 ///    the clients were told (I19, I29). Where [Everything] is on, much is in remote storage only, so clients
 ///    first read all topics once more.
+/// 4. *Desertion.* In the wild shapes all clients then leave, and the nodes must forget them (I87, I89).
 public final class Simulation {
     /// The bound of progress after healing, beyond a sender's own delivery timeout and the fail-over of
     /// quorum and brokers: a group must be assigned. What readers need for all there is comes on top.
@@ -51,6 +52,7 @@ public final class Simulation {
     private final Presidents presidents;
     private final RequestTally requests = new RequestTally();
     private Guest guest = Guest.NONE;
+    private boolean isDeserted;
     private Throwable cause;
 
     private Simulation(Plan plan, Trace trace) {
@@ -70,7 +72,7 @@ public final class Simulation {
         this.operators = Operators.of(stage, cluster, replicas);
         if (operators.accounts() != null) residents.addAll(operators.accounts().clients());
         if (operators.everything() != null) residents.addAll(operators.everything().clients());
-        this.scenarios = new Scenarios(stage, cluster, replicas, residents);
+        this.scenarios = new Scenarios(stage, cluster, replicas, residents, operators.accounts());
         this.harm = new Harm(stage, cluster, residents, operators, scenarios);
         var quorum = new QuorumLedger(stage.verdict(), cluster);
         this.presidents = new Presidents(stage, cluster);
@@ -142,6 +144,14 @@ public final class Simulation {
             if (!settles()) return;
         }
         audit();
+        if (plan.profile().shape().focus().isWild() && !stage.verdict().isBroken()) desert();
+    }
+
+    private void desert() {
+        for (Resident each : residents) if (!(each instanceof Machine)) each.end();
+        scenarios.desert();
+        isDeserted = true;
+        settles();
     }
 
     private boolean settles() {
@@ -207,6 +217,7 @@ public final class Simulation {
             // Until its old session has ended the image still shows the life that forgot nothing.
             if (!each.isReady()) return each + " is not ready";
         }
+        if (isDeserted) return scenarios.whatIsMissing();
         for (Sender each : senders) {
             if (!each.isIdle()) return each.host() + " has not heard of all it sent";
             if (!each.whatIsMissing().isEmpty()) return each.whatIsMissing();

@@ -117,6 +117,10 @@ final class Transactor implements Resident {
 
     /// Also aborts what is open.
     private void init() {
+        if (!accounts.mayBegin()) {
+            later(AGAIN_NANOS, this::init);
+            return;
+        }
         var request = InitProducerIdRequest.DEFAULT.withTransactionalId(host.name())
                 .withTransactionTimeoutMs(TIMEOUT_MS + stage.profile().load().requestTimeoutMs());
         coordinate(request, INIT_MAX, InitProducerIdResponse.class, InitProducerIdResponse::errorCode, answer -> {

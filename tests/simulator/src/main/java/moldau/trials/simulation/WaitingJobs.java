@@ -16,6 +16,7 @@ import moldau.client.Received;
 import moldau.client.consumer.AcknowledgeType;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.share.SharePartition;
+import moldau.trials.wild.HeapEstimate;
 import moldau.wire.batch.Header;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.DescribeShareGroupOffsetsRequest;

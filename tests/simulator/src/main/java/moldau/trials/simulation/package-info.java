@@ -15,7 +15,8 @@
 /// [moldau.trials.simulation.Ledger], which are the promises, then
 /// [moldau.trials.simulation.FaultKind], which is what they must survive.
 ///
-/// The shape with every feature on begins at [moldau.trials.simulation.Everything].
+/// The shape with every feature on begins at [moldau.trials.simulation.Everything], and the shapes `wild` and `old`
+/// begin at [moldau.trials.wild.Wilderness].
 ///
 /// Everything here is deterministic: no clock, no thread, no chance but that of the seed, each draw
 /// keyed by what it is for, so that leaving a fault out leaves all other draws as they were.

@@ -46,4 +46,16 @@ class FocusTest {
         assertHolds(Focus.FILLING, 0, "fault " + FaultKind.FILL_DISK.code(), "a transaction was aborted",
                 "a topic was deleted in haste");
     }
+
+    @Test
+    void noSettingOrClientHaltsANode() {
+        assertHolds(Focus.WILD, 0, "a wild setting was taken", "a faulty client was refused",
+                "fault " + FaultKind.CROWD.code());
+    }
+
+    @Test
+    void anOldClusterWorksOn() {
+        assertHolds(Focus.OLD, 2, "the cluster has aged", "a sequence wrapped",
+                "fault " + FaultKind.LEAP_CLOCKS.code());
+    }
 }
