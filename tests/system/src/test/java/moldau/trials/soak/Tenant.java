@@ -149,11 +149,7 @@ final class Tenant {
         // This worker never acknowledges, and this reader of events hangs up.
         await(name + " to deliver a job over HTTP",
                 () -> call(site.restPort, "POST", "/queues/" + name + "/take?topic=" + name, "").contains("receipt"));
-        try (var socket = new Socket("127.0.0.1", site.restPort)) {
-            socket.getOutputStream().write(("GET " + topic + "/events?offset=earliest HTTP/1.1\r\nHost: 127.0.0.1:"
-                    + site.restPort + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
-            assertEquals("HTTP/1.1 200", new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII));
-        }
+        await(name + " to send events", () -> hangUpOn(topic + "/events?offset=earliest"));
         String group = "/consumers/" + name + "-rest";
         String instance = group + "/instances/" + name;
         call(site.restPort, "POST", group, "{'name':'" + name + "','format':'binary','auto.offset.reset':'earliest'}");
@@ -161,6 +157,18 @@ final class Tenant {
         await(name + " to be read over HTTP",
                 () -> call(site.restPort, "GET", instance + "/records", "").contains("offset"));
         call(site.restPort, "DELETE", instance, "");
+    }
+
+    /// Returns false if the node was too busy to begin the response.
+    private boolean hangUpOn(String path) throws IOException {
+        try (var socket = new Socket("127.0.0.1", site.restPort)) {
+            socket.getOutputStream().write(("GET " + path + " HTTP/1.1\r\nHost: 127.0.0.1:" + site.restPort
+                    + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII));
+            String status = new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
+            if (status.equals("HTTP/1.1 503")) return false;
+            assertEquals("HTTP/1.1 200", status);
+            return true;
+        }
     }
 
     private void useConsole() throws Exception {
