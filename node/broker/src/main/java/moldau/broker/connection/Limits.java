@@ -27,7 +27,7 @@ public record Limits(
     static final long STALLED_NANOS_MAX = 15 * SECOND;
 
     public static final Limits DEFAULT =
-            new Limits(100 << 20, Integer.MAX_VALUE, 600 * SECOND, 120 * SECOND, 330 * SECOND);
+            new Limits(100 << 20, MemoryBudget.DEFAULT.requestElementsMax(), 600 * SECOND, 120 * SECOND, 330 * SECOND);
 
     public Limits {
         assert frameBytesMax > 0 : frameBytesMax;
