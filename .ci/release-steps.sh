@@ -35,6 +35,10 @@ soak() { # PREVIOUS_COMMIT
     && tests/system/benchmarks/soak.sh "$previous"
 }
 
+with_tests() { # CLASS [MAVEN'S OPTIONS...]
+  mvn -B -ntp -pl tests/system -am "-Dtest=$1" "${@:2}" verify
+}
+
 faults() { # GROUP
   mvn -B -ntp -q -DskipTests install && "$FAULTS/run" "$1"
 }
@@ -68,6 +72,7 @@ else
   skip faults "there is no $FAULTS"
 fi
 step soak "soak $PREVIOUS_RELEASE" "${product[@]}" tests/system
+step month 'with_tests MonthOfUse' "${product[@]}" tests/system
 if step benchmarks benchmarks "${product[@]}" @machine && [ -z "$PLAN" ]; then
   "$JDK/bin/java" .ci/RaceFigures.java "$RESULT/performance.md" docs/reference/benchmarks.md README.md \
     || failures=$((failures + 1))
