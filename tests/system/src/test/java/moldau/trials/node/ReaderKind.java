@@ -34,8 +34,9 @@ enum ReaderKind {
             // Readers at different offsets need different downloads.
             case TIER -> fetch(SmallCluster.TIERED, number % SmallCluster.REMOTE_RECORDS, 0);
             case SHARE_GROUP -> shareFetch(cluster, number);
+            // A web server holds more for a connection from its second request on.
             case REST -> ("GET /topics/" + SmallCluster.EVENTS + "/records?limit=20 HTTP/1.1\r\nHost: 127.0.0.1:"
-                    + cluster.restPort + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+                    + cluster.restPort + "\r\n\r\n").repeat(2).getBytes(StandardCharsets.US_ASCII);
         });
         return socket;
     }
