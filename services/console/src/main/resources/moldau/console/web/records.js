@@ -216,7 +216,7 @@ export function records(info) {
       h('time', { title: fmt.iso(record.at) }, fmt.clock(record.at, true)),
       h('span.num.wide.roomy', {}, fmt.int(record.partition)),
       h('span.num.wide.roomy', {}, fmt.int(BigInt(record.offset))),
-      h('span.cut.wide', { title: key }, record.key === null ? h('span.faint', {}, '–') : key),
+      h('span.cut.wide', { title: key }, record.key === null ? h('span.faint', {}, record.tooLarge ? 'not read' : '–') : key),
       h('span.cut', {}, outcomeTag(record), line(record)),
     );
   }
