@@ -1,6 +1,11 @@
 package moldau.trials.streams;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import moldau.client.TopicPartition;
 import moldau.client.common.metrics.Sensor;
+import moldau.client.common.metrics.Sensor.RecordingLevel;
 import moldau.client.common.serialization.ByteArrayDeserializer;
 import moldau.client.consumer.Consumer;
 import moldau.client.consumer.ConsumerRecord;
@@ -27,12 +33,17 @@ import moldau.streams.StoreQueryParameters;
 import moldau.streams.StreamsBuilder;
 import moldau.streams.errors.InvalidStateStoreException;
 import moldau.streams.errors.MissingSourceTopicException;
+import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import moldau.streams.errors.TaskAssignmentException;
-import moldau.streams.kstream.Consumed;
 import moldau.streams.kstream.Materialized;
+import moldau.streams.processor.StateRestoreListener;
 import moldau.streams.processor.TaskId;
+import moldau.streams.processor.api.Processor;
+import moldau.streams.processor.api.ProcessorContext;
+import moldau.streams.processor.api.Record;
 import moldau.streams.processor.assignment.ApplicationState;
 import moldau.streams.processor.assignment.KafkaStreamsAssignment;
+import moldau.streams.processor.assignment.KafkaStreamsAssignment.AssignedTask;
 import moldau.streams.processor.assignment.TaskAssignor;
 import moldau.streams.processor.internals.DefaultKafkaClientSupplier;
 import moldau.streams.state.QueryableStoreTypes;
@@ -42,16 +53,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
-import moldau.client.common.metrics.Sensor.RecordingLevel;
-import moldau.streams.processor.api.Processor;
-import moldau.streams.processor.api.ProcessorContext;
-import moldau.streams.processor.api.Record;
-import moldau.streams.processor.assignment.KafkaStreamsAssignment.AssignedTask;
 
 /// What an instance does when its cluster changes, its program fails, or its program wants a say.
 class InstanceLifeTest {
@@ -223,19 +224,30 @@ class InstanceLifeTest {
     void aGlobalStoreOnDiskGoesOnWhereItWas() {
         lab.create("rates", 2);
         Properties settings = settings("rates");
-        List<Object> read = new CopyOnWriteArrayList<>();
+        List<Long> batches = new CopyOnWriteArrayList<>();
         for (String key : List.of("eur", "usd")) {
             lab.write("rates", key + "=1");
             StreamsBuilder builder = new StreamsBuilder();
-            builder.globalTable("rates", Consumed.<String, String>with((record, _) -> {
-                read.add(record.key());
-                return 0;
-            }), Materialized.as(Stores.persistentTimestampedKeyValueStore("rates")));
-            try (KafkaStreams streams = started(builder, settings)) {
+            builder.globalTable("rates", Materialized.as(Stores.persistentTimestampedKeyValueStore("rates")));
+            try (KafkaStreams streams = new KafkaStreams(builder.build(), settings)) {
+                streams.setGlobalStateRestoreListener(new StateRestoreListener() {
+                    @Override
+                    public void onRestoreStart(TopicPartition input, String store, long first, long end) {}
+
+                    @Override
+                    public void onBatchRestored(TopicPartition input, String store, long last, long count) {
+                        batches.add(count);
+                    }
+
+                    @Override
+                    public void onRestoreEnd(TopicPartition input, String store, long total) {}
+                });
+                streams.start();
                 assertEquals("1", stored(streams, "rates", "eur"));
+                assertEquals("1", stored(streams, "rates", key));
             }
         }
-        assertEquals(List.of("eur", "usd"), read);
+        assertEquals(List.of(1L, 1L), batches, "each record is read once");
     }
 
     @Test
