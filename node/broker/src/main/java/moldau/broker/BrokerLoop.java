@@ -206,7 +206,8 @@ final class BrokerLoop {
                 new StreamsGroupConfigs(configs, shard::image),
                 settings.get(GroupCoordinatorSettings.OFFSETS_COMMIT_TIMEOUT_MS), world.random(),
                 (partition, why) -> LOG.error("Cannot load the groups of {}", partition, why));
-        var producerIds = new ProducerIds(node.nodeId(), needs.brokerEpoch(), needs.controller(), shard.loop());
+        var producerIds = new ProducerIds(
+                node.nodeId(), needs.brokerEpoch(), needs.controller(), shard.loop(), shard::image);
         var missed = new MissedMarkers(node.nodeId(), shard, needs.controller(), needs.brokerEpoch());
         components.add(missed);
         var transactions = new TransactionCoordinators(shard, TransactionSettings.limits(settings), producerIds,

@@ -4,6 +4,7 @@ import moldau.base.Checks;
 import moldau.base.fault.Malformed;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
+import moldau.wire.batch.ProducerReset;
 
 /// What a leader asks of a batch before it looks at its producer: structure, size, time.
 ///
@@ -39,6 +40,7 @@ final class Admission {
         }
         if (batch.size() > settings.segmentBytes()) return Appended.Refused.LARGER_THAN_SEGMENT;
         assert !Checks.ALL || batch.isIntact() : "wrong checksum of " + batch;
+        if (origin == Origin.COORDINATOR && ProducerReset.is(batch)) return null;
         if (batch.recordCount() <= 0 || batch.lastOffsetDelta() != batch.recordCount() - 1) {
             return invalid(batch.recordCount() + " records over " + batch.lastOffsetDelta()
                 + " + 1 offsets");

@@ -38,7 +38,7 @@ final class ProducersTest {
     @Test
     void aResetForgetsProducersAlsoInAReplayUntilItIsTruncated() {
         append(log, from(9, 0, 0, "foreign"));
-        log.appendAsLeader(ProducerReset.batch(NOW), 0, Origin.COORDINATOR, NOW);
+        log.appendAsLeader(ProducerReset.batch(), 0, Origin.COORDINATOR, NOW);
         log.write();
 
         assertInstanceOf(Appended.At.class, append(log, from(9, 0, 0, "local")));
@@ -54,7 +54,7 @@ final class ProducersTest {
     @Test
     void aResetIsReplayedFromItsHeader() {
         append(log, from(9, 0, 0, "foreign"));
-        log.appendAsLeader(ProducerReset.batch(NOW), 0, Origin.COORDINATOR, NOW);
+        log.appendAsLeader(ProducerReset.batch(), 0, Origin.COORDINATOR, NOW);
         log.write();
 
         log.knownProducers().reload();
@@ -67,7 +67,7 @@ final class ProducersTest {
         append(log, from(9, 0, 0, "foreign"));
         disk.ills().blockBytes(1).sizeBytes(0);
 
-        log.appendAsLeader(ProducerReset.batch(NOW), 0, Origin.COORDINATOR, NOW);
+        log.appendAsLeader(ProducerReset.batch(), 0, Origin.COORDINATOR, NOW);
 
         assertEquals(false, log.write());
         assertEquals(1, log.producers().count());

@@ -113,8 +113,12 @@ public record MirrorStatus(MirrorDefinition definition, List<String> topics, Lis
     ///
     /// @throws Refused if it cannot go there, or has moved since `from` was read
     public static void move(Admin admin, MirrorDefinition from, MirrorPhase to) {
-        admin.alterConfigs(Admin.BROKER, "", List.of(new Admin.ConfigOp(
-                MirrorDefinition.key(from.name(), MirrorDefinition.STATE), Admin.ConfigOp.SET, from.next(to))));
+        // What an operator has accepted counts for one promotion only.
+        admin.alterConfigs(Admin.BROKER, "", List.of(
+                new Admin.ConfigOp(
+                        MirrorDefinition.key(from.name(), MirrorDefinition.STATE), Admin.ConfigOp.SET, from.next(to)),
+                new Admin.ConfigOp(MirrorDefinition.key(from.name(), MirrorDefinition.ACCEPTS_LEFT_OUT),
+                        Admin.ConfigOp.DELETE, null)));
     }
 
     public List<MirrorProgress> stopped() {

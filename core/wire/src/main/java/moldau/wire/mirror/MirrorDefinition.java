@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import moldau.base.Endpoint;
+import moldau.wire.batch.ConditionalBatch;
 
 /// One mirror, as the cluster-wide broker settings `moldau.mirror.NAME.*` describe it.
 ///
@@ -34,6 +35,9 @@ public record MirrorDefinition(
     public static final String CLIENT = "client.";
     /// The address of the source's schema registry, which may hold a password.
     public static final String REGISTRY = CLIENT + "schema.registry.url";
+    /// Present if a promotion may leave things out. It stands among the client settings, because release 0.4.0 passes
+    /// over those that it does not know, but over the whole mirror if any other field is unknown.
+    public static final String ACCEPTS_LEFT_OUT = CLIENT + "accept.left.out";
 
     public static final List<String> EXTRAS = List.of("groups", "acls", "quotas");
     public static final long STILL_MS_DEFAULT = 5_000;
@@ -65,6 +69,11 @@ public record MirrorDefinition(
     /// Whether a topic belongs to a cluster and not to its users, so that no mirror copies it.
     public static boolean isReserved(String topic) {
         return RESERVED.stream().anyMatch(topic::startsWith);
+    }
+
+    /// Whether this mirror copies `topic` if [#topics] matches it.
+    public boolean mayCopy(String topic) {
+        return !isReserved(topic) && (registry() == null || !topic.equals(ConditionalBatch.TOPIC));
     }
 
     /// Returns the value of the field [#STATE].
@@ -158,6 +167,10 @@ public record MirrorDefinition(
     /// @return null if schemas are not imported over HTTP
     public String registry() {
         return client.get(REGISTRY.substring(CLIENT.length()));
+    }
+
+    public boolean acceptsLeftOut() {
+        return client.containsKey(ACCEPTS_LEFT_OUT.substring(CLIENT.length()));
     }
 
     /// Returns the source as `bootstrap.servers` would have it.

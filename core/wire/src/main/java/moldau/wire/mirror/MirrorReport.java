@@ -18,6 +18,8 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
 
     private static final String PARTITION = KEY + ".partition";
     private static final String NOTE = KEY + ".note";
+    /// Release 0.4.0 passes over rows with another name, but fails on a note of a kind that it does not know.
+    private static final String LEFT_OUT_NOTE = KEY + ".left.out";
     private static final byte BROKER = 4;
     private static final int TEXT_MAX = 4_000;
 
@@ -27,7 +29,14 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
         /// Something exists at the source that the mirror does not copy.
         NOT_COPIED,
         /// What a promotion waits for.
-        WAITING;
+        WAITING,
+        /// The mirror was asked to copy something, and cannot. A promotion waits unless an operator accepts that.
+        LEFT_OUT;
+
+        /// Whether it tells of something that this cluster will lack after a promotion.
+        public boolean isMissing() {
+            return this == NOT_COPIED || this == LEFT_OUT;
+        }
 
         @Override
         public String toString() {
@@ -45,7 +54,10 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
     public List<DescribeConfigsResponse.Config> encode() {
         var rows = new ArrayList<DescribeConfigsResponse.Config>();
         for (MirrorProgress each : partitions) rows.add(row(PARTITION, each.encode()));
-        for (Note each : notes) rows.add(row(NOTE, each.mirror + ' ' + each.kind.name() + ' ' + each.text));
+        for (Note each : notes) {
+            rows.add(row(each.kind == Kind.LEFT_OUT ? LEFT_OUT_NOTE : NOTE,
+                    each.mirror + ' ' + each.kind.name() + ' ' + each.text));
+        }
         return rows;
     }
 
@@ -61,7 +73,8 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
             String text = each.value() == null ? "" : each.value();
             try {
                 if (each.name().equals(PARTITION)) report.partitions.add(MirrorProgress.decode(text));
-                if (each.name().equals(NOTE)) report.notes.add(note(text.split(" ", 3)));
+                boolean isNote = each.name().equals(NOTE) || each.name().equals(LEFT_OUT_NOTE);
+                if (isNote) report.notes.add(note(text.split(" ", 3)));
             } catch (IllegalArgumentException _) {
                 throw new Malformed("the status of a mirror cannot be parsed: " + text);
             }

@@ -29,6 +29,9 @@ public record TopicMirror(
     public static final String EPOCH_MIN = "moldau.leader.epoch.min";
     /// The highest value of [#EPOCH_MIN], which leaves room for all later elections.
     public static final int EPOCH_MAX = 1 << 30;
+    /// How far a promotion raises the leader epochs. The source may go on electing leaders, and a failback needs its
+    /// epochs to stay below those of the records here.
+    public static final int EPOCH_GAP = 1_000;
     /// The settings that steer a mirror. A release removes them.
     public static final List<String> MANAGED = List.of(NAME, CLOSING, ACCEPTED, STARTS, SINCE_MS, EPOCH_MIN);
     /// The settings that stay after a promotion, for a failback.

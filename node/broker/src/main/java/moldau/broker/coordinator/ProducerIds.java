@@ -2,8 +2,11 @@ package moldau.broker.coordinator;
 
 import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import moldau.base.Loop;
 import moldau.broker.controller.ControllerChannel;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.ProducerIdRange;
 import moldau.wire.Errors;
 import moldau.wire.message.AllocateProducerIdsRequest;
 import moldau.wire.message.AllocateProducerIdsResponse;
@@ -18,6 +21,7 @@ public final class ProducerIds {
     private final LongSupplier brokerEpoch;
     private final ControllerChannel controller;
     private final Loop loop;
+    private final Supplier<ClusterImage> image;
     private final ArrayDeque<Taker> waiting = new ArrayDeque<>();
     private long next;
     private long end;
@@ -30,7 +34,8 @@ public final class ProducerIds {
 
     public ProducerIds(
             int brokerId, LongSupplier brokerEpoch, ControllerChannel controller,
-            Loop loop) {
+            Loop loop, Supplier<ClusterImage> image) {
+        this.image = image;
         this.brokerId = brokerId;
         this.brokerEpoch = brokerEpoch;
         this.controller = controller;
@@ -39,7 +44,7 @@ public final class ProducerIds {
 
     /// Hands out an id nobody else has or will have.
     public void next(Taker taker) {
-        if (next < end) {
+        if (next < end && !ProducerIdRange.isLeft(image.get(), next)) {
             taker.take(next++, Errors.NONE);
         } else if (waiting.size() >= WAITING_MAX) {
             taker.take(-1, Errors.COORDINATOR_LOAD_IN_PROGRESS);

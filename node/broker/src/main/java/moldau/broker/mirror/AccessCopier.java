@@ -6,10 +6,15 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import moldau.base.Printable;
 import moldau.state.cluster.Acl;
 import moldau.state.cluster.QuotaEntity;
 import moldau.state.cluster.Sorted;
@@ -30,11 +35,13 @@ import moldau.wire.message.DescribeClientQuotasResponse;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.TopicMirror;
 
 /// Copies ACLs and quotas, and lists the users whose secrets cannot be copied.
 ///
 /// What the source removes is removed here only if this manager has seen the source have it. Nothing else tells a
-/// copied ACL or quota from one that was made here.
+/// copied ACL or quota from one that was made here. What applications of this cluster rely on is never changed: see
+/// [AccessScope].
 final class AccessCopier {
     private static final byte ANY = 1;
     private static final int AT_ONCE = 500;
@@ -56,7 +63,7 @@ final class AccessCopier {
         boolean withAcls = mirror.copies().contains("acls");
         return CompletableFuture.allOf(withAcls ? acls(mirror, source, notes) : Steps.done(),
                 withAcls ? users(source, notes) : Steps.done(),
-                mirror.copies().contains("quotas") ? quotas(source, notes) : Steps.done());
+                mirror.copies().contains("quotas") ? quotas(mirror, source, notes) : Steps.done());
     }
 
     private CompletableFuture<Void> acls(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
@@ -64,20 +71,64 @@ final class AccessCopier {
         return source.askAny(request, DescribeAclsResponse.class).thenCompose(answer -> {
             if (answer.errorCode() == Errors.SECURITY_DISABLED) return Steps.done();
             if (answer.errorCode() != Errors.NONE) {
-                notes.notCopied(MirrorFailure.text(answer.errorCode(), "ACLs, which the source refuses", null));
+                notes.leftOut(MirrorFailure.text(answer.errorCode(), "ACLs, which the source refuses", null));
                 return Steps.done();
             }
             Set<Acl> wanted = wanted(mirror, answer, notes);
             if (!authorizer.endsWith("StandardAuthorizer")) {
-                if (!wanted.isEmpty()) notes.notCopied(wanted.size() + " ACLs: the built-in authorizer is not enabled");
+                if (!wanted.isEmpty()) notes.leftOut(wanted.size() + " ACLs: the built-in authorizer is not enabled");
                 return Steps.done();
             }
-            var missing = new LinkedHashSet<>(wanted);
-            target.image().acls().each((_, acl) -> missing.remove(acl));
-            List<Acl> revoked = seenAcls.stream().filter(each -> !wanted.contains(each)).toList();
-            return Steps.inChunks(missing, AT_ONCE, chunk -> create(chunk, notes))
-                    .thenCompose(_ -> Steps.inChunks(revoked, AT_ONCE, this::delete)).thenRun(() -> seenAcls = wanted);
+            return follow(mirror, wanted, notes);
         });
+    }
+
+    private CompletableFuture<Void> follow(MirrorDefinition mirror, Set<Acl> wanted, MirrorNotes notes) {
+        var present = new LinkedHashSet<Acl>();
+        target.image().acls().each((_, acl) -> present.add(acl));
+        AccessScope scope = scope(mirror, Stream.of(present, wanted, seenAcls).flatMap(Set::stream).toList());
+        List<Acl> missing = wanted.stream().filter(each -> !present.contains(each)).toList();
+        List<Acl> extra = present.stream().filter(each -> !wanted.contains(each)).toList();
+        Predicate<Acl> isRevoked = each -> seenAcls.contains(each) && !scope.isInUse(each);
+        String withheld = names(missing.stream().filter(each -> scope.isInUse(each) && scope.isNeeded(each)));
+        if (!withheld.isEmpty()) {
+            notes.leftOut("ACLs that also apply to writable topics here, or to their users. Create them yourself: "
+                    + withheld);
+        }
+        String stale = names(extra.stream().filter(isRevoked.negate()).filter(scope::grantsMirroredTopic));
+        if (!stale.isEmpty()) {
+            // In a failback they are from before the failover, and the standby has probably revoked them.
+            String text = "the removal of ACLs that only this cluster has. Delete those that were revoked: " + stale;
+            if (mirror.isFailback()) notes.leftOut(text);
+            else notes.notCopied(text);
+        }
+        List<Acl> revoked = extra.stream().filter(isRevoked).toList();
+        return Steps.inChunks(missing.stream().filter(each -> !scope.isInUse(each)).toList(), AT_ONCE,
+                        chunk -> create(chunk, notes))
+                .thenCompose(_ -> Steps.inChunks(revoked, AT_ONCE, this::delete)).thenRun(() -> seenAcls = wanted);
+    }
+
+    /// A topic that a failback is about to take over counts as mirrored. Names that begin with `_` are no
+    /// application's.
+    private AccessScope scope(MirrorDefinition mirror, List<Acl> acls) {
+        Pattern selected = Pattern.compile(mirror.topics());
+        var mirrored = new ArrayList<String>();
+        var writable = new ArrayList<String>();
+        for (var each : target.image().topics()) {
+            String topic = each.getKey();
+            TopicMirror here = target.mirrorOf(topic);
+            if (here == null ? mirror.isFailback() && selected.matches(topic) : here.name().equals(mirror.name())) {
+                if (!MirrorDefinition.isReserved(topic)) mirrored.add(topic);
+            } else if ((here == null || here.isClosing()) && !topic.startsWith("_")) {
+                writable.add(topic);
+            }
+        }
+        return new AccessScope(mirrored, writable, acls);
+    }
+
+    private static String names(Stream<Acl> acls) {
+        return MirrorNotes.some(acls.map(each -> each.principal() + " on " + each.resourceName()
+                + (each.patternType() == PatternType.PREFIXED.code() ? "*" : "")).distinct().toList());
     }
 
     private Set<Acl> wanted(MirrorDefinition mirror, DescribeAclsResponse answer, MirrorNotes notes) {
@@ -129,11 +180,11 @@ final class AccessCopier {
         else throw new MirrorFailure(MirrorFailure.text(error, "cannot copy " + what, message));
     }
 
-    private CompletableFuture<Void> quotas(SourceCluster source, MirrorNotes notes) {
+    private CompletableFuture<Void> quotas(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
         var answered = source.askAny(DescribeClientQuotasRequest.DEFAULT, DescribeClientQuotasResponse.class);
         return answered.thenCompose(answer -> {
             if (answer.errorCode() != Errors.NONE) {
-                notes.notCopied(MirrorFailure.text(answer.errorCode(), "quotas, which the source refuses", null));
+                notes.leftOut(MirrorFailure.text(answer.errorCode(), "quotas, which the source refuses", null));
                 return Steps.done();
             }
             var wanted = new LinkedHashMap<Quota, Double>();
@@ -144,17 +195,31 @@ final class AccessCopier {
                         .sorted(Comparator.comparing(AlterClientQuotasRequest.Entity::entityType)).toList();
                 for (var each : entry.values()) wanted.put(new Quota(entity, each.key()), each.value());
             }
-            var changes = new ArrayList<AlterClientQuotasRequest.Entry>();
-            wanted.forEach((quota, value) -> {
-                if (!value.equals(present(quota))) changes.add(change(quota, value, false));
-            });
-            for (Quota each : seenQuotas) if (!wanted.containsKey(each)) changes.add(change(each, 0, true));
+            List<AlterClientQuotasRequest.Entry> changes = changes(wanted, scope(mirror, List.of()).isShared(), notes);
             return Steps.each(changes, 1, each -> target.askController(
                     new AlterClientQuotasRequest(List.of(each), false), AlterClientQuotasResponse.class)
                     .thenAccept(done -> refused(done.entries().getFirst().errorCode(), "a quota",
                             done.entries().getFirst().errorMessage(), notes)))
                     .thenRun(() -> seenQuotas = wanted.keySet());
         });
+    }
+
+    /// A quota names no topic. In a cluster that applications use, quotas are therefore only added.
+    private List<AlterClientQuotasRequest.Entry> changes(
+            Map<Quota, Double> wanted, boolean isShared, MirrorNotes notes) {
+        var changes = new ArrayList<AlterClientQuotasRequest.Entry>();
+        wanted.forEach((quota, value) -> {
+            if (value.equals(present(quota))) return;
+            if (!isShared || present(quota) == null && !seenQuotas.contains(quota)) {
+                changes.add(change(quota, value, false));
+            } else {
+                notes.notCopied(Printable.escape(quota.key()) + " of " + MirrorNotes.some(quota.entity().stream()
+                        .map(each -> each.entityType() + ' ' + Objects.toString(each.entityName(), "<default>"))
+                        .toList()) + ", which differs here and may be in use");
+            }
+        });
+        for (Quota each : seenQuotas) if (!isShared && !wanted.containsKey(each)) changes.add(change(each, 0, true));
+        return changes;
     }
 
     private static AlterClientQuotasRequest.Entry change(Quota quota, double value, boolean removes) {
@@ -171,7 +236,8 @@ final class AccessCopier {
 
     /// Hosted services have users of their own and may not answer, which is no problem.
     private CompletableFuture<Void> users(SourceCluster source, MirrorNotes notes) {
-        var request = new DescribeUserScramCredentialsRequest(null);
+        // Both null and an empty list ask for all users, but Apache Kafka never sends its refusal of a null.
+        var request = new DescribeUserScramCredentialsRequest(List.of());
         return Steps.noting(source.askAny(request, DescribeUserScramCredentialsResponse.class).thenAccept(answer -> {
             MirrorFailure.check(answer.errorCode(), "the source refuses to list them");
             var users = new TreeSet<String>();

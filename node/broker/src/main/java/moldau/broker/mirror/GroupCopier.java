@@ -2,6 +2,7 @@ package moldau.broker.mirror;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ final class GroupCopier {
     private final Clock clock;
     /// What needs no second commit, by group.
     private final Map<String, Map<TopicPartition, Committed>> copied = new HashMap<>();
+    /// The highest offsets that this manager may have committed and has not replaced since, by group.
+    private final Map<String, Map<TopicPartition, Long>> sent = new HashMap<>();
     private long forgetsMs = Long.MIN_VALUE;
 
     GroupCopier(TargetCluster target, Clock clock) {
@@ -47,12 +50,24 @@ final class GroupCopier {
             copied.clear();
             forgetsMs = clock.nowMs() + REMEMBERED_MS;
         }
-        return read(mirror, source, false, notes).thenCompose(groups -> groups.isEmpty() ? Steps.done()
+        return read(mirror, source, false, notes).thenApply(groups -> {
+            if (!notes.holdsUp()) sent.keySet().retainAll(groups.keySet());
+            return groups;
+        }).thenCompose(groups -> groups.isEmpty() ? Steps.done()
                 : target.progress(mirror.name(), notes::problem).thenCompose(progress -> {
                     groups.replaceAll((_, offsets) -> withinLogs(offsets, progress));
                     groups.entrySet().removeIf(each -> each.getValue().equals(copied.get(each.getKey())));
                     return write(mirror, groups, notes);
                 }));
+    }
+
+    /// A source lists only the groups that the user may describe, without an error, unless it may describe the cluster.
+    CompletableFuture<Void> checkRights(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
+        if (!mirror.copies().contains("groups")) return Steps.done();
+        String groups = "the groups that the source does not list, if there are any: ";
+        return Steps.noting(source.mayDescribeCluster().thenAccept(may -> {
+            if (!may) notes.leftOut(groups + "the mirror's user lacks the permission Describe on the cluster");
+        }), why -> notes.leftOut(groups + why));
     }
 
     /// Returns the offsets of the source's groups for the mirror's topics; none if the mirror copies no groups.
@@ -96,16 +111,27 @@ final class GroupCopier {
         copied.remove(group);
         MirrorFailure.check(at.errorCode(), what);
         assert wanted.values().stream().allMatch(each -> each.leaderEpoch() < 0) : "an epoch in " + wanted;
+        var kept = new HashSet<TopicPartition>();
+        Map<TopicPartition, Long> ours = sent.computeIfAbsent(group, _ -> new HashMap<>());
+        wanted.forEach((partition, next) -> ours.merge(partition, next.offset(), Math::max));
+        BiPredicate<TopicPartition, Committed> stays = (partition, present) -> {
+            if (hasMovedOn(mirror, present, wanted.get(partition), ours.get(partition))) kept.add(partition);
+            return kept.contains(partition);
+        };
+        Runnable done = () -> {
+            wanted.forEach((partition, next) -> ours.put(partition, next.offset()));
+            if (kept.isEmpty()) copied.put(group, wanted);
+            else notes.notCopied("the offsets of group " + Printable.escape(group) + ", which is further here");
+        };
         if (wanted.values().stream().anyMatch(Committed::isShare)) {
-            BiPredicate<Committed, Committed> stays = (present, next) -> hasMovedOn(mirror, present, next);
             return ShareStarts.write(target, at.nodeId(), group, wanted, stays, notes).thenAccept(isDone -> {
-                if (isDone) copied.put(group, wanted);
+                if (isDone) done.run();
             });
         }
         return GroupOffsetReader.of(target, at.nodeId(), group, _ -> true, false).thenCompose(present -> {
             var topics = new TreeMap<String, List<OffsetCommitRequest.Partition>>();
             wanted.forEach((partition, next) -> {
-                if (next.equals(present.get(partition)) || hasMovedOn(mirror, present.get(partition), next)) return;
+                if (next.equals(present.get(partition)) || stays.test(partition, present.get(partition))) return;
                 topics.computeIfAbsent(partition.topic(), _ -> new ArrayList<>()).add(new OffsetCommitRequest.Partition(
                         partition.partition(), next.offset(), next.leaderEpoch(), next.metadata()));
             });
@@ -124,14 +150,16 @@ final class GroupCopier {
                     MirrorFailure.check(row.errorCode(), what);
                 }
             }
-            copied.put(group, wanted);
+            done.run();
         });
     }
 
-    /// Whether a consumer of this cluster has got further than the group at the source. Only a consumer's offset has a
-    /// leader epoch. In a failback, such an offset is from before the failover and may name another record.
-    private static boolean hasMovedOn(MirrorDefinition mirror, Committed present, Committed wanted) {
-        return present != null && present.leaderEpoch() >= 0 && present.offset() > wanted.offset()
+    /// Whether a consumer of this cluster has got further than the group at the source. An offset is a consumer's if it
+    /// has a leader epoch, or is beyond all that the mirror has sent. Otherwise the source's group has gone back. In a
+    /// failback, a consumer's offset is from before the failover and may name another record.
+    private static boolean hasMovedOn(MirrorDefinition mirror, Committed present, Committed wanted, long highestSent) {
+        return present != null && present.offset() > wanted.offset()
+                && (present.leaderEpoch() >= 0 || present.offset() > highestSent)
                 && !mirror.isFailback() && !mirror.phase().isOver();
     }
 }

@@ -2,7 +2,6 @@ package moldau.broker.mirror;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -95,7 +94,10 @@ final class MirrorManager {
             source = null;
         }
         if (mirror.phase().isOver()) {
-            notes.keySet().retainAll(Set.of(PROMOTION));
+            // What is missing stays on show, because a promotion can end before its command has looked once.
+            notes.forEach((name, said) -> {
+                if (!name.equals(PROMOTION)) said.keepMissing();
+            });
             return step(PROMOTION, said -> release.advance(mirror, said));
         }
         if (source == null && mirror.phase().copies()) source = connector.apply(mirror);
@@ -111,7 +113,7 @@ final class MirrorManager {
     }
 
     private CompletableFuture<Void> copyAccess(MirrorDefinition mirror, MirrorNotes said) {
-        return CompletableFuture.allOf(access.copy(mirror, source, said),
+        return CompletableFuture.allOf(access.copy(mirror, source, said), groups.checkRights(mirror, source, said),
                 mirror.registry() == null ? Steps.done() : board.importSchemas(mirror.registry(), shard.loop()));
     }
 
@@ -120,6 +122,9 @@ final class MirrorManager {
         if (notes.containsKey(ACCESS) && notes.get(ACCESS).holdsUp()) {
             said.waiting("not all ACLs, quotas and schemas are copied");
             settingsDueMs = Long.MIN_VALUE;
+        }
+        if (!mirror.acceptsLeftOut() && notes.values().stream().anyMatch(MirrorNotes::hasLeftOut)) {
+            said.waiting("something is left out. Remove the cause, or promote with --accept-left-out");
         }
         return promotion.advance(mirror, source, topics.wanted(mirror, source), said);
     }

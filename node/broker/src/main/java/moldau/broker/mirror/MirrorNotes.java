@@ -26,6 +26,14 @@ final class MirrorNotes {
         add(MirrorReport.Kind.NOT_COPIED, text);
     }
 
+    void leftOut(String text) {
+        add(MirrorReport.Kind.LEFT_OUT, text);
+    }
+
+    boolean hasLeftOut() {
+        return kept.containsKey(MirrorReport.Kind.LEFT_OUT);
+    }
+
     void waiting(String text) {
         add(MirrorReport.Kind.WAITING, text);
     }
@@ -34,6 +42,11 @@ final class MirrorNotes {
         Set<String> texts = kept.computeIfAbsent(kind, _ -> new LinkedHashSet<>());
         if (texts.size() < KEPT_MAX) texts.add(text);
         else if (!texts.contains(text)) dropped.merge(kind, 1, Integer::sum);
+    }
+
+    /// Forgets all but what is not copied or is left out.
+    void keepMissing() {
+        kept.keySet().removeIf(kind -> !kind.isMissing());
     }
 
     /// Whether anything has failed or is waited for.

@@ -9,10 +9,12 @@ import moldau.broker.storage.AssignedPartitions;
 import moldau.log.Appended;
 import moldau.log.EpochEnd;
 import moldau.log.Log;
+import moldau.log.LogSettings;
 import moldau.log.Producers;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
+import moldau.wire.batch.ProducerReset;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
 import moldau.wire.mirror.MirrorDefinition;
@@ -30,6 +32,8 @@ final class MirroredPartition {
     private static final Logger LOG = LoggerFactory.getLogger(MirroredPartition.class);
     private static final long RETRY_MS = 200;
     private static final long STOPPED_RETRY_MS = 5_000;
+    /// A source without topic ids that was not heard for so long may have another topic under the name.
+    private static final long TRUSTED_MS = 2_000;
     /// The leader waits for its followers beyond this, or a fast source would push them out of the ISR.
     private static final long UNCOMMITTED_BYTES_MAX = 16 << 20;
     private static final String COPY_AGAIN = " Delete the topic here to copy it again, or run a failover to keep it.";
@@ -48,16 +52,20 @@ final class MirroredPartition {
     private EpochEnd probe;
     /// The epoch of the last batch, where the log itself names a later epoch without batches; else -1.
     private int agreedEpoch = -1;
-    /// From when on no tombstone can have been missed, by the wall clock.
-    private long completeMs;
-    /// The end of the log behind the reset of producers; -1 before.
+    /// Null until the source first answers.
+    private TombstoneGuard tombstones;
+    private final long ledSinceMs;
+    /// Whether the source may have another log by now, and whether the last request was to compare the [LastBatch].
+    private boolean isInDoubt = true;
+    private boolean compares;
+    /// The end of the log after the source's producers were ended; -1 before.
     private long closedEnd = -1;
     private boolean isOver;
 
     MirroredPartition(Partition partition, AssignedPartitions assigned) {
         this.partition = partition;
         this.assigned = assigned;
-        this.completeMs = partition.mirror().sinceMs();
+        this.ledSinceMs = partition.shard().wallMs();
     }
 
     String topic() {
@@ -84,6 +92,16 @@ final class MirroredPartition {
     /// Lets it try again at once: a setting has changed.
     void wake() {
         resumesMs = Long.MIN_VALUE;
+        if (tombstones != null) noteRetention();
+    }
+
+    private void noteRetention() {
+        LogSettings settings = partition.log().settings();
+        if (settings.compacts()) tombstones.retention(settings.compaction().deleteRetentionMs());
+    }
+
+    private boolean recounts() {
+        return probe == null && tombstones != null && tombstones.recounts(partition.log().endOffset());
     }
 
     boolean mayFetch() {
@@ -128,9 +146,17 @@ final class MirroredPartition {
     }
 
     FetchRequest.Partition request(SourceCluster.Leader leader, int bytesMax, boolean withEpoch) {
+        if (recounts()) {
+            return FetchRequest.Partition.DEFAULT.withPartition(index()).withCurrentLeaderEpoch(leader.epoch())
+                    .withFetchOffset(tombstones.recountOffset()).withPartitionMaxBytes(bytesMax);
+        }
+        // Under a low throttle every answer is old, so a comparison is never followed by another for that reason.
+        compares = probe == null && partition.mirror().sourceId().isEmpty() && LastBatch.exists(partition.log())
+                && (isInDoubt || !compares && lag.heardMsAgo(nowMs()) > TRUSTED_MS);
+        long offset = partition.log().endOffset() - (compares ? 1 : 0);
         int epoch = probe == null ? lastEpoch() : probe.epoch();
         return FetchRequest.Partition.DEFAULT.withPartition(index()).withCurrentLeaderEpoch(leader.epoch())
-                .withFetchOffset(probe == null ? partition.log().endOffset() : probe.endOffset())
+                .withFetchOffset(probe == null ? offset : probe.endOffset())
                 .withLastFetchedEpoch(withEpoch ? epoch : -1).withPartitionMaxBytes(bytesMax);
     }
 
@@ -153,14 +179,52 @@ final class MirroredPartition {
             return -1;
         }
         lag.heard(row.highWatermark(), nowMs());
+        ByteBuffer records = row.records() == null ? ByteBuffer.allocate(0) : row.records();
+        watchTombstones();
         try {
-            int epoch = row.records() == null || !row.records().hasRemaining() ? copied() : append(row.records());
+            if (recounts()) {
+                recounted(tombstones.recount(records));
+                return -1;
+            }
+            if (compares && !continuesThisLog(records)) return -1;
+            int epoch = records.hasRemaining() ? append(records) : copied();
             if (state == State.COPYING && isCurrent()) followStart(row.logStartOffset());
             return epoch;
         } catch (Malformed wrong) {
             stops("", "The source returned a corrupt batch: " + wrong.getMessage());
             return -1;
         }
+    }
+
+    private void watchTombstones() {
+        Log log = partition.log();
+        if (tombstones == null) {
+            tombstones = new TombstoneGuard(partition.mirror().sinceMs(), log.newestTimestamp(), ledSinceMs);
+        }
+        if (log.endOffset() == log.earliestOffset()) {
+            tombstones.begins(log.endOffset(), lag.sourceEnd(), partition.shard().wallMs());
+        }
+        noteRetention();
+    }
+
+    private void recounted(boolean isWhole) {
+        if (!isWhole && !acceptsMissedTombstones()) return;
+        state = State.WAITING;
+        reason = "the copy took longer than delete.retention.ms, so the source is read once more to check it";
+        remedy = "";
+    }
+
+    private boolean continuesThisLog(ByteBuffer records) {
+        Batches batches = new Batches().over(records);
+        if (!batches.next()) {
+            waits("the source does not return the last record that was copied");
+        } else if (LastBatch.matches(partition.log(), batches.batch())) {
+            isInDoubt = false;
+        } else {
+            stops("", "The source has another record at offset " + (partition.log().endOffset() - 1) + ". It has"
+                    + " created the topic again, or has truncated it." + COPY_AGAIN);
+        }
+        return !isInDoubt;
     }
 
     private int append(ByteBuffer records) {
@@ -173,7 +237,9 @@ final class MirroredPartition {
         boolean isCompacted = false;
         for (Batches batches = new Batches().over(records); batches.next(); ) {
             Batch batch = batches.batch();
-            isCompacted |= batch.baseOffset() > next || batch.recordCount() <= batch.lastOffsetDelta();
+            if (batch.lastOffset() < end) continue;
+            isCompacted |= batch.baseOffset() > next
+                    || batch.recordCount() <= batch.lastOffsetDelta() && !ProducerReset.is(batch);
             next = Math.max(next, batch.nextOffset());
             count += Math.max(0, batch.recordCount());
             epoch = Math.max(epoch, batch.leaderEpoch());
@@ -184,10 +250,11 @@ final class MirroredPartition {
         }
         if (!hasAllTombstones(isCompacted)) return -1;
         int bytes = records.remaining();
-        Appended outcome = partition.appendForeign(records);
+        Appended outcome = partition.appendForeign(records.duplicate());
         partition.shard().writeGathered();
         if (!isCurrent()) return -1;
         if (log.endOffset() > end) agreedEpoch = -1;
+        tombstones.appended(records, end, log.endOffset());
         if (outcome instanceof Appended.Invalid invalid) {
             stops("", "The source returned a batch that cannot be appended: " + invalid.reason());
         } else if (outcome == Appended.Refused.NOT_CONTIGUOUS) {
@@ -207,26 +274,28 @@ final class MirroredPartition {
         reason = "";
         remedy = "";
         lag.reached(partition.log().highWatermark());
-        if (partition.log().endOffset() >= lag.sourceEnd()) completeMs = partition.shard().wallMs();
+        tombstones.reached(partition.log().endOffset(), lag.sourceEnd(), partition.shard().wallMs());
+        noteRetention();
+        if (recounts()) recounted(true);
         return -1;
     }
 
-    /// Compaction removes a tombstone or a transaction marker `delete.retention.ms` after it was written at the
-    /// earliest. If the mirror was behind for longer, it may hold a record whose end it will never see.
     private boolean hasAllTombstones(boolean isCompacted) {
+        return !isCompacted || tombstones.allowsGap(lag.sourceEnd(), partition.shard().wallMs())
+                || acceptsMissedTombstones();
+    }
+
+    /// Stops the partition, unless an operator has accepted the risk.
+    private boolean acceptsMissedTombstones() {
         Log log = partition.log();
-        long nowMs = partition.shard().wallMs();
-        if (log.endOffset() == log.earliestOffset()) completeMs = nowMs;
-        if (!isCompacted || !log.settings().compacts()) return true;
-        long behindMs = nowMs - Math.max(completeMs, log.newestTimestamp());
-        if (behindMs <= log.settings().compaction().deleteRetentionMs()) return true;
         String skip = MirrorProgress.SKIP + log.endOffset();
         if (partition.mirror().accepts(index(), skip)) {
-            completeMs = nowMs;
+            tombstones.trust(partition.shard().wallMs());
             return true;
         }
-        stops(skip, "The source has compacted records from offset " + log.endOffset() + " on, and the mirror was"
-                + " behind for longer than delete.retention.ms. Deleted keys may stay here." + COPY_AGAIN);
+        stops(skip, "The source has compacted the partition while the mirror was behind for longer than"
+                + " delete.retention.ms. Deleted keys may stay here. If a new copy stops too, raise that setting at"
+                + " the source." + COPY_AGAIN);
         return false;
     }
 
@@ -259,9 +328,16 @@ final class MirroredPartition {
     void outOfRange(long start, long end) {
         long ours = partition.log().endOffset();
         if (probe != null) agreesUpTo(probe);
+        else if (recounts()) recounted(false);
+        else if (compares && start == ours) nothingToCompare();
         else if (start > ours) overtaken(start);
         else if (end < ours) truncated(end);
         else waits("the source refuses offset " + ours);
+    }
+
+    /// The source has deleted exactly the records that are here.
+    private void nothingToCompare() {
+        isInDoubt = false;
     }
 
     private void overtaken(long start) {
@@ -304,6 +380,7 @@ final class MirroredPartition {
 
     /// Trouble that may pass does not hide a stop. Only an answer that lets the partition go on ends one.
     void waits(String why) {
+        isInDoubt = true;
         resumesMs = nowMs() + (state == State.STOPPED ? STOPPED_RETRY_MS : RETRY_MS);
         if (state == State.STOPPED) return;
         state = State.WAITING;
@@ -312,6 +389,7 @@ final class MirroredPartition {
 
     private void stops(String possibleRemedy, String why) {
         if (state != State.STOPPED) LOG.warn("Mirror {} has stopped {}. {}", partition.mirror().name(), partition, why);
+        isInDoubt = true;
         state = State.STOPPED;
         remedy = possibleRemedy;
         reason = why;
@@ -338,7 +416,8 @@ final class MirroredPartition {
         State shown = state;
         String why = reason;
         if (partition.mirror().isClosing()) {
-            shown = closedEnd >= 0 && end >= closedEnd ? State.CLOSED : State.CLOSING;
+            // A follower that has not fetched in this epoch may have more of the source's records than this leader.
+            shown = closedEnd >= 0 && end >= closedEnd && hasFollowersAt(closedEnd) ? State.CLOSED : State.CLOSING;
             why = "";
         } else if (mirror == null) {
             shown = State.STOPPED;

@@ -55,15 +55,15 @@ final class ShareStarts {
         }
     }
 
-    /// @param stays whether the first offset, which the group has here, stays in place of the second
+    /// @param stays whether the offset that the group has here stays
     /// @return whether the group needs no second request for these offsets
     static CompletableFuture<Boolean> write(TargetCluster target, int coordinator, String group,
-            Map<TopicPartition, Committed> wanted, BiPredicate<Committed, Committed> stays, MirrorNotes notes) {
+            Map<TopicPartition, Committed> wanted, BiPredicate<TopicPartition, Committed> stays, MirrorNotes notes) {
         return read(target, coordinator, group, _ -> true).thenCompose(present -> {
             var topics = new TreeMap<String, List<AlterShareGroupOffsetsRequest.Partition>>();
             wanted.forEach((partition, next) -> {
                 Committed here = present.get(partition);
-                if (here != null && (here.offset() == next.offset() || stays.test(here, next))) return;
+                if (here != null && (here.offset() == next.offset() || stays.test(partition, here))) return;
                 topics.computeIfAbsent(partition.topic(), _ -> new ArrayList<>())
                         .add(new AlterShareGroupOffsetsRequest.Partition(partition.partition(), next.offset()));
             });

@@ -21,6 +21,7 @@ import moldau.base.tls.TlsNetwork;
 import moldau.broker.remote.Peers;
 import moldau.log.TopicPartition;
 import moldau.wire.Errors;
+import moldau.wire.acl.AclOperation;
 import moldau.wire.conversation.Link;
 import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
@@ -42,6 +43,8 @@ final class SourceCluster implements BrokerCalls {
     static final long EARLIEST = -2;
     /// A topic is gone when so many answers in a row do not have it.
     private static final int MISSES_MAX = 3;
+    /// The last version of Metadata that tells what the user may do on the cluster.
+    private static final int CLUSTER_OPERATIONS_UNTIL = 10;
 
     private final MirrorDefinition definition;
     private final Link.Way way;
@@ -195,6 +198,13 @@ final class SourceCluster implements BrokerCalls {
 
     <A extends Response> CompletableFuture<A> askAny(Request request, Class<A> type) {
         return BrokerCalls.call(peers.at(next()), request, Short.MAX_VALUE, type);
+    }
+
+    /// Whether the source says that the mirror's user may describe the cluster.
+    CompletableFuture<Boolean> mayDescribeCluster() {
+        var request = MetadataRequest.DEFAULT.withIncludeClusterAuthorizedOperations(true);
+        return BrokerCalls.call(peers.at(next()), request, CLUSTER_OPERATIONS_UNTIL, MetadataResponse.class).thenApply(
+                answer -> (answer.clusterAuthorizedOperations() & 1 << AclOperation.DESCRIBE.code()) != 0);
     }
 
     /// Asks the leaders for [#EARLIEST] or [#LATEST]. A partition that gives no answer is left out.

@@ -40,6 +40,8 @@ final class TopicCopier {
     /// These are copied when a topic is created, if this cluster has remote storage.
     private static final List<String> TIERED = List.of(
             "remote.storage.enable", "local.retention.ms", "local.retention.bytes", "moldau.remote.compact");
+    private static final String SCHEMAS_ON_BOTH_SIDES = "the schemas. Both registries give out ids, so records may be"
+            + " read with the wrong schema. To compare and import them, add --schemas-from to the mirror.";
     private static final byte SET_ON_TOPIC = 1;
     private static final int AT_ONCE = 100;
     private static final int STARTS_CHARS_MAX = 30_000;
@@ -47,6 +49,8 @@ final class TopicCopier {
     private final TargetCluster target;
     private final Clock clock;
     private final boolean hasRemoteStorage;
+    /// The settings that each topic has at the source and not here, as of the last time that they were read.
+    private final Map<String, List<String>> uncopied = new TreeMap<>();
 
     TopicCopier(TargetCluster target, Clock clock, boolean hasRemoteStorage) {
         this.target = target;
@@ -60,12 +64,46 @@ final class TopicCopier {
         return source.topics().stream().filter(each -> {
             TopicMirror here = target.mirrorOf(each.name());
             if (here != null) return here.name().equals(mirror.name());
-            if (mirror.registry() != null && each.name().equals(ConditionalBatch.TOPIC)) return false;
-            boolean isPromoted = !each.id().isEmpty()
-                    && each.id().equals(target.settings(each.name()).get(TopicMirror.SOURCE_ID));
-            return !each.isInternal() && !MirrorDefinition.isReserved(each.name())
-                    && pattern.matches(each.name()) && (!isPromoted || mirror.isFailback());
+            return selects(mirror, pattern, each) && (!isPromoted(each) || mirror.isFailback());
         }).toList();
+    }
+
+    private static boolean selects(MirrorDefinition mirror, Pattern pattern, SourceCluster.Topic topic) {
+        return !topic.isInternal() && mirror.mayCopy(topic.name()) && pattern.matches(topic.name());
+    }
+
+    private boolean isPromoted(SourceCluster.Topic topic) {
+        return !topic.id().isEmpty() && topic.id().equals(target.settings(topic.name()).get(TopicMirror.SOURCE_ID));
+    }
+
+    /// Names the topics that the mirror selects and yet does not copy.
+    private void noteOthers(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
+        Pattern pattern = Pattern.compile(mirror.topics());
+        for (SourceCluster.Topic each : source.topics()) {
+            TopicMirror here = target.mirrorOf(each.name());
+            if (here != null && here.name().equals(mirror.name())) continue;
+            if (!selects(mirror, pattern, each)) {
+                if (each.name().equals(ConditionalBatch.TOPIC) && mirror.registry() == null) noteSchemas(each, notes);
+            } else if (here != null) {
+                String text = "topic " + each.name() + ", which belongs to mirror " + here.name();
+                if (here.sourceId().equals(each.id())) notes.notCopied(text);
+                else notes.leftOut(text + " and has another source");
+            } else if (isPromoted(each) && !mirror.isFailback()) {
+                notes.leftOut(each.name().equals(ConditionalBatch.TOPIC) ? SCHEMAS_ON_BOTH_SIDES : "topic "
+                        + each.name() + ", which was promoted here before. After a rehearsal, delete it here to copy it"
+                        + " again. For a standby, run: moldau mirror alter " + mirror.name() + " --failback");
+            }
+        }
+    }
+
+    /// The source has a registry, and the mirror copies its schemas in neither way.
+    private void noteSchemas(SourceCluster.Topic schemas, MirrorNotes notes) {
+        TopicMirror here = target.mirrorOf(schemas.name());
+        if (target.image().topic(schemas.name()) == null) {
+            notes.notCopied("the schemas, because --topics does not match " + schemas.name());
+        } else if (here == null || !here.sourceId().equals(schemas.id())) {
+            notes.leftOut(SCHEMAS_ON_BOTH_SIDES);
+        }
     }
 
     /// @param withSettings whether the settings of the topics that are mirrored already are compared too
@@ -73,16 +111,31 @@ final class TopicCopier {
             MirrorDefinition mirror, SourceCluster source, boolean withSettings, MirrorNotes notes) {
         var described = new ArrayList<SourceCluster.Topic>();
         var grown = new ArrayList<SourceCluster.Topic>();
+        noteOthers(mirror, source, notes);
         for (SourceCluster.Topic each : wanted(mirror, source)) {
             TopicMirror here = target.mirrorOf(each.name());
             if (here != null && !here.sourceId().isEmpty() && !here.sourceId().equals(each.id())) continue;
             if (here == null || withSettings) described.add(each);
-            if (here != null && target.image().topic(each.name()).partitionCount() < each.leaders().size()) {
-                grown.add(each);
+            if (here == null) continue;
+            int extra = target.image().topic(each.name()).partitionCount() - each.leaders().size();
+            if (extra < 0) grown.add(each);
+            if (extra > 0) {
+                notes.leftOut("the partition count of " + each.name() + ". It has " + extra + " more here, so keys"
+                        + " would go to other partitions. Delete it here to copy it again.");
             }
         }
-        return Steps.each(grown, AT_ONCE, each -> Steps.noting(grow(each), notes::problem)).thenCompose(
-                _ -> Steps.inChunks(described, AT_ONCE, chunk -> describe(mirror, source, chunk, notes)));
+        return Steps.each(grown, AT_ONCE, each -> Steps.noting(grow(each), notes::problem))
+                .thenCompose(_ -> Steps.inChunks(described, AT_ONCE, chunk -> describe(mirror, source, chunk, notes)))
+                .thenRun(() -> noteSettings(source, notes));
+    }
+
+    /// Many topics have the same settings, so there is one note for each setting.
+    private void noteSettings(SourceCluster source, MirrorNotes notes) {
+        uncopied.keySet().removeIf(topic -> source.topic(topic) == null);
+        var topics = new TreeMap<String, List<String>>();
+        uncopied.forEach((topic, settings) ->
+                settings.forEach(each -> topics.computeIfAbsent(each, _ -> new ArrayList<>()).add(topic)));
+        topics.forEach((setting, its) -> notes.notCopied(Printable.escape(setting) + " of " + MirrorNotes.some(its)));
     }
 
     private CompletableFuture<Void> describe(
@@ -95,12 +148,12 @@ final class TopicCopier {
                 answer -> Steps.each(answer.results(), AT_ONCE, result -> Steps.noting(Steps.done().thenCompose(_ -> {
                     MirrorFailure.check(result.errorCode(), "the source's settings of " + result.resourceName());
                     SourceCluster.Topic topic = byName.get(result.resourceName());
-                    return topic == null ? Steps.done() : follow(mirror, source, topic, result.configs(), notes);
+                    return topic == null ? Steps.done() : follow(mirror, source, topic, result.configs());
                 }), notes::problem)));
     }
 
     private CompletableFuture<Void> follow(MirrorDefinition mirror, SourceCluster source, SourceCluster.Topic topic,
-            List<DescribeConfigsResponse.Config> described, MirrorNotes notes) {
+            List<DescribeConfigsResponse.Config> described) {
         var theirs = new TreeMap<String, String>();
         for (DescribeConfigsResponse.Config each : described) {
             boolean counts = ALWAYS.contains(each.name()) || each.configSource() == SET_ON_TOPIC;
@@ -109,14 +162,17 @@ final class TopicCopier {
         var copied = new TreeMap<String, String>();
         for (String key : Stream.concat(ALWAYS.stream(), IF_SET.stream()).toList()) {
             String value = theirs.get(key);
-            if (value == null) continue;
-            if (TopicSettings.TABLE.get(key).accepts(value)) copied.put(key, value);
-            else notes.notCopied(Printable.escape(key + '=' + value) + " of " + topic.name() + ": not valid here");
+            if (value != null && TopicSettings.TABLE.get(key).accepts(value)) copied.put(key, value);
         }
-        if (target.image().topic(topic.name()) == null) {
-            for (String key : TIERED) if (hasRemoteStorage && theirs.containsKey(key)) copied.put(key, theirs.get(key));
-            return create(mirror, source, topic, copied);
+        boolean isNew = target.image().topic(topic.name()) == null;
+        for (String key : TIERED) {
+            if (isNew && hasRemoteStorage && theirs.containsKey(key)) copied.put(key, theirs.get(key));
         }
+        uncopied.put(topic.name(), theirs.keySet().stream()
+                .filter(key -> !copied.containsKey(key) && !TopicMirror.isMirrorSetting(key)
+                        && !theirs.get(key).equals(target.settings(topic.name()).get(key)))
+                .map(key -> key + '=' + theirs.get(key)).toList());
+        if (isNew) return create(mirror, source, topic, copied);
         TopicMirror here = target.mirrorOf(topic.name());
         if (here == null) return failBack(mirror, topic, theirs);
         var changes = new TreeMap<String, String>();

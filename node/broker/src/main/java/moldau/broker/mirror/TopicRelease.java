@@ -24,12 +24,10 @@ import org.slf4j.LoggerFactory;
 /// Makes the topics of a mirror writable, at the end of a promotion or a failover. It needs nothing from the source.
 ///
 /// 1. A topic is marked as closing, which gives its partitions a new leader epoch.
-/// 2. Each leader aborts the open transactions and resets the producers. See [MirroredPartition#close].
+/// 2. Each leader aborts the open transactions, and resets the producers if needed. See [MirroredPartition#close].
 /// 3. When that is committed in all partitions, the offsets of groups are moved inside the logs.
 /// 4. The topic's mirror settings are removed.
 final class TopicRelease {
-    /// The source may go on electing leaders. A failback needs its epochs to stay below those of the records here.
-    private static final int EPOCH_GAP = 1_000;
     /// A failover is for emergencies, so a coordinator that does not answer delays it only so long.
     private static final long GROUPS_PATIENCE_MS = 60_000;
     private static final long NOT_FAILING = Long.MAX_VALUE;
@@ -83,7 +81,7 @@ final class TopicRelease {
 
     /// Returns the settings that mark a topic as closing. The controller accepts them however high the epochs are.
     static Map<String, String> closing(int highestEpoch, int partitions) {
-        int epoch = Math.min(highestEpoch, TopicMirror.EPOCH_MAX - EPOCH_GAP) + EPOCH_GAP;
+        int epoch = Math.min(highestEpoch, TopicMirror.EPOCH_MAX - TopicMirror.EPOCH_GAP) + TopicMirror.EPOCH_GAP;
         return new TreeMap<>(Map.of(TopicMirror.CLOSING, "true", TopicMirror.EPOCH_MIN, "" + epoch,
                 TopicMirror.PROMOTED_AT, epoch + ":" + partitions));
     }

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.log.Appended;
 import moldau.log.Producers;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.ProducerIdRange;
 import moldau.wire.batch.EndMarker;
 import moldau.wire.batch.ProducerReset;
 
@@ -12,8 +14,9 @@ import moldau.wire.batch.ProducerReset;
 public final class ForeignProducers {
     private ForeignProducers() {}
 
-    /// Aborts every open transaction, and then writes a [ProducerReset]. The partition must be led here. The result is
-    /// final when the high watermark has reached the end of the log. Doing it again before any local write is harmless.
+    /// Aborts every open transaction, and then writes a [ProducerReset] if a local producer could be taken for one in
+    /// the log. The partition must be led here. The result is final when all in-sync replicas have reached the end of
+    /// the log. Doing it again before any local write is harmless.
     ///
     /// @return the producers whose transactions were aborted; null if the disk is full and it must be done again
     /// @throws moldau.base.fault.DiskFault if the disk has failed
@@ -27,7 +30,15 @@ public final class ForeignProducers {
             var abort = new EndMarker(false, Math.max(0, each.coordinatorEpoch()));
             if (!write(partition, abort.batch(each.producerId(), each.epoch(), nowMs))) return null;
         }
-        return write(partition, ProducerReset.batch(nowMs)) ? open : null;
+        return !needsReset(partition) || write(partition, ProducerReset.batch()) ? open : null;
+    }
+
+    /// Some clients fail on a response that has only an empty batch, so the reset is written only where it is needed.
+    private static boolean needsReset(Partition partition) {
+        ClusterImage image = partition.shard().image();
+        var ids = new ArrayList<Long>();
+        partition.log().producers().forEach(each -> ids.add(each.producerId()));
+        return !ProducerIdRange.hasMoved(image) || ids.stream().anyMatch(id -> ProducerIdRange.mayCollide(image, id));
     }
 
     private static boolean write(Partition partition, ByteBuffer batch) {

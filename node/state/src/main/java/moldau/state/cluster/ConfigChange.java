@@ -189,6 +189,7 @@ final class ConfigChange {
                 .withValue(value)));
         changed.forEach((name, value) -> OwnSettings.backUp(scene.image(), resource, name, value, records));
         if (resource.type() == ConfigResource.TOPIC) raiseEpochs(resource, before, after, named);
+        if (resource.equals(ConfigResource.ALL_BROKERS)) ProducerIdRange.leaveLowIds(scene, changed.keySet(), records);
         if (changed.containsKey(Scene.MIN_ISR)) new EligibleLeaders(scene, records).minimumChanged(resource);
         return Problem.NONE;
     }

@@ -26,7 +26,7 @@ const OFFERED = {
   promoting: ['resume', 'failover'],
 };
 const RISKS_MAX = 10;
-const TONES = { stopped: '.bad', waiting: '.warn', unknown: '.warn', problem: '.bad' };
+const TONES = { stopped: '.bad', waiting: '.warn', unknown: '.warn', problem: '.bad', 'left out': '.bad' };
 
 const lag = (it) =>
   `${it.lag === undefined ? 'unknown lag' : counted(it.lag, 'record')}` +

@@ -1,10 +1,12 @@
 package moldau.registry.rest;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import moldau.registry.json.JsonFields;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.rule.SubjectSettings;
+import moldau.registry.store.ReservedIds;
 import moldau.registry.store.Ruling;
 import moldau.registry.store.SchemaRecord;
 import moldau.registry.store.SchemaStore;
@@ -12,8 +14,8 @@ import moldau.registry.store.SubjectNames;
 import moldau.registry.store.SubjectVersion;
 import moldau.registry.store.Subjects;
 
-/// Copies the schemas of another registry over its REST API, with their ids and versions, because records name their
-/// schemas by id. It also copies soft deletions and compatibility levels. It blocks, and can be repeated at any time.
+/// Copies the schemas of another registry over its REST API, with their versions and with the ids and GUIDs that
+/// records name them by. It also copies soft deletions and compatibility levels. It blocks, and can be repeated.
 public final class SchemaImport {
     private final RegistryClient source;
     private final SchemaStore store;
@@ -33,13 +35,20 @@ public final class SchemaImport {
 
     private void subject(String subject) {
         List<Integer> live = live(subject);
-        for (int number : source.versions(subject, true)) {
+        List<Integer> all = source.versions(subject, true);
+        if (all.isEmpty()) return;
+        // The newest version is read every time, so that one that was registered here is noticed.
+        int newest = live.isEmpty() ? all.getLast() : live.getLast();
+        SubjectVersion theirNewest = source.version(subject, Integer.toString(newest));
+        SubjectVersion ourNewest = store.known().version(subject, newest);
+        // Release 0.4.0 imported schemas without their GUIDs, so a new or changed version has the others read too.
+        boolean readsAll = ourNewest == null || !ourNewest.guid().equals(theirNewest.guid());
+        for (int number : all) {
             SubjectVersion here = store.known().version(subject, number);
-            // The newest version is read every time, so that one that was registered here is noticed.
-            boolean isNewest = !live.isEmpty() && number == live.getLast();
-            if (here != null && here.isDeleted() != live.contains(number) && !isNewest) continue;
-            SubjectVersion theirs = source.version(subject, Integer.toString(number));
-            var wanted = new SubjectVersion(subject, number, theirs.id(), theirs.definition(), !live.contains(number));
+            if (here != null && here.isDeleted() != live.contains(number) && number != newest && !readsAll) continue;
+            SubjectVersion theirs = number == newest ? theirNewest : source.version(subject, Integer.toString(number));
+            var wanted = new SubjectVersion(subject, number, theirs.id(), theirs.definition(), !live.contains(number),
+                    theirs.guid(), SchemaRecord.UNTIMED);
             if (records(store.known(), wanted).isEmpty()) continue;
             store.change(now -> new Ruling<>(records(now, wanted), true));
         }
@@ -63,9 +72,13 @@ public final class SchemaImport {
             throw new RegistryError(RegistryError.NOT_PERMITTED, "version " + wanted.version() + " of '"
                     + wanted.subject() + "' with id " + wanted.id() + " conflicts with a schema in this cluster");
         }
-        if (here != null && here.isDeleted() == wanted.isDeleted()) return List.of();
-        return now.contexts().contains(wanted.context()) ? List.of(SchemaRecord.of(wanted))
-                : List.of(SchemaRecord.context(wanted.context()), SchemaRecord.of(wanted));
+        boolean isSame = here != null && here.isDeleted() == wanted.isDeleted() && here.guid().equals(wanted.guid());
+        if (isSame) return List.of();
+        var records = new ArrayList<SchemaRecord>();
+        if (!now.contexts().contains(wanted.context())) records.add(SchemaRecord.context(wanted.context()));
+        records.add(SchemaRecord.of(wanted));
+        records.addAll(ReservedIds.after(now, wanted));
+        return records;
     }
 
     private void level(String scope) {

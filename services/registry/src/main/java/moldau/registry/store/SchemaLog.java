@@ -25,6 +25,7 @@ import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.ProduceResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
+import moldau.wire.mirror.TopicMirror;
 
 /// The one partition of `_schemas`, asked request by request: nothing runs between two questions. Each method tries
 /// once, blocks, and throws [Refused] or [Unreachable] if it gets no good answer.
@@ -38,7 +39,7 @@ final class SchemaLog {
     private static final String POLICY = "cleanup.policy";
 
     /// Where the topic is.
-    record Place(Uuid topicId, int leader) {}
+    record Place(Uuid topicId, int leader, int leaderEpoch) {}
 
     /// @param next the offset behind them
     record Stretch(List<SchemaRecord> records, long next) {}
@@ -64,7 +65,7 @@ final class SchemaLog {
         }
         int leader = topic.partitions().getFirst().leaderId();
         if (leader < 0) throw new Refused(Errors.LEADER_NOT_AVAILABLE, "topic " + TOPIC, null);
-        return new Place(topic.topicId(), leader);
+        return new Place(topic.topicId(), leader, topic.partitions().getFirst().leaderEpoch());
     }
 
     /// An id that is given must outlive a loss of power, also on a node that is alone.
@@ -91,6 +92,21 @@ final class SchemaLog {
         if (!policy.contains("delete")) return;
         throw new Refused(Errors.INVALID_CONFIG, "topic " + TOPIC,
                 "retention would delete schemas from this topic: set " + POLICY + "=compact");
+    }
+
+    /// Returns the first leader epoch after the topic's promotion from a mirror; -1 if there was none, or if this user
+    /// may not know.
+    int promotedAt(Place place) {
+        if (place.leaderEpoch < TopicMirror.EPOCH_GAP) return -1;
+        try {
+            for (var each : admin.get().configs(Admin.TOPIC, TOPIC, List.of(TopicMirror.PROMOTED_AT))) {
+                boolean isSet = each.value() != null && each.value().matches("\\d{1,9}:\\d+");
+                if (isSet) return Integer.parseInt(each.value().split(":")[0]);
+            }
+        } catch (Refused e) {
+            if (e.code() != Errors.TOPIC_AUTHORIZATION_FAILED) throw e;
+        }
+        return -1;
     }
 
     /// @param which [Admin#EARLIEST], or [Admin#LATEST] for the end of what is committed

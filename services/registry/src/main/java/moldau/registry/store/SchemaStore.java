@@ -144,6 +144,11 @@ public final class SchemaStore {
         }
         if (!now.place.topicId().equals(checked)) log.checkKept();
         checked = now.place.topicId();
+        List<SchemaRecord> reserved = ReservedIds.afterPromotion(now.subjects, log.promotedAt(now.place));
+        if (!reserved.isEmpty()) {
+            log.append(now.place, now.end, reserved);
+            throw new Unreachable("the ids of the mirror's source are being reserved");
+        }
         unanswered.add(new Attempt<>(now.end, ruling));
         if (log.append(now.place, now.end, ruling.records())) return ruling;
         unanswered.removeLast();

@@ -90,6 +90,10 @@ public final class MirrorTrial {
         universe.run(chance.below(3 * SECOND));
         west.deleteRecords(PARTITIONS.getFirst(), chance.below(1 + west.offset(PARTITIONS.getFirst(), -1, false)));
         east.until("all brokers run", () -> east.site.image().brokers().size() == east.site.brokers);
+        boolean isLossless = chance.below(2) == 0;
+        // Producers that start before the mirror have the same ids as those of the source.
+        List<SiteWriter> early = !isLossless && chance.below(3) > 0 ? writers(east) : List.of();
+        east.until("the early writers have ids", () -> early.stream().allMatch(SiteWriter::hasId));
         faults.happenFor(30 * SECOND);
         east.createMirror(west.site, Map.of(MirrorDefinition.STILL_MS, "" + chance.below(2_000),
                 MirrorDefinition.THROTTLE, chance.below(3) == 0 ? "2000" : "0"));
@@ -102,8 +106,7 @@ public final class MirrorTrial {
         west.deleteRecords(PARTITIONS.get(1),
                 chance.below(1 + east.offset(PARTITIONS.get(1), -1, false)));
         trap();
-        boolean isLossless = chance.below(2) == 0;
-        List<SiteWriter> fresh = isLossless ? promote(audit, old, east) : failOver(old);
+        List<SiteWriter> fresh = isLossless ? promote(audit, old, east) : failOver(old, early);
         universe.run(2 * SECOND);
         end(east, fresh);
         audit.afterwards(isLossless, fresh);
@@ -143,8 +146,8 @@ public final class MirrorTrial {
     }
 
     /// West goes on writing meanwhile, so the two sites diverge.
-    private List<SiteWriter> failOver(List<SiteWriter> old) {
-        List<SiteWriter> fresh = writers(east);
+    private List<SiteWriter> failOver(List<SiteWriter> old, List<SiteWriter> early) {
+        List<SiteWriter> fresh = early.isEmpty() ? writers(east) : early;
         universe.run(chance.below(2 * SECOND));
         finish(east, MirrorPhase.CLOSING);
         old.forEach(SiteWriter::abandon);

@@ -37,6 +37,8 @@ import moldau.wire.message.IncrementalAlterConfigsRequest;
 import moldau.wire.message.IncrementalAlterConfigsResponse;
 import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
+import moldau.wire.message.OffsetCommitRequest;
+import moldau.wire.message.OffsetCommitResponse;
 import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetFetchResponse;
 import moldau.wire.message.ProduceResponse;
@@ -74,7 +76,7 @@ final class SiteAdmin {
         return answer.getFirst();
     }
 
-    private <A> A call(Supplier<Endpoint> where, Request request, int version, Class<A> type, Predicate<A> isFinal) {
+    <A> A call(Supplier<Endpoint> where, Request request, int version, Class<A> type, Predicate<A> isFinal) {
         return await(request.toString(), then -> client.ask(where, request, version, type, isFinal, then));
     }
 
@@ -169,10 +171,15 @@ final class SiteAdmin {
     /// @param value null for a tombstone
     /// @return its offset
     long write(TopicPartition partition, String key, String value) {
+        return write(partition, key, value, Head.DEFAULT, 0);
+    }
+
+    /// As above, from the producer in `head`, whose clock is `aheadMs` fast.
+    long write(TopicPartition partition, String key, String value, Head head, long aheadMs) {
         var builder = new BatchBuilder();
-        builder.append(site.host(1).clock().wallMs(), SiteWriter.bytes(key), SiteWriter.bytes(value));
+        builder.append(site.host(1).clock().wallMs() + aheadMs, SiteWriter.bytes(key), SiteWriter.bytes(value));
         return SiteWriter.row(call(() -> site.leader(partition), SiteWriter.request(null, partition,
-                builder.build(Head.DEFAULT)), BY_NAME, ProduceResponse.class,
+                builder.build(head)), BY_NAME, ProduceResponse.class,
                 answer -> SiteWriter.row(answer).errorCode() == Errors.NONE)).baseOffset();
     }
 
@@ -184,6 +191,16 @@ final class SiteAdmin {
         return call(() -> site.leader(partition), request, NEWEST, ListOffsetsResponse.class,
                 answer -> answer.topics().getFirst().partitions().getFirst().errorCode() == Errors.NONE)
                 .topics().getFirst().partitions().getFirst().offset();
+    }
+
+    /// Commits an offset of [#GROUP] without a leader epoch, as many clients do.
+    void commit(TopicPartition partition, long offset) {
+        var request = OffsetCommitRequest.DEFAULT.withGroupId(GROUP).withTopics(List.of(
+                OffsetCommitRequest.Topic.DEFAULT.withName(partition.topic()).withPartitions(
+                        List.of(new OffsetCommitRequest.Partition(partition.partition(), offset, -1, "")))));
+        this.<OffsetCommitResponse>await("a commit", then -> client.askCoordinator(0, GROUP, request, ONE_GROUP,
+                OffsetCommitResponse.class,
+                it -> it.topics().getFirst().partitions().getFirst().errorCode() == Errors.NONE, then));
     }
 
     /// Returns the offsets of [#GROUP].

@@ -48,7 +48,7 @@ final class SiteWriter {
     private final Chance chance;
     private final Map<TopicPartition, Integer> sequences = new HashMap<>();
     private final List<Runnable> uncommitted = new ArrayList<>();
-    private long producerId;
+    private long producerId = -1;
     private short epoch;
     private int count;
     private boolean isQuiet;
@@ -85,6 +85,10 @@ final class SiteWriter {
     /// Ends at once.
     void abandon() {
         client.end();
+    }
+
+    boolean hasId() {
+        return producerId >= 0;
     }
 
     boolean isDone() {

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -31,6 +32,8 @@ import moldau.registry.json.JsonFields;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.store.SchemaDefinition;
+import moldau.registry.store.SchemaRecord;
+import moldau.registry.store.SubjectVersion;
 import moldau.server.Server;
 import moldau.trials.nodes.FreePort;
 import moldau.wire.ScramMechanism;
@@ -43,6 +46,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclBindingFilter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -207,6 +211,112 @@ class MirrorCommandsTest {
     }
 
     @Test
+    void aSecondMirrorLeavesAMovedApplicationAloneAndNamesTheSchemas() throws Exception {
+        Server old = start("source", "", AUTHORIZER);
+        var source = new MirrorSide(old.bootstrapServers());
+        Server copy = start("target", "", AUTHORIZER);
+        var target = new MirrorSide(copy.bootstrapServers());
+        assertEquals(1, register(old, "string"));
+        source.moldau("topic", "create", "shop.orders", "logs", "-p", "1").orFail();
+        grant(source, acl(2, "shop.", 4, "shop", 3), acl(3, "shop", 3, "shop", 3), acl(2, "logs", 3, "intern", 3));
+        target.moldau("mirror", "create", "shop", "--from", source.address(), "--topics", "shop.*|_schemas").orFail();
+        target.moldau("mirror", "create", "logs", "--from", source.address(), "--topics", "logs").orFail();
+        await(() -> "the ACLs", () -> target.moldau("acl", "ls").text().contains("intern"));
+        target.moldau("mirror", "promote", "shop", "--still", "0s").orFail();
+        assertEquals(List.of(2, 10_002, 10_003),
+                List.of(register(old, "int"), register(copy, "long"), register(copy, "float")));
+
+        try (Admin admin = source.admin()) {
+            admin.deleteAcls(List.of(AclBindingFilter.ANY)).all().get();
+        }
+        grant(source, acl(2, "shop.", 4, "shop", 2), acl(3, "shop", 3, "shop", 2));
+        target.awaitStatus("left out: the schemas. Both registries give out ids");
+        assertEquals(1, target.moldau("mirror", "verify", "logs").exit());
+        target.moldau("mirror", "promote", "logs", "--still", "0s", "--accept-left-out").orFail();
+
+        try (Admin admin = target.admin()) {
+            assertEquals(List.of("User:shop ALLOW", "User:shop ALLOW"),
+                    admin.describeAcls(AclBindingFilter.ANY).values().get().stream()
+                            .map(each -> each.entry().principal() + ' ' + each.entry().permissionType()).toList());
+        }
+    }
+
+    /// Registers a primitive Avro type under a subject of its own, and returns its id.
+    private static int register(Server at, String type) {
+        return new RegistryClient(new RemoteRegistry(at.consoleAddress().orElseThrow())).register(type + "-value",
+                SchemaDefinition.of(new JsonFields(Map.of("schema", '"' + type + '"'))), false, Map.of()).id();
+    }
+
+    /// Returns an ACL for reading, by the protocol's codes.
+    private static CreateAclsRequest.Creation acl(int type, String name, int pattern, String user, int permission) {
+        return new CreateAclsRequest.Creation(
+                (byte) type, name, (byte) pattern, "User:" + user, "*", (byte) 3, (byte) permission);
+    }
+
+    private static void grant(MirrorSide side, CreateAclsRequest.Creation... acls) {
+        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", side.address()))) {
+            admin.links().askAny(new CreateAclsRequest(List.of(acls)), CreateAclsResponse.class);
+        }
+    }
+
+    @Test
+    void aUserWhoMayOnlyReadIsPromotedOnlyWithTheOperatorsConsent() throws Exception {
+        var source = new MirrorSide(start("source", "", Map.of("allow.everyone.if.no.acl.found", "true",
+                "authorizer.class.name", AUTHORIZER.get("authorizer.class.name"))).bootstrapServers());
+        var target = new MirrorSide(start("target", "", Map.of()).bootstrapServers());
+        source.moldau("topic", "create", "orders", "-p", "1").orFail();
+        write(source, "orders", 2, "copied");
+        grant(source, Stream.of(new byte[] {2, 3}, new byte[] {8, 2}).map(each -> new CreateAclsRequest.Creation(
+                (byte) 4, "kafka-cluster", (byte) 3, "User:ANONYMOUS", "*", each[0], each[1]))
+                .toArray(CreateAclsRequest.Creation[]::new));
+        target.moldau("mirror", "create", "old", "--from", source.address()).orFail();
+        target.awaitStatus("left out: the groups that the source does not list");
+        target.awaitStatus("orders-0 copying 0 2 2");
+
+        MirrorSide.Printed refused = target.moldau("mirror", "promote", "old", "--still", "0s", "--timeout", "3s");
+        assertEquals(1, refused.exit(), refused.text());
+        assertTrue(refused.text().contains("lacks the permission Describe on the cluster"), refused.text());
+        assertEquals(1, target.moldau("mirror", "verify", "old").exit());
+        String promoted = target.moldau("mirror", "promote", "old", "--still", "0s", "--accept-left-out").orFail();
+        assertTrue(promoted.contains("left out: ACLs, which the source refuses"), promoted);
+
+        target.moldau("mirror", "verify", "old", "--accept-left-out").orFail();
+        source.moldau("topic", "create", "news", "-p", "1").orFail();
+        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", source.address()))) {
+            admin.groups().commit("late", Map.of(QUEUE, 1L));
+        }
+        String verified = target.moldau("mirror", "verify", "old").text();
+        assertTrue(verified.contains("topic news matches") && verified.contains("group late is at offset 1"), verified);
+    }
+
+    @Test
+    void importedSchemasKeepTheirGuidsAndLeaveTheNextIdsToTheSource() throws Exception {
+        var guid = UUID.fromString("11111111-2222-3333-4444-555555555555");
+        Server old = start("source", "", Map.of());
+        var source = new MirrorSide(old.bootstrapServers());
+        var hosted = new RegistryClient(new RemoteRegistry(old.consoleAddress().orElseThrow()));
+        var schema = SchemaDefinition.of(new JsonFields(Map.of("schema", "\"string\"")));
+        int id = hosted.register("orders-value", schema, false, Map.of()).id();
+        Server copy = start("target", "", Map.of());
+        var target = new MirrorSide(copy.bootstrapServers());
+        target.moldau("mirror", "create", "old", "--from", source.address(),
+                "--schemas-from", old.consoleAddress().orElseThrow()).orFail();
+        awaitPage(copy, "/subjects", "orders-value");
+
+        // The copy now has the version under another GUID than the source, as after an import by release 0.4.0.
+        var record = SchemaRecord.of(new SubjectVersion("orders-value", 1, id, schema, false, guid, 0));
+        try (var producer = source.producer()) {
+            producer.send(new ProducerRecord<>("_schemas", record.key(), record.value())).get();
+        }
+        awaitPage(old, "/schemas/guids/" + guid, "string");
+        target.moldau("mirror", "promote", "old", "--still", "0s").orFail();
+
+        assertEquals(schema.text(),
+                new RegistryClient(new RemoteRegistry(copy.consoleAddress().orElseThrow())).byGuid(guid).text());
+        assertEquals(10_002, register(copy, "long"));
+    }
+
+    @Test
     void aTopicThatIsUndeletedAfterItsMirrorBecomesWritable() throws Exception {
         var source = new MirrorSide(start("source", "", Map.of()).bootstrapServers());
         var target = new MirrorSide(start("target", "", Map.of("moldau.topic.undelete.hours", "1",
@@ -283,6 +393,13 @@ class MirrorCommandsTest {
         write(west, "orders", 1, "home");
         assertEquals(List.of("copied", "copied", "copied", "since", "since", "home"),
                 west.records("orders").stream().map(each -> each.value()).toList());
+
+        east.moldau("mirror", "delete", "dr").orFail();
+        east.moldau("mirror", "create", "dr", "--from", west.address()).orFail();
+        east.awaitStatus("left out: topic orders, which was promoted here before");
+        assertEquals(1, east.moldau("mirror", "verify", "dr").exit());
+        east.moldau("mirror", "alter", "dr", "--failback").orFail();
+        await(() -> "the standby to catch up", () -> east.lines("orders").equals(west.lines("orders")));
     }
 
     @Test

@@ -2,9 +2,13 @@ package moldau.cli.mirror;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import moldau.wire.batch.Batch;
@@ -14,7 +18,12 @@ import moldau.wire.batch.Records;
 /// Compares one range of offsets in two logs. Batches with equal checksums are not unpacked. The two clusters compact
 /// at different times, so in a compacted topic the records that both still have are compared one by one.
 final class BatchComparison {
+    private static final int ONLY_HERE_MAX = 500_000;
+
     private final boolean isCompacted;
+    /// The offsets of values that the source has compacted away and that no later record here replaces, by the digests
+    /// of their keys. Beyond the limit, further keys are not checked.
+    private final Map<UUID, Long> onlyHere = new HashMap<>();
     private long equal;
     private long oneSided;
     private String difference = "";
@@ -47,6 +56,12 @@ final class BatchComparison {
         return oneSided;
     }
 
+    /// Returns the offset of a record that is the last of its key here, although the source has compacted it away. The
+    /// tombstone of that key was never copied. Returns -1 if there is none.
+    long undeleted() {
+        return onlyHere.values().stream().min(Long::compare).orElse(-1L);
+    }
+
     /// Returns the first difference; empty if there is none.
     String difference() {
         return difference;
@@ -57,9 +72,26 @@ final class BatchComparison {
             boolean isHere = ours != null && !ours.isIntact();
             difference = "the batch at offset " + (isHere ? ours : theirs).baseOffset() + " is corrupt " + side(isHere);
         } else if (theirs != null && ours != null && theirs.crc() == ours.crc()) {
-            equal += Math.max(0, ours.recordCount());
+            equal += ours.isLegacy() ? checksums(ours).size() : ours.recordCount();
+            if (!onlyHere.isEmpty()) followKeys(ours, _ -> true);
         } else {
-            compareRecords(checksums(theirs), checksums(ours));
+            SortedMap<Long, Long> atSource = checksums(theirs);
+            compareRecords(atSource, checksums(ours));
+            if (isCompacted && ours != null) followKeys(ours, atSource::containsKey);
+        }
+    }
+
+    /// The source may have removed a record of a transaction because it was aborted, so such a record proves nothing.
+    private void followKeys(Batch ours, LongPredicate isAtSource) {
+        if (ours.isControl()) return;
+        try (var records = new Records()) {
+            for (records.over(ours); records.next(); ) {
+                if (!records.hasKey()) continue;
+                UUID key = UUID.nameUUIDFromBytes(records.keyBytes());
+                onlyHere.remove(key);
+                boolean isGone = records.hasValue() && !ours.isTransactional() && !isAtSource.test(records.offset());
+                if (isGone && onlyHere.size() < ONLY_HERE_MAX) onlyHere.put(key, records.offset());
+            }
         }
     }
 

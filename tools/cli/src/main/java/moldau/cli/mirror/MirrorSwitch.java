@@ -1,5 +1,6 @@
 package moldau.cli.mirror;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import moldau.base.Printable;
@@ -24,16 +25,20 @@ import moldau.wire.mirror.MirrorReport;
 
 /// `moldau mirror promote` and `failover`. They set the mirror's phase, and watch the brokers do the rest.
 final class MirrorSwitch {
+    static final String ACCEPT_LEFT_OUT = "--accept-left-out";
+
     private static final long LOOK_MS = 300;
     private static final long TELL_MS = 5_000;
     private static final long PAUSE_MS_MAX = 5_000;
     private static final long TIMEOUT_MS = 600_000;
+    private static final int OBSTACLES_MAX = 5;
 
     private MirrorSwitch() {}
 
     static int promote(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau mirror promote NAME")
                 .value("--still", "duration", "how long the source must stand still (default: 5s)")
+                .flag(ACCEPT_LEFT_OUT, "promote although the status lists something as left out")
                 .value("--timeout", "duration", "give up after this time, and keep mirroring (default: 10m)"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a mirror");
@@ -45,6 +50,7 @@ final class MirrorSwitch {
             if (!mirror.phase().isOver()) {
                 cluster.admin().alterConfigs(Admin.BROKER, "", List.of(
                         set(name, MirrorDefinition.STILL_MS, Long.toString(stillMs)),
+                        set(name, MirrorDefinition.ACCEPTS_LEFT_OUT, given.has(ACCEPT_LEFT_OUT) ? "true" : null),
                         set(name, MirrorDefinition.STATE, mirror.next(MirrorPhase.PROMOTING))));
                 say(terminal, "promoting " + name + ". If you interrupt this command, the brokers go on. To cancel:"
                         + " moldau mirror resume " + name);
@@ -53,8 +59,10 @@ final class MirrorSwitch {
         });
     }
 
+    /// @param value null removes the field
     private static Admin.ConfigOp set(String mirror, String field, String value) {
-        return new Admin.ConfigOp(MirrorDefinition.key(mirror, field), Admin.ConfigOp.SET, value);
+        return new Admin.ConfigOp(
+                MirrorDefinition.key(mirror, field), value == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET, value);
     }
 
     static int failOver(Terminal terminal, List<String> words) {
@@ -128,7 +136,8 @@ final class MirrorSwitch {
         for (MirrorStatus now = before; now.definition().phase() != MirrorPhase.PROMOTED; rest()) {
             now = look(admin, now);
             MirrorDefinition mirror = now.definition();
-            if (mirror.phase() == MirrorPhase.PROMOTING) last = now;
+            // A broker that has taken over since the mirror stopped copying knows nothing of the source.
+            if (now.notes().stream().anyMatch(each -> each.kind().isMissing())) last = now;
             // A broker that is behind may still show the mirror as it was before this command.
             if (mirror.version() > before.definition().version() && mirror.phase() != MirrorPhase.PROMOTING
                     && !mirror.phase().isOver()) {
@@ -142,7 +151,7 @@ final class MirrorSwitch {
             say(terminal, "waiting: " + obstacles(now));
         }
         for (MirrorReport.Note each : last.notes()) {
-            if (each.kind() == MirrorReport.Kind.NOT_COPIED) say(terminal, each.kind() + ": " + each.text());
+            if (each.kind().isMissing()) say(terminal, each.kind() + ": " + each.text());
         }
         say(terminal, "mirror " + name + " is promoted: its topics are writable here");
         say(terminal, "Nothing stops the source from accepting writes. Keep its applications stopped.");
@@ -175,8 +184,12 @@ final class MirrorSwitch {
     }
 
     private static String obstacles(MirrorStatus status) {
-        return status.notes().stream().filter(each -> each.kind() != MirrorReport.Kind.NOT_COPIED).limit(3)
-                .map(MirrorReport.Note::text).collect(Collectors.joining("; "));
+        // What is left out needs the operator, so it comes first.
+        return status.notes().stream().filter(each -> each.kind() != MirrorReport.Kind.NOT_COPIED)
+                .filter(each -> !each.kind().isMissing() || !status.definition().acceptsLeftOut())
+                .sorted(Comparator.comparing(each -> !each.kind().isMissing())).limit(OBSTACLES_MAX)
+                .map(each -> (each.kind().isMissing() ? each.kind() + ": " : "") + each.text())
+                .collect(Collectors.joining("; "));
     }
 
     private static void say(Terminal terminal, String line) {

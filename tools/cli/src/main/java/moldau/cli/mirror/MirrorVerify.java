@@ -4,6 +4,7 @@ import com.google.re2j.Pattern;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import moldau.base.Printable;
 import moldau.base.fault.Malformed;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
@@ -42,18 +43,20 @@ final class MirrorVerify {
 
     static int run(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, SourceOptions.grammar("moldau mirror verify NAME [--topic TOPIC]")
-                .value("--topic", "name", "compare only this topic; can be repeated"), words);
+                .value("--topic", "name", "compare only this topic; can be repeated")
+                .flag(MirrorSwitch.ACCEPT_LEFT_OUT, "succeed if the records agree, whatever is left out"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a mirror");
         return SourceOptions.atTarget(terminal, given, cluster -> {
             MirrorStatus status = MirrorCommand.status(cluster.admin(), name);
             try (Admin source = SourceOptions.open(status.definition().sourceText(), SourceOptions.client(given))) {
-                return new MirrorVerify(source, cluster.admin()).verify(terminal, status, given.all("--topic"));
+                return new MirrorVerify(source, cluster.admin()).verify(
+                        terminal, status, given.all("--topic"), given.has(MirrorSwitch.ACCEPT_LEFT_OUT));
             }
         });
     }
 
-    private int verify(Terminal terminal, MirrorStatus status, List<String> only) {
+    private int verify(Terminal terminal, MirrorStatus status, List<String> only, boolean acceptsLeftOut) {
         List<MetadataResponse.Topic> all = target.topics();
         Map<String, String> promotedAt = MirrorStatus.topicSetting(target, all, TopicMirror.PROMOTED_AT);
         Map<String, String> sourceIds = MirrorStatus.topicSetting(target, all, TopicMirror.SOURCE_ID);
@@ -61,13 +64,13 @@ final class MirrorVerify {
         var topics = new TreeSet<>(status.topics());
         if (status.definition().phase().isOver()) {
             for (MetadataResponse.Topic each : source.topics()) {
-                boolean isFromThere = each.topicId().isZero()
-                        ? Pattern.matches(status.definition().topics(), each.name())
-                        : each.topicId().toString().equals(sourceIds.get(each.name()));
+                boolean isFromThere = Pattern.matches(status.definition().topics(), each.name())
+                        && (each.topicId().isZero() || each.topicId().toString().equals(sourceIds.get(each.name())));
                 if (isFromThere && promotedAt.containsKey(each.name())) topics.add(each.name());
             }
         }
-        if (!topics.containsAll(only) || topics.isEmpty()) {
+        List<String> leftBehind = only.isEmpty() ? LeftBehind.find(source, target, status, topics) : List.of();
+        if (!topics.containsAll(only) || topics.isEmpty() && leftBehind.isEmpty()) {
             throw Failure.of(Exit.NOT_FOUND, MirrorCommand.FAILED, "the mirror has no such topic to compare");
         }
         if (!only.isEmpty()) topics.retainAll(only);
@@ -78,7 +81,8 @@ final class MirrorVerify {
         table.print(terminal.out());
         terminal.out().println(different == 0 ? "both clusters agree in all " + partitions + " partitions"
                 : different + " of " + partitions + " partitions differ, or could not be compared");
-        return different == 0 ? Exit.OK : Exit.FAILED;
+        for (String each : leftBehind) terminal.out().println(Printable.escape(each));
+        return different == 0 && (leftBehind.isEmpty() || acceptsLeftOut) ? Exit.OK : Exit.FAILED;
     }
 
     /// @param ownEpoch the first leader epoch of the records that were written here after a promotion; -1 before one
@@ -116,6 +120,10 @@ final class MirrorVerify {
             difference = "offsets " + theirEnd + " to " + (ourEnd - 1) + " exist only here";
         } else if (difference.isEmpty() && theirEnd > ourEnd && (ownEpoch >= 0 || from > ourEnd)) {
             difference = "offsets " + ourEnd + " to " + (theirEnd - 1) + " of the source were not copied";
+        } else if (difference.isEmpty() && compared.undeleted() >= 0
+                && offset(source, partition, Admin.LATEST) == ourEnd) {
+            // If the source has more, the record that replaces this one may be among those that are not copied yet.
+            difference = "the key at offset " + compared.undeleted() + " is deleted at the source, but not here";
         }
         String remarks = (compared.oneSided() == 0 ? "" : ", " + compared.oneSided() + " compacted on one side")
                 + (theirEnd > ourEnd ? ", " + (theirEnd - ourEnd) + " not copied yet" : "");

@@ -45,6 +45,24 @@ class BatchComparisonTest {
     }
 
     @Test
+    void findsAKeyWhoseTombstoneWasNeverCopied() {
+        Batch value = keyed(0, "ann", "data");
+        Batch last = keyed(2, "bob", "data");
+
+        assertEquals(0, compare(List.of(last), List.of(value, last), true).undeleted());
+        assertEquals(-1, compare(List.of(last), List.of(value, keyed(1, "ann", null), last), true).undeleted());
+        Batch newer = keyed(1, "ann", "newer");
+        assertEquals(-1, compare(List.of(newer), List.of(value, newer), true).undeleted());
+    }
+
+    private static Batch keyed(long offset, String key, String value) {
+        var builder = new BatchBuilder().begin(offset);
+        builder.append(1, key.getBytes(StandardCharsets.UTF_8),
+                value == null ? null : value.getBytes(StandardCharsets.UTF_8));
+        return new Batch().wrap(builder.build(Head.DEFAULT.withBaseOffset(offset)));
+    }
+
+    @Test
     void findsCorruptionBehindAnEqualChecksum() {
         Batch corrupt = batch(0, "a");
         corrupt.buffer().put(corrupt.size() - 2, (byte) 'x');
