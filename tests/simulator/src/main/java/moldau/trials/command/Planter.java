@@ -73,6 +73,9 @@ public final class Planter implements ClassFileTransformer {
         var manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().putValue("Premain-Class", Planter.class.getName());
+        // A node that is started from the release's jars does not have this class.
+        manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH,
+                Planter.class.getProtectionDomain().getCodeSource().getLocation().toString());
         Path jar = Files.createDirectories(directory).resolve("planter.jar");
         new JarOutputStream(Files.newOutputStream(jar), manifest).close();
         return "-javaagent:" + jar + (orders == null ? "" : "=" + orders);
