@@ -256,9 +256,7 @@ public final class Partition {
         onSynced = task;
     }
 
-    /// Deleted, or its directory is offline.
-    ///
-    /// @param error for whoever waits, and whoever asks from now on
+    /// Deleted, or its directory is offline: `error` is for whoever waits, and whoever asks from now on.
     public void leave(short error) {
         goneError = error;
         leading = null;
