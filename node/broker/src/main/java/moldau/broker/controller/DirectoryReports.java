@@ -39,11 +39,17 @@ public final class DirectoryReports implements Component {
     private final Map<LogDir, Uuid> directories = new TreeMap<>();
     private final ControllerChannel controller;
     private final LongSupplier brokerEpoch;
-    private final Map<Replica, Uuid> wanted = new LinkedHashMap<>();
+    private final Map<Replica, Report> wanted = new LinkedHashMap<>();
     private boolean asking;
     private Loop.Timer timer;
 
     private record Replica(Uuid topic, int index) {}
+
+    private record Report(Uuid directory, Kind kind) {}
+
+    /// The return of a lost replica is reported twice. Apache Kafka's controller elects by the directories from before
+    /// a report, so only the second gives a leader to a partition that has none.
+    private enum Kind { PLAIN, RETURN, RETURN_AGAIN }
 
     /// @param brokerEpoch -1 until this broker is registered
     public DirectoryReports(
@@ -100,8 +106,15 @@ public final class DirectoryReports implements Component {
         Uuid known = image == null ? null : image.directory(nodeId);
         Uuid actual = held == null ? null : directories.get(held.toldDirectory());
         if (shard.isDropped(replica.topic(), replica.index())) actual = Directories.LOST;
-        if (known == null || actual == null || known.equals(actual)) wanted.remove(replica);
-        else wanted.put(replica, actual);
+        if (known != null && actual != null && !known.equals(actual)) {
+            wanted.put(replica, new Report(actual, known.equals(Directories.LOST) ? Kind.RETURN : Kind.PLAIN));
+        } else if (known == null || !isReturning(replica, actual)) {
+            wanted.remove(replica);
+        }
+    }
+
+    private boolean isReturning(Replica replica, Uuid directory) {
+        return wanted.get(replica) instanceof Report it && it.kind != Kind.PLAIN && it.directory.equals(directory);
     }
 
     private void tell() {
@@ -114,7 +127,7 @@ public final class DirectoryReports implements Component {
             return;
         }
         asking = true;
-        var sent = new LinkedHashMap<Replica, Uuid>();
+        var sent = new LinkedHashMap<Replica, Report>();
         for (var each : wanted.entrySet()) {
             if (sent.size() == PARTITIONS_PER_REQUEST_MAX) break;
             sent.put(each.getKey(), each.getValue());
@@ -123,7 +136,7 @@ public final class DirectoryReports implements Component {
         controller.ask(request, 0, shard.loop(), answer -> told(sent, answer));
     }
 
-    private void told(Map<Replica, Uuid> sent, Response answer) {
+    private void told(Map<Replica, Report> sent, Response answer) {
         asking = false;
         if (((AssignReplicasToDirsResponse) answer).errorCode() != Errors.NONE) {
             later();
@@ -131,7 +144,10 @@ public final class DirectoryReports implements Component {
         }
         // One that was refused is of a partition that has gone or moved on: the metadata will say.
         // Another one may be wanted meanwhile.
-        sent.forEach(wanted::remove);
+        sent.forEach((replica, report) -> {
+            if (report.kind != Kind.RETURN) wanted.remove(replica, report);
+            else wanted.replace(replica, report, new Report(report.directory, Kind.RETURN_AGAIN));
+        });
         tell();
     }
 
@@ -143,10 +159,10 @@ public final class DirectoryReports implements Component {
     }
 
     private static List<AssignReplicasToDirsRequest.Directory> byDirectory(
-            Map<Replica, Uuid> replicas) {
+            Map<Replica, Report> replicas) {
         var found = new TreeMap<Uuid, TreeMap<Uuid, List<AssignReplicasToDirsRequest.Partition>>>();
-        replicas.forEach((replica, directory) -> found
-                .computeIfAbsent(directory, _ -> new TreeMap<>())
+        replicas.forEach((replica, report) -> found
+                .computeIfAbsent(report.directory, _ -> new TreeMap<>())
                 .computeIfAbsent(replica.topic(), _ -> new ArrayList<>())
                 .add(new AssignReplicasToDirsRequest.Partition(replica.index())));
         var directories = new ArrayList<AssignReplicasToDirsRequest.Directory>();
