@@ -33,6 +33,10 @@ import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.ProduceResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
+import moldau.wire.message.TxnOffsetCommitRequest;
+import moldau.wire.message.TxnOffsetCommitResponse;
+import moldau.wire.message.WriteTxnMarkersRequest;
+import moldau.wire.message.WriteTxnMarkersResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,8 +84,12 @@ class NodeBugsTest {
     }
 
     private Response ask(Request request) {
+        return ask(request, Short.MAX_VALUE);
+    }
+
+    private Response ask(Request request, int versionMax) {
         var responses = new ArrayList<Response>();
-        client.loops().data(0).post(() -> link.ask(request, new Link.Reply() {
+        client.loops().data(0).post(() -> link.ask(request, versionMax, 30_000, new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
                 responses.add(response);
@@ -186,6 +194,39 @@ class NodeBugsTest {
         assertEquals(0, produce(0).baseOffset());
         stop();
         assertTrue(host.disk(new LogDir("/data")).exists(Path.ROOT.child(".kafka_cleanshutdown")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"__transaction_state", "__share_group_state"})
+    void aCoordinatorLoadsALogThatAClientHasAddedToItsTransaction(String topic) {
+        start();
+        create(topic, 1);
+        var marker = WriteTxnMarkersRequest.Marker.DEFAULT.withProducerId(7).withTopics(
+                List.of(WriteTxnMarkersRequest.Topic.DEFAULT.withName(topic).withPartitionIndexes(List.of(0))));
+        var written = (WriteTxnMarkersResponse) ask(new WriteTxnMarkersRequest(List.of(marker)));
+        assertEquals(Errors.NONE, written.markers().getFirst().topics().getFirst().partitions().getFirst().errorCode());
+
+        stop();
+        start();
+
+        assertEquals(0, node.containment().count());
+        assertTrue(node.image().topic(topic).partition(0).hasLeader());
+    }
+
+    @Test
+    void offsetsOfNoProducerAreRefusedAlsoWithoutVerification() {
+        start("transaction.partition.verification.enable", "false");
+        create("t", 1);
+        create("__consumer_offsets", 1);
+        universe.run(SECOND);
+        var commit = TxnOffsetCommitRequest.DEFAULT.withTransactionalId("x").withGroupId("g").withProducerId(-1)
+                .withTopics(List.of(TxnOffsetCommitRequest.Topic.DEFAULT.withName("t")
+                        .withPartitions(List.of(TxnOffsetCommitRequest.Partition.DEFAULT))));
+
+        var response = (TxnOffsetCommitResponse) ask(commit, 4);
+
+        assertEquals(Errors.INVALID_PRODUCER_ID_MAPPING,
+                response.topics().getFirst().partitions().getFirst().errorCode());
     }
 
     @Test

@@ -30,8 +30,8 @@ public interface Machine<R> {
     }
 
     /// Ends a producer's transaction in this log: its pending records now count, or never will.
+    /// A client can add any partition to its transaction, so markers also get into logs where they end nothing.
     default void applyMarker(Transaction transaction, boolean committed, long offset) {
-        throw new IllegalStateException("no transactions in this log, offset " + offset);
     }
 
     /// The log has been replayed to its end and we lead: timers begin now.

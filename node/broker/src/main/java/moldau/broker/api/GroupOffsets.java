@@ -77,16 +77,22 @@ final class GroupOffsets {
                         return;
                     }
                     participations[shard.loop().index()].ask(partition, writer, verdict -> request.run(() -> {
-                        if (verdict != Errors.NONE) refuse.accept(TransactionErrors.ofOffsets(verdict,
-                                request.version()));
-                        else if (partition.log().producers().epoch(body.producerId()) > body.producerEpoch()) {
-                            refuse.accept(Errors.INVALID_PRODUCER_EPOCH);
-                        } else next.run();
+                        short error = verdict != Errors.NONE ? TransactionErrors.ofOffsets(verdict, request.version())
+                                : producerError(partition, body);
+                        if (error != Errors.NONE) refuse.accept(error);
+                        else next.run();
                     }));
                 },
                 (coordinator, caller, _) -> coordinator.commitOffsets(caller, body),
                 answer -> responder.send(answer::write),
                 why -> responder.send(GroupErrors.commitOffsets(body, GroupErrors.commitCode(why))::write));
+    }
+
+    /// The log would refuse such a producer's batch. No coordinator has checked it if verification is switched off.
+    private static short producerError(Partition partition, TxnOffsetCommitRequest body) {
+        if (body.producerId() < 0) return Errors.INVALID_PRODUCER_ID_MAPPING;
+        int leastEpoch = Math.max(0, partition.log().producers().epoch(body.producerId()));
+        return body.producerEpoch() < leastEpoch ? Errors.INVALID_PRODUCER_EPOCH : Errors.NONE;
     }
 
     void delete(Request request, Responder responder) {
