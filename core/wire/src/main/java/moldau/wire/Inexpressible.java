@@ -6,8 +6,24 @@ package moldau.wire;
 public final class Inexpressible extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    private final boolean isTooLong;
+
     public Inexpressible(String message) {
+        this(message, false);
+    }
+
+    private Inexpressible(String message, boolean isTooLong) {
         super(message);
+        this.isTooLong = isTooLong;
+    }
+
+    static Inexpressible stringOf(int bytes) {
+        return new Inexpressible("string of " + bytes + " bytes, at most " + WireReader.STRING_BYTES_MAX, true);
+    }
+
+    /// Whether a string is too long for any version. A client can cause that, where its texts are joined.
+    public boolean isTooLong() {
+        return isTooLong;
     }
 
     /// `field` differs from its default but does not exist at `version`.

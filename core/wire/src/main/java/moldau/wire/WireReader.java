@@ -201,12 +201,21 @@ public final class WireReader {
 
     public String stringOrNull(boolean flexible) {
         int bytes = stringSizeOrNull(flexible);
-        return bytes < 0 ? null : textAt(advance(bytes), bytes);
+        return bytes < 0 ? null : text(bytes);
     }
 
     public String string(boolean flexible) {
-        int bytes = stringSize(flexible);
-        return textAt(advance(bytes), bytes);
+        return text(stringSize(flexible));
+    }
+
+    /// Each byte that is not UTF-8 becomes a character of three bytes. A name that grew beyond the limit in this way
+    /// could be neither stored nor listed.
+    private String text(int bytes) {
+        String text = textAt(advance(bytes), bytes);
+        if (bytes > STRING_BYTES_MAX / 3 && WireWriter.utf8Size(text) > STRING_BYTES_MAX) {
+            throw new Malformed("string of " + bytes + " bytes that is not UTF-8");
+        }
+        return text;
     }
 
     /// Length of a string ahead, with the position moved behind the length; -1 for null.

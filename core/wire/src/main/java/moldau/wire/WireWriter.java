@@ -241,10 +241,7 @@ public final class WireWriter {
             return;
         }
         int bytes = utf8Size(text);
-        if (bytes > WireReader.STRING_BYTES_MAX) {
-            throw new Inexpressible("string of " + bytes + " bytes, at most "
-                    + WireReader.STRING_BYTES_MAX);
-        }
+        if (bytes > WireReader.STRING_BYTES_MAX) throw Inexpressible.stringOf(bytes);
         if (flexible) uvarint(bytes + 1);
         else int16(bytes);
         putText(text, bytes);

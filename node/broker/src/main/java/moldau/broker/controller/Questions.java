@@ -165,7 +165,10 @@ final class Questions {
     @SuppressWarnings("unchecked")
     private <A extends Response> Decision<MetadataRecord, A> decide(Request question, Decide<A> decide) {
         try {
-            return decide.decide(controller);
+            Decision<MetadataRecord, A> decision = decide.decide(controller);
+            controller.tryOut(decision.records());
+            if (decision.next() == null) return decision;
+            return Decision.first(decision.records(), () -> decide(question, _ -> decision.next().decide()));
         } catch (RuntimeException | Error bug) {
             return Decision.answer((A) failed(question, bug));
         }

@@ -10,6 +10,7 @@ import moldau.state.Appended;
 import moldau.state.RecordLog;
 import moldau.state.Refusal;
 import moldau.state.Transaction;
+import moldau.wire.Inexpressible;
 import moldau.wire.WireWriter;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
@@ -38,7 +39,12 @@ final class PartitionLog<R> implements RecordLog<R> {
         }
         long nowMs = partition.shard().clock().wallMs();
         builder.begin();
-        for (R record : records) append(record, nowMs);
+        try {
+            for (R record : records) append(record, nowMs);
+        } catch (Inexpressible e) {
+            if (!e.isTooLong()) throw e;
+            return new Appended.Failed(Refusal.TOO_LARGE);
+        }
         ByteBuffer batch = builder.build(head(transaction));
         try {
             return switch (partition.append(batch, Origin.COORDINATOR)) {

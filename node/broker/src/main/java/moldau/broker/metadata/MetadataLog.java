@@ -31,6 +31,7 @@ import moldau.state.Appended;
 import moldau.state.RecordLog;
 import moldau.state.Refusal;
 import moldau.state.Transaction;
+import moldau.wire.Inexpressible;
 import moldau.wire.Uuid;
 import moldau.wire.WireWriter;
 import moldau.wire.batch.BatchBuilder;
@@ -219,10 +220,15 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
         }
         long nowMs = world.clock().wallMs();
         builder.begin();
-        for (MetadataRecord record : records) {
-            value.begin();
-            record.writeFramed(value, versions.applyAsInt(record));
-            builder.append(nowMs, null, value.contiguous(), List.of());
+        try {
+            for (MetadataRecord record : records) {
+                value.begin();
+                record.writeFramed(value, versions.applyAsInt(record));
+                builder.append(nowMs, null, value.contiguous(), List.of());
+            }
+        } catch (Inexpressible e) {
+            if (!e.isTooLong()) throw e;
+            return new Appended.Failed(Refusal.TOO_LARGE);
         }
         if (builder.plainSize() > settings.batchBytesMax()) {
             return new Appended.Failed(Refusal.TOO_LARGE);

@@ -99,6 +99,22 @@ class MetadataLogTest {
         assertEquals(1, again.log.kraftVersion());
     }
 
+    /// The controller joins texts of clients, such as the type and the name of a principal.
+    @Test
+    void aRecordWithTooLongAStringIsRefusedAndTheLogGoesOn() {
+        Universe universe = new Universe(1, Weather.CALM);
+        MetadataNode node = MetadataNode.on(universe.host("n").boot());
+        universe.run(SECOND);
+        var outcomes = new ArrayList<Appended>();
+
+        node.append("User:" + "x".repeat(Short.MAX_VALUE), outcomes::add);
+        node.append("a");
+        universe.run(SECOND);
+
+        assertEquals(List.of(new Appended.Failed(Refusal.TOO_LARGE)), outcomes);
+        assertEquals(List.of("a"), node.state);
+    }
+
     /// What is read back a piece a turn is told to its end whether the mailbox has room in between or not.
     @Test
     void aStartWithALongLogLeadsThoughMailboxesAreFull() {

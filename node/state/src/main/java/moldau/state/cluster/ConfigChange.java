@@ -1,5 +1,6 @@
 package moldau.state.cluster;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -27,7 +28,7 @@ final class ConfigChange {
     private static final byte APPEND = 2;
     private static final byte SUBTRACT = 3;
     /// A value longer than this does not fit the older encodings of a string.
-    private static final int VALUE_LENGTH_MAX = Short.MAX_VALUE;
+    private static final int VALUE_BYTES_MAX = Short.MAX_VALUE;
 
     private final Scene scene;
     private final boolean isDirect;
@@ -274,9 +275,9 @@ final class ConfigChange {
 
     private static Problem checkLengths(Map<String, String> configs) {
         for (String value : configs.values()) {
-            if (value.length() > VALUE_LENGTH_MAX) {
+            if (value.getBytes(StandardCharsets.UTF_8).length > VALUE_BYTES_MAX) {
                 return new Problem(Errors.INVALID_CONFIG,
-                        "A setting's value can have at most " + VALUE_LENGTH_MAX + " characters.");
+                        "A setting's value can have at most " + VALUE_BYTES_MAX + " bytes.");
             }
         }
         return Problem.NONE;

@@ -127,6 +127,17 @@ public final class Controller implements Machine<MetadataRecord> {
         return RecordVersions.of(record, fold.image().metadataVersion());
     }
 
+    /// Applies the records of a decision to a copy of the image. A record that cannot be applied must not get into the
+    /// log, where it would halt every node at every start.
+    ///
+    /// @throws moldau.base.fault.Malformed if a record contradicts the image or the records before it
+    public void tryOut(List<MetadataRecord> records) {
+        if (records.isEmpty()) return;
+        var trial = new ClusterFold(fold.image());
+        records.forEach(trial::apply);
+        trial.image();
+    }
+
     @Override
     public void apply(MetadataRecord record, long offset) {
         fold.apply(record);

@@ -1,6 +1,7 @@
 package moldau.state.cluster;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import moldau.state.Decision;
 import moldau.wire.Errors;
@@ -25,18 +26,28 @@ final class Reassignments {
     private final Scene scene;
     private final List<MetadataRecord> records = new ArrayList<>();
 
+    private record Named(String topic, int index) {}
+
     Reassignments(Scene scene) {
         this.scene = scene;
     }
 
     Decision<MetadataRecord, AlterPartitionReassignmentsResponse> alter(
             AlterPartitionReassignmentsRequest request) {
+        // Each change is made for the partition as it is, so a second one would not fit the first.
+        var counts = new HashMap<Named, Integer>();
+        for (var topic : request.topics()) {
+            for (var asked : topic.partitions()) {
+                counts.merge(new Named(topic.name(), asked.partitionIndex()), 1, Integer::sum);
+            }
+        }
         var topics = new ArrayList<AlterPartitionReassignmentsResponse.Topic>();
         for (var topic : request.topics()) {
             var partitions = new ArrayList<AlterPartitionReassignmentsResponse.Partition>();
             for (var asked : topic.partitions()) {
-                Problem problem =
-                        alter(topic.name(), asked, request.allowReplicationFactorChange());
+                Problem problem = counts.get(new Named(topic.name(), asked.partitionIndex())) > 1
+                        ? new Problem(Errors.INVALID_REQUEST, "The request names this partition twice.")
+                        : alter(topic.name(), asked, request.allowReplicationFactorChange());
                 partitions.add(AlterPartitionReassignmentsResponse.Partition.DEFAULT
                         .withPartitionIndex(asked.partitionIndex())
                         .withErrorCode(problem.code())

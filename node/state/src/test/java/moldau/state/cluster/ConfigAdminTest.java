@@ -53,6 +53,12 @@ class ConfigAdminTest {
     }
 
     @Test
+    void aValueIsLimitedByItsBytes() {
+        assertEquals(Errors.NONE, alter(ConfigResource.broker(1), Requests.op("x", SET, "\u00e9".repeat(16_383))));
+        assertRefused(Errors.INVALID_CONFIG, ConfigResource.broker(1), Requests.op("x", SET, "\u00e9".repeat(16_384)));
+    }
+
+    @Test
     void oneRefusedKeySparesTheWholeResource() {
         short code = alter(TOPIC,
                 Requests.op("retention.ms", SET, "5"), Requests.op("unknown", SET, "5"));

@@ -2,10 +2,13 @@ package moldau.state.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import moldau.base.fault.Malformed;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.AlterPartitionRequest;
@@ -13,6 +16,7 @@ import moldau.wire.message.AlterPartitionResponse;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.ElectLeadersRequest;
 import moldau.wire.message.ListPartitionReassignmentsRequest;
+import moldau.wire.record.MetadataRecord;
 import org.junit.jupiter.api.Test;
 
 class PartitionAdminTest {
@@ -48,6 +52,30 @@ class PartitionAdminTest {
             assertEquals(2, topic.partition(i).isr().size());
             assertTrue(topic.partition(i).replicas().has(3));
         }
+    }
+
+    /// Brokers with several directories have not said yet where the replicas lie, so another order of the replicas
+    /// names no directories, and would meet the four of the first change.
+    @Test
+    void aPartitionThatIsReassignedTwiceInOneRequestStaysAsItIs() {
+        for (int id = 1; id <= 4; id++) {
+            stage.register(Stage.registration(id, 1).withLogDirs(List.of(Stage.directory(id), new Uuid(78, id))));
+            stage.heartbeat(stage.beat(id));
+        }
+        stage.create(Stage.topic("a", new int[] {1, 2, 3}, new int[] {1, 2, 3}));
+        var changes = List.of(Requests.reassign("a", 0, 1, 2, 3, 4), Requests.reassign("a", 0, 3, 2, 1),
+                Requests.reassign("a", 1, 3, 2, 1));
+        var request = changes.getFirst().withTopics(changes.stream().map(each -> each.topics().getFirst()).toList());
+
+        var records = new ArrayList<MetadataRecord>();
+        changes.forEach(each -> records.addAll(stage.controller.alterPartitionReassignments(each).records()));
+        assertThrows(Malformed.class, () -> stage.controller.tryOut(records));
+        var response = stage.ask(it -> it.alterPartitionReassignments(request));
+
+        assertEquals(List.of(Errors.INVALID_REQUEST, Errors.INVALID_REQUEST, Errors.NONE),
+                response.responses().stream().map(each -> each.partitions().getFirst().errorCode()).toList());
+        assertEquals(Ids.of(1, 2, 3), stage.partition("a", 0).replicas());
+        assertEquals(Ids.of(3, 2, 1), stage.partition("a", 1).replicas());
     }
 
     @Test
