@@ -9,7 +9,8 @@ FAULTS=../shared/faults
 no_manual=':(exclude)*.md'
 build=(pom.xml .mvn bin moldau "$no_manual")
 product=("${build[@]}" config examples ':(glob)**/pom.xml' ':(glob)'{core,node,services,libraries,tools}'/**/src/main/**')
-code=(. ':(exclude)docs' ':(exclude)dist' ':(exclude).ci' "$no_manual")
+# An exclusion of git beats every other input of its step, so only the manual is left out in that way.
+code=("${build[@]}" config examples core node services libraries tools tests)
 ci=(.ci/run .ci/install.sh)
 simulated=("${build[@]}" {core/*,node/{log,replication,state,broker},libraries/client,tests/simulator}/{pom.xml,src/main})
 
@@ -46,13 +47,13 @@ faults() { # GROUP
 # The race measures starts too, so the caches for quick starts must be ready before it.
 benchmarks() { find_lib && train && ./moldau race --quick --out "$RESULT"; }
 
-step lint '.ci/run lint' . ':(exclude)docs' "$no_manual"
-step verify '.ci/run verify' "${code[@]}" "${ci[@]}" dist/connect
+step lint '.ci/run lint' . "$no_manual"
+step verify '.ci/run verify' "${code[@]}" .ci dist
 step long '.ci/run long' "${code[@]}" "${ci[@]}"
 step browser '.ci/run browser' "${product[@]}" "${ci[@]}" tests/system
 step connect '.ci/run connect' "${product[@]}" "${ci[@]}" tests/system dist/connect
 step java-17 '.ci/run java-17' "${build[@]}" "${ci[@]}" core libraries node/{log,replication,state,broker} tests/apache
-step packages '.ci/run packages' "${product[@]}" "${ci[@]}" dist .ci/tour .ci/walk @commands_in_the_manual
+step packages '.ci/run packages' "${product[@]}" "${ci[@]}" dist LICENSE .ci/tour .ci/walk @commands_in_the_manual
 step chart '.ci/run chart' "${product[@]}" "${ci[@]}" dist
 if [ -x ../shared/promises/check ]; then
   step promises '.ci/run promises' "${product[@]}" "${ci[@]}" '@files_in ../shared/promises'
@@ -77,4 +78,4 @@ if step benchmarks benchmarks "${product[@]}" @machine && [ -z "$PLAN" ]; then
   "$JDK/bin/java" .ci/RaceFigures.java "$RESULT/performance.md" docs/reference/benchmarks.md README.md \
     || failures=$((failures + 1))
 fi
-step manual '.ci/run manual' . "${ci[@]}"
+step manual '.ci/run manual' .

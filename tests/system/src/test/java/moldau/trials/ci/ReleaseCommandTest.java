@@ -20,8 +20,8 @@ class ReleaseCommandTest {
 
     @BeforeEach
     void begin(@TempDir Path home) throws Exception {
-        clone = new ScratchClone(home, ".ci/release", STEPS, ".ci/RaceFigures.java", "bin/launch.sh", "bin/memory.sh",
-                "README.md", "docs/get-started/quickstart.md", "docs/get-started/install.md",
+        clone = new ScratchClone(home, ".ci/release", STEPS, ".ci/RaceFigures.java", ".ci/install.sh", "bin/launch.sh",
+                "bin/memory.sh", "README.md", "docs/get-started/quickstart.md", "docs/get-started/install.md",
                 "docs/reference/benchmarks.md");
         clone.commit("");
     }
@@ -59,6 +59,16 @@ class ReleaseCommandTest {
         assertEquals(List.of("fails kept", "edits due", "passes due"),
                 table(0, "rm docs/get-started/install.md && .ci/release --plan"));
         clone.run(2, ".ci/release passes misspelt");
+        clone.run(0, ".ci/release --plan pa passes");
+    }
+
+    @Test
+    void aStepThatLacksAProgramDoesNotPass() throws Exception {
+        clone.write(STEPS, "step browser '. .ci/install.sh; test -e ../installed || missing chromium' bin\n");
+        assertEquals(List.of("browser PARTIAL"), table(1, ".ci/release"));
+        assertEquals(List.of("browser PARTIAL"), table(1, "touch ../installed && .ci/release"));
+        assertEquals(List.of("browser passed"), table(0, ".ci/release browser"));
+        assertEquals(List.of("browser kept"), table(0, ".ci/release"));
     }
 
     @Test
@@ -68,6 +78,10 @@ class ReleaseCommandTest {
         List<String> byConsole = affectedBy("install -D /dev/null services/console/src/main/resources/home.js");
         assertTrue(byConsole.containsAll(List.of("browser", "soak")), byConsole::toString);
         assertFalse(byConsole.contains("swarm-01") || byConsole.contains("java-17"), byConsole::toString);
+        List<String> byCi = affectedBy("echo >> .ci/run");
+        assertTrue(byCi.containsAll(List.of("verify", "long", "browser")), byCi::toString);
+        assertTrue(affectedBy("install -D /dev/null dist/connect/worker.txt").contains("verify"));
+        assertEquals(List.of("lint", "manual"), affectedBy("install -D /dev/null docs/images/console.mjs"));
         List<String> all = table(0, ".ci/release --plan").stream().filter(row -> row.endsWith(" due"))
                 .map(row -> row.split(" ")[0]).toList();
         assertEquals(all, affectedBy("install -D /dev/null node/log/src/main/java/moldau/log/Log.java"));
