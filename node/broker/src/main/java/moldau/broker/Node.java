@@ -294,6 +294,7 @@ public final class Node {
                 home.previousEpoch(), all.find(BrokerSettings.BROKER_RACK).orElse(null));
         return new Membership(registration, elsewhere.controller(), loop, world.clock(),
                 new Membership.Pace(all.get(QuorumSettings.BROKER_HEARTBEAT_INTERVAL_MS),
+                        all.get(QuorumSettings.BROKER_SESSION_TIMEOUT_MS),
                         all.get(QuorumSettings.INITIAL_BROKER_REGISTRATION_TIMEOUT_MS)),
                 new MemberView(settings.nodeId(), feed, broker.dirs()));
     }

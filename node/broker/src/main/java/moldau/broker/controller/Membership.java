@@ -33,6 +33,7 @@ public final class Membership {
     private final Clock clock;
     private final Pace pace;
     private final long heartbeatNanos;
+    private final long inTouchNanos;
     private final Known known;
     private List<Uuid> offlineDirectories = List.of();
     /// Those of them that the controller knows of.
@@ -51,8 +52,9 @@ public final class Membership {
     private Refused onRefused;
 
     /// @param heartbeatMs `broker.heartbeat.interval.ms`
+    /// @param sessionMs `broker.session.timeout.ms`, of which the controller is taken to have the same value
     /// @param registrationMsMax `initial.broker.registration.timeout.ms`
-    public record Pace(int heartbeatMs, int registrationMsMax) {}
+    public record Pace(int heartbeatMs, int sessionMs, int registrationMsMax) {}
 
     /// What this broker knows of the cluster at the moment.
     public interface Known {
@@ -84,6 +86,7 @@ public final class Membership {
         this.clock = clock;
         this.pace = pace;
         this.heartbeatNanos = pace.heartbeatMs() * 1_000_000L;
+        this.inTouchNanos = Math.min(2 * heartbeatNanos, pace.sessionMs() * 1_000_000L);
         this.known = known;
     }
 
@@ -92,8 +95,8 @@ public final class Membership {
         return epoch;
     }
 
-    /// Whether the controller has accepted one of the last two heartbeats. Sessions last much longer than that, so the
-    /// broker is not fenced. Readable from any thread.
+    /// Whether the controller has accepted one of the last two heartbeats, and its session has not run out since. The
+    /// broker is not fenced then. Readable from any thread.
     public boolean isInTouch() {
         return clock.nowNanos() < inTouchUntilNanos;
     }
@@ -201,7 +204,7 @@ public final class Membership {
         controller.ask(question, HEARTBEAT_VERSION, loop, answer -> {
             var response = (BrokerHeartbeatResponse) answer;
             boolean isAccepted = response.errorCode() == Errors.NONE && !response.isFenced();
-            inTouchUntilNanos = isAccepted ? sentNanos + 2 * heartbeatNanos : Long.MIN_VALUE;
+            inTouchUntilNanos = isAccepted ? sentNanos + inTouchNanos : Long.MIN_VALUE;
             heard(response, question.offlineLogDirs());
         });
     }

@@ -35,9 +35,12 @@ class MembershipTest {
     private boolean isActive;
     private boolean isDeaf;
 
-    private final Membership membership = new Membership(
-            BrokerRegistrationRequest.DEFAULT.withBrokerId(1).withLogDirs(List.of(ONE, TWO)),
-            new Takes(), world.loops().controller(), world.clock(), new Membership.Pace(100, 1000), new Knows());
+    private Membership membership = withPace(new Membership.Pace(100, 9_000, 1000));
+
+    private Membership withPace(Membership.Pace pace) {
+        return new Membership(BrokerRegistrationRequest.DEFAULT.withBrokerId(1).withLogDirs(List.of(ONE, TWO)),
+                new Takes(), world.loops().controller(), world.clock(), pace, new Knows());
+    }
 
     /// A controller that takes everybody.
     private final class Takes implements ControllerChannel {
@@ -90,6 +93,20 @@ class MembershipTest {
         isDeaf = true;
         universe.run(SECOND / 4);
 
+        assertFalse(membership.isInTouch());
+    }
+
+    @Test
+    void itIsOutOfTouchWhenASessionOfLessThanTwoHeartbeatsRunsOut() {
+        membership = withPace(new Membership.Pace(2_000, 3_000, 1000));
+        join();
+        int before = beats;
+        assertTrue(universe.runUntil(() -> beats > before, 3 * SECOND));
+        isDeaf = true;
+
+        universe.run(5 * SECOND / 2);
+        assertTrue(membership.isInTouch());
+        universe.run(SECOND / 2);
         assertFalse(membership.isInTouch());
     }
 
