@@ -75,6 +75,7 @@ public final class Links implements AutoCloseable {
     /// What a broker last said of the cluster's features.
     private volatile ApiVersionsResponse greeting = ApiVersionsResponse.DEFAULT;
     private volatile boolean closed;
+    private volatile boolean wasTurnedAway;
 
     /// @param timeoutMs how long a call waits for an answer in all, retries included
     public Links(List<Endpoint> bootstrap, String clientId, long timeoutMs) {
@@ -171,6 +172,12 @@ public final class Links implements AutoCloseable {
         return failure;
     }
 
+    /// Whether a TLS handshake or an authentication has failed. A client keeps the keys and the password that it was
+    /// opened with, so only a new client can use those that have replaced them.
+    public boolean wasTurnedAway() {
+        return wasTurnedAway;
+    }
+
     public LinkTally tally() {
         return tally;
     }
@@ -250,6 +257,7 @@ public final class Links implements AutoCloseable {
 
             @Override
             public void unanswered(Silence why) {
+                if (why.cause() == Silence.Cause.UNSAFE || why.cause() == Silence.Cause.DENIED) wasTurnedAway = true;
                 answer.completeExceptionally(failure.hasHappened() ? failure.exception() : failure(at, request, why));
             }
 

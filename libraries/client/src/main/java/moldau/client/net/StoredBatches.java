@@ -58,13 +58,21 @@ public final class StoredBatches {
         return leader.ask(at -> {
             Fetched fetched = fetch(at, offset, FETCH_WAIT_MS, links.requestTimeoutMs());
             if (fetched.reaches(offset)) return fetched;
-            throw new Unreachable("the leader of " + partition + " returns no records from offset " + offset);
+            throw withheld(offset);
         });
     }
 
-    /// Asks one broker once, and returns what it has now, which may be nothing.
+    /// Asks one broker once, and returns what it has now, which is nothing only at the high watermark.
+    ///
+    /// @throws Unreachable if the broker is silent, or holds the records back because of a quota
     public Fetched fetchOnce(int broker, long offset, long timeoutMs) {
-        return fetch(links.broker(broker), offset, 0, timeoutMs);
+        Fetched fetched = fetch(links.broker(broker), offset, 0, timeoutMs);
+        if (offset < fetched.highWatermark && !fetched.reaches(offset)) throw withheld(offset);
+        return fetched;
+    }
+
+    private Unreachable withheld(long offset) {
+        return new Unreachable("the leader of " + partition + " returns no records from offset " + offset);
     }
 
     private Fetched fetch(Endpoint at, long offset, int waitMs, long timeoutMs) {
@@ -75,9 +83,9 @@ public final class StoredBatches {
         short versionMax = topicId.equals(Uuid.ZERO) ? BY_NAME : Short.MAX_VALUE;
         var response = (FetchResponse) links.await(links.ask(at, request, versionMax, timeoutMs));
         Refused.check(response.errorCode(), "partition " + partition, null);
-        // A client that is over its quota gets no topics at all.
+        // Apache Kafka gives a client that is over its quota no topics at all.
         FetchResponse.Partition found = response.responses().stream().flatMap(each -> each.partitions().stream())
-                .findFirst().orElse(FetchResponse.Partition.DEFAULT);
+                .findFirst().orElseThrow(() -> withheld(offset));
         Refused.check(found.errorCode(), "partition " + partition, null);
         return new Fetched(found.records() == null ? ByteBuffer.allocate(0) : found.records(), found.highWatermark());
     }

@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.backup.Backup;
 import moldau.client.Admin;
 import moldau.client.Consumer;
+import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
@@ -60,23 +62,25 @@ public final class NodeConnection implements AutoCloseable {
         return failure instanceof Unreachable || failure instanceof Refused || failure instanceof KafkaException;
     }
 
-    /// Returns the job's admin client, which the caller does not close.
+    /// Returns the job's admin client, which the caller does not close. Keys and passwords change while a node runs,
+    /// so a client that was not let in is replaced by one with the files as they are now.
     ///
     /// @throws Unreachable while the node starts or stops
     public synchronized Admin admin(Job job) {
-        if (admins.get(job) instanceof Admin known && known.links().failure().hasHappened()) disconnect(job);
+        if (admins.get(job) instanceof Admin known
+                && (known.links().failure().hasHappened() || known.links().wasTurnedAway())) {
+            disconnect(job);
+        }
         return admins.computeIfAbsent(job, _ -> open(job, job.adminSettings, Admin::open));
     }
 
-    /// Works with the job's admin client. Keys and passwords change while a node runs, so a job that was not let in
-    /// connects anew the next time, with the files as they are then.
+    /// Works with the job's admin client. A job that lacks its permission connects anew the next time, because the
+    /// node's principal may have changed with its keys.
     public <T> T ask(Job job, Function<Admin, T> work) {
         try {
             return work.apply(admin(job));
         } catch (Refused e) {
-            if (e.code() == Errors.SASL_AUTHENTICATION_FAILED || e.code() == Errors.CLUSTER_AUTHORIZATION_FAILED) {
-                disconnect(job);
-            }
+            if (e.code() == Errors.CLUSTER_AUTHORIZATION_FAILED) disconnect(job);
             throw e;
         }
     }
@@ -84,7 +88,11 @@ public final class NodeConnection implements AutoCloseable {
     /// Closes the job's clients. They open again when they are needed.
     public synchronized void disconnect(Job job) {
         if (admins.remove(job) instanceof Admin admin) admin.close();
-        if (job != Job.WATCH || producer == null) return;
+        if (job == Job.WATCH) closeProducer();
+    }
+
+    private synchronized void closeProducer() {
+        if (producer == null) return;
         Producer old = producer;
         producer = null;
         old.close(CLOSING);
@@ -99,9 +107,20 @@ public final class NodeConnection implements AutoCloseable {
 
     /// Returns the producer of the watch's warnings, which the caller does not close.
     public synchronized Producer producer() {
-        if (producer != null && producer.hasFailed()) disconnect(Job.WATCH);
+        if (producer != null && producer.hasFailed()) closeProducer();
         if (producer == null) producer = open(Job.WATCH, PRODUCER, Producer::open);
         return producer;
+    }
+
+    /// Writes a record with the [#producer], and waits for the result. After a failure the next record gets a new
+    /// producer, with the keys and the password as they are then.
+    public void write(Event event) throws InterruptedException, ExecutionException {
+        try {
+            producer().send(event).get();
+        } catch (ExecutionException | RuntimeException e) {
+            closeProducer();
+            throw e;
+        }
     }
 
     private <T> T open(Job job, Map<String, String> more, Function<Map<String, String>, T> opener) {

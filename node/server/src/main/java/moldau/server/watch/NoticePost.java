@@ -93,7 +93,7 @@ final class NoticePost implements AutoCloseable {
         } catch (Refused e) {
             if (e.code() != Errors.TOPIC_ALREADY_EXISTS) LOG.debug("The topic {} was not made", topic, e);
         }
-        cluster.producer().send(Event.of(topic, letter.id.getBytes(StandardCharsets.UTF_8), letter.json)).get();
+        cluster.write(Event.of(topic, letter.id.getBytes(StandardCharsets.UTF_8), letter.json));
     }
 
     /// Whether all earlier notices are delivered or on their way.
