@@ -249,7 +249,8 @@
         <artifactId>maven-clean-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Class paths and packages take all jars of a directory, so the jars of another version must go. -->
+            <!-- Class paths and packages take all jars of a directory, so the jars of another version must go.
+                 So must the Javadoc, which only some builds renew. -->
             <id>other-versions</id>
             <phase>initialize</phase>
             <goals><goal>clean</goal></goals>
@@ -268,7 +269,6 @@
                     <exclude>**/*-${project.version}.jar</exclude>
                     <exclude>**/*-${project.version}-sim.jar</exclude>
                     <exclude>**/*-${project.version}-sources.jar</exclude>
-                    <exclude>**/*-${project.version}-javadoc.jar</exclude>
                     <exclude>**/*-${project.version}.tar.gz*</exclude>
                   </excludes>
                 </fileset>

@@ -36,10 +36,6 @@ soak() { # PREVIOUS_COMMIT
     && tests/system/benchmarks/soak.sh "$previous"
 }
 
-with_tests() { # CLASS [MAVEN'S OPTIONS...]
-  mvn -B -ntp -pl tests/system -am "-Dtest=$1" "${@:2}" verify
-}
-
 faults() { # GROUP
   mvn -B -ntp -q -DskipTests install && "$FAULTS/run" "$1"
 }
@@ -73,7 +69,10 @@ else
   skip faults "there is no $FAULTS"
 fi
 step soak "soak $PREVIOUS_RELEASE" "${product[@]}" tests/system
-step month 'with_tests MonthOfUse' "${product[@]}" tests/system
+step month '.ci/test system MonthOfUse' "${product[@]}" tests/system
+step planted-bugs '.ci/test system PlantedBugsTest -Dplanted.count=200' "${product[@]}" tests/system tests/simulator
+step slow-readers '.ci/test system SlowReadersTest -Dreaders=1000 -Dreaders.seconds=20 -Dreaders.p99.ms=1000' \
+  "${product[@]}" tests/system
 if step benchmarks benchmarks "${product[@]}" @machine && [ -z "$PLAN" ]; then
   "$JDK/bin/java" .ci/RaceFigures.java "$RESULT/performance.md" docs/reference/benchmarks.md README.md \
     || failures=$((failures + 1))
