@@ -143,7 +143,7 @@ final class Lookup {
         }
         RemoteRun run = partition.tier().read(asked.fetchOffset, Math.min(bytes, portion), first, committedOnly);
         if (run == null) return;
-        asked.remoteRecords = run.batches();
+        asked.remoteRecords = run.batchesToKeep();
         if (committedOnly) asked.aborted = run.aborted();
     }
 
