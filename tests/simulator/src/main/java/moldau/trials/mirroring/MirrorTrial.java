@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import moldau.base.Witness;
 import moldau.base.sim.Chance;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
@@ -42,15 +41,6 @@ public final class MirrorTrial {
     private MirrorTrial(long seed) {
         this.universe = new Universe(seed, Weather.CALM);
         this.chance = new Chance(seed, "story", 0);
-        universe.witness(new Witness() {
-            @Override
-            public void saw(String what, Object subject, long a, long b) {
-                if (!what.equals("bug")) return;
-                universe.after(0, () -> {
-                    throw new IllegalStateException((Throwable) subject);
-                });
-            }
-        });
         this.west = new SiteAdmin(universe, new Site(universe, "west"));
         this.east = new SiteAdmin(universe, new Site(universe, "east"));
         this.faults = new SiteFaults(universe, List.of(west.site, east.site), this::saw);

@@ -39,7 +39,7 @@ final class FocusProfile {
         var troubles = new Profile.Troubles(
                 USUAL, 500 << chance.below(4), 150 << chance.below(4), 3000 * chance.below(2), List.of(), 0);
         var profile = new Profile(shape, storage, like.load(), troubles, like.weather(), SECONDS);
-        return shape.focus().isWild() ? WildProfile.of(profile) : profile;
+        return shape.focus().isWild() ? WildProfile.of(seed, profile) : profile;
     }
 
     /// Nodes always write snapshots of the metadata, so that there are some for Apache Kafka to have written.

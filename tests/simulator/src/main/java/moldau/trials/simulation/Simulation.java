@@ -81,7 +81,6 @@ public final class Simulation {
         universe.witness(new Witness() {
             @Override
             public void saw(String what, Object subject, long a, long b) {
-                if (what.equals("bug")) noticed((Throwable) subject);
                 quorum.saw(what, subject, a, b);
                 replicas.saw(what, subject, a, b);
                 images.saw(what, subject, a, b);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.sim.Chance;
 import moldau.base.sim.Weather;
+import moldau.trials.wild.Wilderness;
 
 /// What a seed of the shape `wild` or `old` draws otherwise than the other shapes with a [Focus].
 final class WildProfile {
@@ -30,13 +31,13 @@ final class WildProfile {
 
     /// The usual faults are rarer, so that the cluster is up when the wild ones come. The size of a message takes no
     /// time, as TLS needs it, and a round trip takes some, so that a node that polls without a pause costs little.
-    static Profile of(Profile like) {
+    static Profile of(long seed, Profile like) {
         Profile.Troubles usual = like.troubles();
         var troubles = new Profile.Troubles(usual.kinds(), 2 * usual.everyMs(), usual.lastsMs(),
                 2 * usual.ambushEveryMs(), List.of(), 0);
         Weather drawn = like.weather();
         var weather = new Weather(drawn.mailNanos(), Math.max(WIRE_NANOS_MIN, drawn.wireNanos()), drawn.workNanos(),
-                Long.MAX_VALUE / 1000, drawn.windowBytes(), 0, drawn.connectTimeoutNanos(),
+                Long.MAX_VALUE / 1000, Wilderness.windowBytes(seed), 0, drawn.connectTimeoutNanos(),
                 drawn.refusesPostPerMillion(), drawn.resetsPerMillion());
         return new Profile(like.shape(), like.storage(), like.load(), troubles, weather, SECONDS);
     }

@@ -19,8 +19,7 @@ import moldau.wire.message.Request;
 /// connections (F96). Together they ask for several times its memory.
 final class Crowds {
     private static final String BACKLOG = WildTopics.PREFIX + "backlog";
-    private static final int BATCHES = 24;
-    private static final int BATCH_BYTES = 50_000;
+    private static final int BACKLOG_BYTES = 1_200_000;
     private static final int SEGMENT_BYTES = 400_000;
     private static final int FETCH_BYTES = 1 << 20;
     private static final int CLIENTS = 100;
@@ -38,6 +37,8 @@ final class Crowds {
     private final WildCluster cluster;
     private final Task measure;
     private final boolean hasTls;
+    private final int batchBytes;
+    private final int batches;
     private final List<WireClient> present = new ArrayList<>();
     /// Null until a crowd has needed it.
     private FaultyClient aborter;
@@ -47,24 +48,35 @@ final class Crowds {
         this.cluster = cluster;
         this.measure = measure;
         this.hasTls = TlsListener.isIn(cluster.universe().seed());
+        this.batchBytes = isNarrow(cluster.universe().seed()) ? 20_000 : 50_000;
+        this.batches = BACKLOG_BYTES / batchBytes;
+    }
+
+    private static boolean isTiered(long seed) {
+        return new Chance(seed, "backlog", 0).below(2) == 0;
+    }
+
+    /// Whether sockets hold so little that even a small piece of what was read from remote storage has to wait.
+    static boolean isNarrow(long seed) {
+        return isTiered(seed) && new Chance(seed, "backlog", 1).below(2) == 0;
     }
 
     /// Writes what crowds will ask for. In half of the seeds, most of it goes to remote storage.
     void writeBacklog(WireClient client, Task then) {
-        boolean isTiered = new Chance(cluster.universe().seed(), "backlog", 0).below(2) == 0;
+        boolean isTiered = isTiered(cluster.universe().seed());
         WildTopics.create(cluster, client, BACKLOG, 1, isTiered ? WildTopics.tiered(SEGMENT_BYTES) : Map.of(),
-                () -> write(client, BATCHES, then));
+                () -> write(client, batches, then));
     }
 
-    private void write(WireClient client, int batches, Task then) {
-        if (batches == 0) {
+    private void write(WireClient client, int left, Task then) {
+        if (left == 0) {
             then.run();
             return;
         }
         var builder = new BatchBuilder();
-        builder.append(client.wallMs(), new byte[1], new byte[BATCH_BYTES]);
+        builder.append(client.wallMs(), new byte[1], new byte[batchBytes]);
         WildTopics.write(cluster, client, BACKLOG, WildTopics.built(builder, Head.DEFAULT),
-                () -> write(client, batches - 1, then));
+                () -> write(client, left - 1, then));
     }
 
     void come(Chance chance, int number) {
@@ -104,13 +116,13 @@ final class Crowds {
             case READERS -> read(client, "PLAINTEXT", chance);
             case WORKERS -> work(client, name, backlog);
             case SESSIONS -> client.askWithoutReading(cluster.leaderEndpoint(BACKLOG, 0),
-                    fetch("fetchOffset", BATCHES, "sessionEpoch", 0, "isolationLevel", 1), FETCH_VERSION);
+                    fetch("fetchOffset", batches, "sessionEpoch", 0, "isolationLevel", 1), FETCH_VERSION);
             case MEMBERS -> client.askWithoutReading(cluster.leaderEndpoint(WildTopics.OFFSETS, 0),
                     request(Api.CONSUMER_GROUP_HEARTBEAT, 1, "groupId", "wild-crowd", "memberId", name,
                             "rebalanceTimeoutMs", 1000, "subscribedTopicNames", BACKLOG, "topicPartitions", List.of()),
                     1);
             case WAITERS -> client.askWithoutReading(cluster.leaderEndpoint(BACKLOG, 0),
-                    fetch("fetchOffset", BATCHES, "minBytes", Integer.MAX_VALUE, "maxWaitMs", Integer.MAX_VALUE),
+                    fetch("fetchOffset", batches, "minBytes", Integer.MAX_VALUE, "maxWaitMs", Integer.MAX_VALUE),
                     FETCH_VERSION);
             case UNFINISHED -> client.beginRequest(cluster.leaderEndpoint(BACKLOG, 0), FETCH_BYTES / 4);
         }
@@ -118,7 +130,7 @@ final class Crowds {
 
     private void read(WireClient client, String listener, Chance chance) {
         Endpoint at = cluster.endpoint(Math.max(1, cluster.leader(BACKLOG, 0)), listener);
-        client.askWithoutReading(at, fetch("fetchOffset", chance.below(BATCHES / 2)), FETCH_VERSION);
+        client.askWithoutReading(at, fetch("fetchOffset", chance.below(batches / 2)), FETCH_VERSION);
     }
 
     /// Each worker has a group of its own, and so the whole backlog before it.
@@ -129,7 +141,7 @@ final class Crowds {
         Request join = request(Api.SHARE_GROUP_HEARTBEAT, 1, "groupId", name, "memberId", name,
                 "subscribedTopicNames", BACKLOG);
         Request fetch = request(Api.SHARE_FETCH, 1, "groupId", name, "memberId", name, "topicId", backlog,
-                "maxWaitMs", 500, "minBytes", 1, "maxBytes", FETCH_BYTES, "maxRecords", BATCHES, "batchSize", BATCHES,
+                "maxWaitMs", 500, "minBytes", 1, "maxBytes", FETCH_BYTES, "maxRecords", batches, "batchSize", batches,
                 "acknowledgementBatches", List.of(), "forgottenTopicsData", List.of());
         Task take = () -> client.askWithoutReading(cluster.leaderEndpoint(BACKLOG, 0), fetch, 1);
         client.ask(cluster.controller(), configure, 1, _ ->

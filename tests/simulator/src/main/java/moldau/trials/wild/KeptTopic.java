@@ -82,7 +82,9 @@ final class KeptTopic {
             settings.put(each, "" + never());
         }
         if (keeping == Keeping.ALL) settings.put("min.compaction.lag.ms", "" + never());
-        if (keeping == Keeping.ALL_IN_ONE_SEGMENT) settings.put("segment.ms", "" + never());
+        if (keeping == Keeping.ALL_IN_ONE_SEGMENT) {
+            settings.putAll(Map.of("segment.ms", "" + never(), "min.compaction.lag.ms", "" + Long.MAX_VALUE));
+        }
         WildTopics.create(cluster, by, name, 1, settings, then);
     }
 

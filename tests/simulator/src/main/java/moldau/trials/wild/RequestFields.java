@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import moldau.wire.Message;
 import moldau.wire.Show;
 import moldau.wire.message.Api;
@@ -26,6 +28,8 @@ final class RequestFields {
     static final Object FILLED = new Object();
     /// AddPartitionsToTxn has its older fields under this prefix.
     private static final String OLD = "v3AndBelow";
+    private static final Map<String, Class<?>> TYPES = Stream.of(Request.class.getPermittedSubclasses())
+            .collect(Collectors.toUnmodifiableMap(Class::getSimpleName, each -> each));
 
     private final Map<String, Object> values;
     private final WrongNumbers numbers;
@@ -40,7 +44,7 @@ final class RequestFields {
     /// @param numbers sees every number before it goes into the request
     static Request build(Api api, int version, Map<String, Object> values, WrongNumbers numbers) {
         try {
-            Class<?> type = Class.forName(Request.class.getPackageName() + '.' + api.apiName() + "Request");
+            Class<?> type = TYPES.get(api.apiName() + "Request");
             return (Request) new RequestFields(values, numbers, version).struct(type);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot build a request of " + api, e);

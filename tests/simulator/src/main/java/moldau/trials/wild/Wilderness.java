@@ -72,6 +72,11 @@ public final class Wilderness {
         if (TlsListener.isIn(seed)) TlsListener.into(into);
     }
 
+    /// How much a connection may have under way before its sender waits.
+    public static int windowBytes(long seed) {
+        return Crowds.isNarrow(seed) ? 8 << 10 : 64 << 10;
+    }
+
     public void start() {
         var founder = new WireClient(cluster, "wild-topics");
         founder.start(() -> WildTopics.createOpen(cluster, founder, () -> kept.getFirst().create(founder,
