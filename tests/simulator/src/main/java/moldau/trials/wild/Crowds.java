@@ -106,7 +106,8 @@ final class Crowds {
         cluster.universe().after(fromMs * 1_000_000 + SECOND + chance.below(SECOND), () -> {
             if (!present.remove(client)) return;
             measure.run();
-            client.vanish(chance.below(3) == 0);
+            // A node waits minutes for the rest of a request, and other large requests wait with it.
+            client.vanish(chance.below(3) == 0 && kind != Kind.UNFINISHED);
             if (kind == Kind.SESSIONS) cluster.universe().after(SECOND / 10, measure);
         });
     }

@@ -69,6 +69,8 @@ public final class Wilderness {
                 "metadata.log.max.snapshot.interval.ms", "share.coordinator.cold.partition.snapshot.interval.ms")) {
             into.put(each, "" + (250 << chance.below(5)));
         }
+        into.put("server.max.startup.time.ms", "" + TimeUnit.MINUTES.toMillis(1));
+        if (chance.below(3) == 0) into.put("log.cleaner.io.max.bytes.per.second", "" + (50_000 << chance.below(4)));
         if (TlsListener.isIn(seed)) TlsListener.into(into);
     }
 

@@ -90,9 +90,9 @@ final class WireClient {
         new Line(at, false).send(request, version);
     }
 
-    /// Sends the first bytes of a request of this size on a connection of its own, and never the rest.
+    /// Sends a third of a request of this size on a connection of its own, and never the rest.
     void beginRequest(Endpoint at, int bytes) {
-        new Line(at, false).send(ByteBuffer.allocate(Integer.BYTES + 1).putInt(0, bytes));
+        new Line(at, false).send(ByteBuffer.allocate(bytes / 3).putInt(0, bytes));
     }
 
     /// One connection, which opens with its first request.
