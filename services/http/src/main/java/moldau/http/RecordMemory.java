@@ -7,7 +7,6 @@ import moldau.client.engine.consumer.BoundedShape;
 import moldau.http.ServiceMemory.Charge;
 import moldau.http.ServiceMemory.Use;
 import moldau.wire.batch.Batch;
-import moldau.wire.batch.Codec;
 import moldau.wire.batch.Records;
 
 /// The memory of the one record that a reader is working on: unpacked, decoded and written as text. It is given back
@@ -21,8 +20,6 @@ public final class RecordMemory implements AutoCloseable {
     /// A decoder asks for a few bytes at a time.
     private static final int STEP_BYTES = 32 << 10;
     private static final int HEADER_BYTES = 256;
-    /// Snappy unpacks a block in one piece, and a block may be a whole batch.
-    private static final int SNAPPY_RATIO_MAX = 22;
 
     private final Charge charge;
     private final long recordBytesMax;
@@ -34,7 +31,7 @@ public final class RecordMemory implements AutoCloseable {
     private Received current;
 
     public RecordMemory(ServiceMemory memory) {
-        charge = memory.open(Use.WORK);
+        charge = memory.open(Use.RECORDS);
         recordBytesMax = memory.totalBytes() / 2;
         pieceBytesMax = Math.clamp(memory.totalBytes() / 6, BoundedShape.PIECE_BYTES_MIN, Integer.MAX_VALUE);
     }
@@ -48,11 +45,9 @@ public final class RecordMemory implements AutoCloseable {
     ///
     /// @return false if it is too large for this node
     /// @throws Refusal if others hold the memory
-    public boolean admits(Batch batch, int size) {
+    public boolean admits(Records before, int size) {
         current = null;
-        if (batch.codec() == Codec.SNAPPY) {
-            blockBytes = Math.clamp((long) batch.size() * SNAPPY_RATIO_MAX, blockBytes, pieceBytesMax);
-        }
+        blockBytes = before.blockBytes();
         boolean fits = (1L + COPIES) * size <= recordBytesMax;
         recordBytes = fits ? (long) COPIES * size : 0;
         if (fits) windowBytes = Math.max(windowBytes, size);

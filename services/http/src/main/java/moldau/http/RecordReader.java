@@ -137,8 +137,8 @@ public final class RecordReader implements AutoCloseable {
         }
 
         @Override
-        public boolean admits(Batch batch, int recordBytes) {
-            return memory.admits(batch, needsContent ? recordBytes : 0) && needsContent;
+        public boolean admits(Records before, int recordBytes) {
+            return memory.admits(before, needsContent ? recordBytes : 0) && needsContent;
         }
 
         @Override

@@ -11,9 +11,10 @@ import moldau.registry.rule.SchemaCache;
 public final class ServiceMemory {
     /// Whoever waits may hold some memory already, so two can wait for each other until this time is over.
     private static final Duration WAIT = Duration.ofSeconds(3);
+    /// Callers who read slowly, or not at all, always leave this part of the memory to those who write.
+    private static final int KEPT_PARTS = 8;
 
-    /// What stays for as long as a caller likes has a limit of its own, so that callers who read slowly, or not at all,
-    /// always leave some memory for those who write.
+    /// All but [#WORK] is held by readers, for as long as they like.
     public enum Use {
         /// Consumers themselves.
         CONSUMERS(4),
@@ -21,7 +22,9 @@ public final class ServiceMemory {
         FETCHED(4),
         /// Pages of records, which wait until their caller has read them.
         PAGES(4),
-        /// Requests, their bodies, the clients of their callers, schemas, and the record that is being decoded.
+        /// The records that readers are unpacking and decoding.
+        RECORDS(1),
+        /// Requests, their bodies, the clients of their callers, and schemas.
         WORK(1);
 
         private final int divisor;
@@ -53,7 +56,22 @@ public final class ServiceMemory {
     }
 
     public long limit(Use use) {
-        return totalBytes / use.divisor;
+        return Math.min(totalBytes / use.divisor, reach(use));
+    }
+
+    /// How much may be in use altogether when something is added for this use.
+    private long reach(Use use) {
+        return use == Use.WORK ? totalBytes : totalBytes - totalBytes / KEPT_PARTS;
+    }
+
+    /// What could be added for this use now.
+    public long available(Use use) {
+        lock.lock();
+        try {
+            return Math.max(0, Math.min(reach(use) - usedBytes, limit(use) - usedByUse[use.ordinal()]));
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// The parsed schemas of all callers. They are found by their whole text, so nobody learns anything from it.
@@ -93,7 +111,7 @@ public final class ServiceMemory {
         public long available() {
             lock.lock();
             try {
-                return isClosed ? 0 : Math.min(totalBytes - usedBytes, limit() - usedByUse[use.ordinal()]);
+                return isClosed ? 0 : ServiceMemory.this.available(use);
             } finally {
                 lock.unlock();
             }

@@ -37,6 +37,14 @@ class ServiceMemoryTest {
     }
 
     @Test
+    void theRecordsOfReadersCannotTakeItEither() {
+        assertTrue(memory.open(Use.RECORDS).tryAdd(88));
+
+        for (Use each : Use.values()) assertEquals(each == Use.WORK ? 12 : 0, memory.available(each), each.name());
+        assertTrue(memory.open(Use.WORK).tryAdd(12));
+    }
+
+    @Test
     void aResponseThatArrivesAfterItsConsumerIsClosedLeaksNothing() {
         Charge charge = memory.open(Use.FETCHED);
         charge.add(10);

@@ -27,6 +27,7 @@ record PackedJob(TopicPartition partition, AtomicReference<Batch> batch, long of
         /// An ordinary response fits into this twice.
         private static final int ROOM_BYTES = 2 << 20;
 
+        private final ServiceMemory memory;
         private final Charge charge;
         private final List<AtomicReference<Batch>> batches = new ArrayList<>();
         private PackedJob last;
@@ -34,12 +35,14 @@ record PackedJob(TopicPartition partition, AtomicReference<Batch> batch, long of
         private volatile RuntimeException refusal;
 
         Packer(ServiceMemory memory) {
+            this.memory = memory;
             charge = memory.open(ServiceMemory.Use.WORK);
         }
 
         /// A response that is refused has cost its jobs a delivery, so a take does not begin while memory is short.
         void checkRoom() {
-            if (charge.available() < Math.min(ROOM_BYTES, charge.limit() / 4)) throw ServiceMemory.busy();
+            long room = memory.available(ServiceMemory.Use.RECORDS);
+            if (room < Math.min(ROOM_BYTES, charge.limit() / 4)) throw ServiceMemory.busy();
         }
 
         @Override
@@ -115,7 +118,7 @@ record PackedJob(TopicPartition partition, AtomicReference<Batch> batch, long of
             try {
                 if (!isOpen) records.over(batch);
                 for (int size = records.nextSize(); size >= 0; size = records.nextSize()) {
-                    boolean fits = memory.admits(batch, size);
+                    boolean fits = memory.admits(records, size);
                     if (fits) records.next();
                     else records.pass();
                     if (records.offset() != job.offset) continue;

@@ -93,6 +93,13 @@ public final class Records implements AutoCloseable {
         return pieceBytesMax;
     }
 
+    /// Bytes of heap that codecs hold now for whole blocks. A block of snappy may be a whole batch.
+    public long blockBytes() {
+        long sum = 0;
+        for (Unpack each : unpacks) sum += each == null ? 0 : each.blockBytes();
+        return sum;
+    }
+
     /// Begins before the first record of `batch`, all of which must be in its buffer.
     ///
     /// @return this

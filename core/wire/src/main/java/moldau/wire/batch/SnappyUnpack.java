@@ -62,6 +62,11 @@ final class SnappyUnpack implements Unpack {
         return true;
     }
 
+    @Override
+    public int blockBytes() {
+        return unpacked.capacity();
+    }
+
     private void forgetLargeArrays() {
         if (packed.length > RecordBytes.WINDOW_KEPT_MAX) packed = new byte[0];
         if (unpacked.capacity() > RecordBytes.WINDOW_KEPT_MAX) unpacked = ByteBuffer.allocate(0);

@@ -22,6 +22,11 @@ sealed interface Unpack extends AutoCloseable
     /// @throws Malformed if the block is not what the codec writes
     boolean read(ByteBuffer into);
 
+    /// Bytes of heap that it holds for a block that cannot be unpacked through a window.
+    default int blockBytes() {
+        return 0;
+    }
+
     @Override
     void close();
 }

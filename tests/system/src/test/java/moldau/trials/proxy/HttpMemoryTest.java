@@ -222,6 +222,24 @@ class HttpMemoryTest {
     }
 
     @Test
+    void aSnappyBatchCostsTheBlockThatIsUnpackedAndNotTheLargestItCouldHold() {
+        broker.createTopic("photos", 1);
+        byte[][] photos = new byte[200][];
+        Arrays.setAll(photos, i -> noise(1_000 + i));
+        write("photos", 0, "snappy", photos);
+        var own = new ServiceMemory(20 * MIB);
+
+        try (RecordReader reader = cluster.reader(own, Map.of("max.poll.records", "1"))) {
+            reader.consumer().assign(cluster.admin().partitions("photos"));
+            RecordReader.Read read = null;
+            while (read == null) read = reader.next(Duration.ofSeconds(1));
+
+            assertEquals(0, read.whole().offset());
+            assertTrue(own.usedBytes() < MIB, "" + own.usedBytes());
+        }
+    }
+
+    @Test
     void whileMemoryIsShortPagesAreShorterAndReadersAreRefusedButWritersAreNot() throws IOException {
         broker.createTopic("busy", 1);
         write("busy", 0, "none", json("1"), json("2"));

@@ -19,8 +19,9 @@ public interface BoundedShape<R> extends Shape<R> {
 
     /// Is asked before a record is unpacked. What it throws, the poll throws, and the next poll asks again.
     ///
+    /// @param before stands before the record
     /// @return false to pass over the record
-    boolean admits(Batch batch, int recordBytes);
+    boolean admits(Records before, int recordBytes);
 
     /// What a record becomes that was passed over.
     ///

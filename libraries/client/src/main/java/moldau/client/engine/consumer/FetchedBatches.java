@@ -268,7 +268,7 @@ public final class FetchedBatches<R> {
         }
         try {
             for (int size = records.nextSize(); size >= 0; size = records.nextSize()) {
-                boolean fits = admits(batch, size, Math.max(from, least));
+                boolean fits = admits(records, size, Math.max(from, least));
                 if (shapeless != null) return;
                 if (fits) records.next();
                 else records.pass();
@@ -296,9 +296,9 @@ public final class FetchedBatches<R> {
         if (offset < batch.lastOffset()) unfinished = records;
     }
 
-    private boolean admits(Batch batch, int size, long offset) {
+    private boolean admits(Records before, int size, long offset) {
         try {
-            return bounded.admits(batch, size);
+            return bounded.admits(before, size);
         } catch (RuntimeException e) {
             shapeless = e;
             shapelessOffset = offset;

@@ -33,7 +33,7 @@ public final class RecordTimes implements BoundedShape<Received> {
     }
 
     @Override
-    public boolean admits(Batch batch, int recordBytes) {
+    public boolean admits(Records before, int recordBytes) {
         return false;
     }
 
