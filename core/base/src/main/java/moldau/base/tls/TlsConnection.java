@@ -39,6 +39,8 @@ final class TlsConnection implements Connection, Connection.Events {
     private static final long HANDSHAKE_NANOS_MAX = 30_000_000_000L;
     /// The other end closes when it has read our last words; who does not is not waited for.
     private static final long FAREWELL_NANOS_MAX = 2_000_000_000L;
+    /// A peer that has said goodbye has this long to read what is sealed. Nobody above watches it any more.
+    private static final long LINGER_NANOS_MAX = 15_000_000_000L;
     /// The first byte of what anybody says first.
     private static final byte HANDSHAKE = 22;
     private static final byte ALERT = 21;
@@ -490,6 +492,7 @@ final class TlsConnection implements Connection, Connection.Events {
         if (inWords && engine != null) sayGoodbye();
         if (reason == Reason.ENDED) {
             below.closeAfterSending();
+            timer = loop.at(network.clock().nowNanos() + LINGER_NANOS_MAX, below::close);
         } else if (inWords) {
             // Closed with bytes unread, such as a late ticket of the session, the system would reset the
             // connection, and the other end lose what it has not read yet.

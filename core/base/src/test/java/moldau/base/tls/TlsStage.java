@@ -22,10 +22,10 @@ public final class TlsStage implements Stage {
 
     public TlsStage(Stage stage, String host) {
         this.stage = stage;
-        this.world = new Encrypted(stage.world(), network(stage.world(), host));
+        this.world = new Encrypted(stage.world(), network(stage.world(), identity(host)));
     }
 
-    private static Network network(World world, String host) {
+    static TlsIdentity identity(String host) {
         var authority = new Authority("CN=Test CA");
         Authority.Issued own = authority.issue(Authority.Wish.of("CN=node", host));
         Settings settings = Settings.parse(SecuritySettings.TABLE, Map.of(
@@ -34,7 +34,10 @@ public final class TlsStage implements Stage {
                 "ssl.keystore.certificate.chain", own.certificatePem(),
                 "ssl.truststore.type", "PEM",
                 "ssl.truststore.certificates", authority.pem())).orThrow();
-        TlsIdentity identity = TlsIdentity.read(settings, _ -> null, TlsIdentity.ClientCertificate.REQUIRED);
+        return TlsIdentity.read(settings, _ -> null, TlsIdentity.ClientCertificate.REQUIRED);
+    }
+
+    static Network network(World world, TlsIdentity identity) {
         return new TlsNetwork(world.network(), world.clock(), world.work(), identity, (_, _) -> {});
     }
 
