@@ -5,12 +5,15 @@ import java.util.concurrent.atomic.AtomicLong;
 /// One share of a node's heap, and how much of it is charged now. All threads use it.
 ///
 /// A charge is granted as long as anything is left, so it may overdraw the share. That lets one batch or one response
-/// pass that is larger than the whole share.
+/// pass that is larger than the whole share. What a reader overdraws is not taken from the half that readers leave.
 public final class MemoryShare {
     private final String name;
     private final long limitBytes;
     private final AtomicLong usedBytes = new AtomicLong();
+    /// The part of `usedBytes` that [#tryReserve] has charged.
+    private final AtomicLong reservedBytes = new AtomicLong();
     private final AtomicLong largestCharge = new AtomicLong();
+    private final AtomicLong largestReaderCharge = new AtomicLong();
 
     public MemoryShare(String name, long limitBytes) {
         this.name = name;
@@ -43,14 +46,38 @@ public final class MemoryShare {
     /// @return false if the share is used up, and then nothing is charged
     public boolean tryCharge(long bytes) {
         if (roomBytes() == 0) return false;
-        charge(bytes);
+        add(bytes);
         return true;
+    }
+
+    /// Whether [#tryReserve] would succeed.
+    public boolean canReserve() {
+        return roomBytes() > 0 || reservedBytes.get() < limitBytes / 2;
+    }
+
+    /// As [#tryCharge], for those who have half of the share whatever readers hold. [#unreserve] gives it back.
+    public boolean tryReserve(long bytes) {
+        if (!canReserve()) return false;
+        reservedBytes.addAndGet(bytes);
+        add(bytes);
+        return true;
+    }
+
+    public void unreserve(long bytes) {
+        reservedBytes.addAndGet(-bytes);
+        release(bytes);
     }
 
     /// Charges bytes that the caller has taken after it found room.
     public void charge(long bytes) {
+        if (add(bytes) > limitBytes / 2) largestReaderCharge.accumulateAndGet(bytes, Math::max);
+    }
+
+    private long add(long bytes) {
         assert bytes >= 0 : bytes;
-        if (usedBytes.addAndGet(bytes) > limitBytes) largestCharge.accumulateAndGet(bytes, Math::max);
+        long now = usedBytes.addAndGet(bytes);
+        if (now > limitBytes) largestCharge.accumulateAndGet(bytes, Math::max);
+        return now;
     }
 
     public void release(long bytes) {
@@ -59,6 +86,6 @@ public final class MemoryShare {
     }
 
     public MemoryUse use() {
-        return new MemoryUse(name, usedBytes(), limitBytes, largestCharge.get());
+        return new MemoryUse(name, usedBytes(), limitBytes, largestCharge.get() + largestReaderCharge.get());
     }
 }

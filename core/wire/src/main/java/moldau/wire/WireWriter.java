@@ -114,6 +114,11 @@ public final class WireWriter {
         return (own.isDirect() ? 0 : own.capacity()) + borrowedBytes;
     }
 
+    /// Whether buffers were spliced into the frame.
+    public boolean borrows() {
+        return borrowedBytes > 0;
+    }
+
     private ByteBuffer room(int bytes) {
         if (own == null) own = source.take(Math.max(BUFFER_BYTES_MIN, bytes));
         if (own.remaining() < bytes) grow(bytes);

@@ -66,7 +66,6 @@ public final class ClientConnection implements Connection.Events, Guard {
     /// When bytes last came or went: a slow client is not a silent one.
     private long lastActiveNanos;
     private boolean holdsHalfFrame;
-    private long unsentSeen;
     /// Who pays for the time in which bytes are read and handled: the latest request. Null without a quota.
     private Bill paying;
     private long payingSinceNanos;
@@ -391,7 +390,9 @@ public final class ClientConnection implements Connection.Events, Guard {
 
     /// Asked again when buffers may have come back.
     void retryStarved() {
-        if (!closed && starved) afterReading();
+        if (closed || !starved) return;
+        afterReading();
+        if (!starved) lastActiveNanos = clock.nowNanos();
     }
 
     @Override
@@ -420,16 +421,14 @@ public final class ClientConnection implements Connection.Events, Guard {
         return lastActiveNanos;
     }
 
-    /// Whether nothing was heard or owed for so long that the connection should go, and why. Asked again
+    /// Why the connection should go, if nothing was heard or owed for too long; null while it may stay. Asked again
     /// and again, which is how a client that reads slowly is noticed.
-    ///
-    /// @return null while it may stay
     String overdue(long nowNanos, Limits limits) {
         long unsent = connection.unsentBytes();
-        if (unsent < unsentSeen) lastActiveNanos = nowNanos;
-        unsentSeen = unsent;
+        if (leaving.hasMoved(unsent)) lastActiveNanos = nowNanos;
         long silentNanos = nowNanos - lastActiveNanos;
-        if (holdsHalfFrame && silentNanos > limits.halfFrameNanosMax()) {
+        boolean stallsOthers = silentNanos > Limits.STALLED_NANOS_MAX && all.memory().isShort();
+        if (holdsHalfFrame && (silentNanos > limits.halfFrameNanosMax() || stallsOthers && !starved)) {
             return "the client sent only part of a request before the timeout";
         }
         if (owed.isEmpty() && !mute.isOn() && silentNanos > limits.idleNanosMax()) return "idle";
@@ -437,7 +436,7 @@ public final class ClientConnection implements Connection.Events, Guard {
             return "the client did not authenticate in time";
         }
         if (unsent > 0 && silentNanos > limits.unreadNanosMax()) return "the client is not reading its responses";
-        boolean isInTheWay = unsent > 0 && silentNanos > Limits.STALLED_NANOS_MAX && all.memory().isShort()
+        boolean isInTheWay = unsent > 0 && stallsOthers
                 && (leaving.holdsMuch() || connection.chargedBytes() > 0 || frames.holdsBytes());
         return isInTheWay ? "the client is not reading its responses, and the node needs their memory" : null;
     }

@@ -23,7 +23,7 @@ public record Limits(
     /// Silence of who has not logged in: nobody knows whom to be patient with.
     static final long OUTSIDE_NANOS_MAX = 30 * SECOND;
 
-    /// How long a client may hold memory without reading, while the node is short of it.
+    /// How long a client may hold memory without reading or sending, while the node is short of it.
     static final long STALLED_NANOS_MAX = 15 * SECOND;
 
     public static final Limits DEFAULT =

@@ -22,6 +22,7 @@ final class PendingResponse implements Responder {
     private boolean answered;
     private Object[] pieces;
     private long chargedBytes;
+    private boolean hasRecords;
     private int pooledBytes;
     private String closeWhy;
     private Task whenGone;
@@ -62,6 +63,7 @@ final class PendingResponse implements Responder {
             return;
         }
         if (isTimed) request.bill().worked(clock.nowNanos() - beganNanos);
+        hasRecords = responses.borrows() && (request.api() == Api.FETCH || request.api() == Api.SHARE_FETCH);
         if (!charge(responses.heapBytes())) {
             ResponseWriter.release(responses.take());
             lacksMemory();
@@ -75,7 +77,9 @@ final class PendingResponse implements Responder {
     /// @return whether the response may be sent
     private boolean charge(long heapBytes) {
         if (heapBytes <= ResponseMemory.UNCHARGED_BYTES_MAX || request.isOfCluster()) return true;
-        if (all.memory().share().tryCharge(heapBytes)) chargedBytes = heapBytes;
+        // Records were read only after room was found for them, and a share group has counted their delivery.
+        if (hasRecords) all.memory().share().charge(heapBytes);
+        if (hasRecords || all.memory().share().tryReserve(heapBytes)) chargedBytes = heapBytes;
         return isCharged() || heapBytes <= ResponseMemory.GRANTED_BYTES_MAX || request.api() == Api.PRODUCE;
     }
 
@@ -98,7 +102,9 @@ final class PendingResponse implements Responder {
     }
 
     private void release() {
-        if (isCharged()) all.memory().share().release(chargedBytes);
+        if (!isCharged()) return;
+        if (hasRecords) all.memory().share().release(chargedBytes);
+        else all.memory().share().unreserve(chargedBytes);
         chargedBytes = 0;
     }
 

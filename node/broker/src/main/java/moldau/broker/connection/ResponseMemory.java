@@ -53,7 +53,7 @@ final class ResponseMemory {
         if (willRetry || waiting.isEmpty()) return;
         willRetry = true;
         loop.at(clock.nanosIn(RETRY_MS), () -> {
-            for (int left = waiting.size(); left > 0 && share.roomBytes() > 0; left--) waiting.remove().run();
+            for (int left = waiting.size(); left > 0 && share.canReserve(); left--) waiting.remove().run();
             willRetry = false;
             retryLater();
         });

@@ -49,6 +49,11 @@ final class ResponseWriter {
         return writer.heapBytes();
     }
 
+    /// Whether the frame that was written holds buffers of others, such as records.
+    boolean borrows() {
+        return writer.borrows();
+    }
+
     /// What the frame that was written holds of the pool.
     int pooledBytes() {
         return source.current == null ? 0 : source.current.bytes().capacity();

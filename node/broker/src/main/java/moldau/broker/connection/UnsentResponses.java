@@ -10,6 +10,7 @@ final class UnsentResponses {
     private static final int POOLED_BYTES_MUCH = 16 << 10;
 
     private final ArrayDeque<PendingResponse> responses = new ArrayDeque<>(4);
+    private long unsentSeen;
 
     void add(PendingResponse response) {
         responses.add(response);
@@ -22,6 +23,14 @@ final class UnsentResponses {
     /// Whether the client has to read these before another of its requests starts.
     boolean holdsRequestsBack(ResponseMemory memory) {
         return !responses.isEmpty() && (responses.size() >= COUNT_MAX || memory.isShort());
+    }
+
+    /// Whether bytes have left, or the first have come, since this was last asked. The time that a request has waited
+    /// for its response is not its client's fault.
+    boolean hasMoved(long unsentBytes) {
+        boolean hasMoved = unsentBytes < unsentSeen || unsentSeen == 0 && unsentBytes > 0;
+        unsentSeen = unsentBytes;
+        return hasMoved;
     }
 
     /// Whether they hold memory that others could use.

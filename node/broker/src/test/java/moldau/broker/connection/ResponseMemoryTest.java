@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import moldau.base.Endpoint;
@@ -39,7 +40,8 @@ class ResponseMemoryTest {
     private SimWorld server;
     private int handled;
 
-    /// A request's correlation id is the size of its response. One whose client id is "follower" counts as such.
+    /// A request's correlation id is the size of its response. One whose client id is "follower" counts as such, and
+    /// one from "patient" is answered after half a minute. The response to a ShareFetch consists of records.
     @BeforeEach
     void listen() {
         SimHost host = universe.host("server");
@@ -50,7 +52,11 @@ class ResponseMemoryTest {
             public void handle(Request request, Responder responder) {
                 handled++;
                 request.byFollower(request.clientId().equals("follower"));
-                responder.send((out, _) -> out.raw(new byte[request.correlationId()]));
+                byte[] bytes = new byte[request.correlationId()];
+                Responder.Body body = request.api() != Api.SHARE_FETCH ? (out, _) -> out.raw(bytes)
+                        : (out, _) -> out.records(ByteBuffer.wrap(bytes), false);
+                if (!request.clientId().equals("patient")) responder.send(body);
+                else request.loop().at(server.clock().nanosIn(30_000), () -> responder.send(body));
             }
 
             @Override
@@ -94,6 +100,18 @@ class ResponseMemoryTest {
             loop.post(() -> connection.send(ByteBuffer.wrap(out.toBytes())));
             universe.run(SECOND / 20);
             server.memoryInUse().forEach(use -> assertTrue(use.isWithinLimit(), use.toString()));
+            return this;
+        }
+
+        /// Sends the first bytes of a request of [#LARGE] bytes.
+        Client produce(int sentBytes) {
+            var out = new WireWriter().begin();
+            short version = (short) Api.PRODUCE.versionMin();
+            out.int32(LARGE - Integer.BYTES);
+            new RequestHeader(Api.PRODUCE.key(), version, SMALL, "")
+                    .write(out, Api.PRODUCE.requestHeaderVersion(version));
+            loop.post(() -> connection.send(ByteBuffer.wrap(Arrays.copyOf(out.toBytes(), sentBytes))));
+            universe.run(SECOND / 20);
             return this;
         }
 
@@ -179,6 +197,56 @@ class ResponseMemoryTest {
         refusals.forEach(why -> assertTrue(why.endsWith("the node needs their memory"), why));
         first.reads(true);
         assertTrue(universe.runUntil(() -> first.closed != null, SECOND));
+    }
+
+    @Test
+    void aBatchThatIsLargerThanTheShareLeavesGroupsAndProducersTheirHalf() {
+        Client worker = new Client(false).ask(Api.SHARE_FETCH, "", 5 * LARGE, 1);
+
+        Client member = new Client(true).ask(Api.JOIN_GROUP, "", 3 * LARGE, 1);
+        Client producer = new Client(true).ask(Api.METADATA, "", 3 * LARGE, 1);
+        universe.run(5 * SECOND);
+
+        assertEquals(List.of(), refusals);
+        assertEquals(3 * LARGE + FRAMING, member.heard);
+        assertEquals(3 * LARGE + FRAMING, producer.heard);
+        worker.reads(true);
+        universe.run(5 * SECOND);
+        assertNothingIsCharged();
+    }
+
+    @Test
+    void recordsThatAreLockedForAMemberAreSentEvenIfTheShareHasFilledMeanwhile() {
+        stuck(20);
+
+        Client worker = new Client(true).ask(Api.SHARE_FETCH, "", LARGE, 1);
+        universe.run(SECOND);
+
+        assertEquals(List.of(), refusals);
+        assertTrue(worker.heard > LARGE, "" + worker.heard);
+    }
+
+    @Test
+    void theTimeThatARequestWaitsDoesNotCountAsNotReading() {
+        Client member = new Client(false).ask(Api.JOIN_GROUP, "patient", 5 * LARGE, 1);
+        universe.run(35 * SECOND);
+
+        member.reads(true);
+        universe.run(5 * SECOND);
+
+        assertEquals(List.of(), refusals);
+        assertEquals(5 * LARGE + FRAMING, member.heard);
+    }
+
+    @Test
+    void producersThatVanishWithinARequestSoonMakeWayForOthers() {
+        for (int i = 0; i < 10; i++) new Client(true).produce(LARGE / 2);
+        Client producer = new Client(true).produce(LARGE);
+
+        universe.run(Limits.STALLED_NANOS_MAX + 5 * SECOND);
+
+        assertNull(producer.closed);
+        assertEquals(SMALL + FRAMING, producer.heard);
     }
 
     @Test
