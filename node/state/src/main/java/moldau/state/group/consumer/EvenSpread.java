@@ -55,7 +55,9 @@ final class EvenSpread {
     private void keep(Share share) {
         share.member().before().byTopic().forEach((topic, partitions) -> {
             for (int each : partitions) {
-                if (each < task.partitionCounts().getOrDefault(topic, 0)) keep(share, new Partition(topic, each));
+                // The leader of a classic group may have assigned any number.
+                boolean exists = each >= 0 && each < task.partitionCounts().getOrDefault(topic, 0);
+                if (exists) keep(share, new Partition(topic, each));
             }
         });
     }

@@ -86,7 +86,7 @@ final class LevelSpread {
             share.member.before().byTopic().forEach((topic, partitions) -> {
                 if (!share.member.topics().contains(topic)) return;
                 for (int each : partitions) {
-                    if (each >= task.partitionCounts().get(topic)) continue;
+                    if (each < 0 || each >= task.partitionCounts().get(topic)) continue;
                     if (taken.putIfAbsent(new Partition(topic, each), share) == null) {
                         share.add(topic, each);
                     }

@@ -207,7 +207,7 @@ final class AssignorTest {
         var before = new Assignment.Growing();
         for (int left = choices.size(6); left > 0; left--) {
             Uuid topic = choices.rarely(8) ? new Uuid(4, 4) : choices.pick(List.copyOf(counts.keySet()));
-            before.add(topic, choices.below(14));
+            before.add(topic, choices.below(15) - 1);
         }
         return before.build();
     }
