@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import moldau.base.Containment;
 import moldau.base.Loop;
 import moldau.base.Printable;
 import moldau.base.World;
@@ -34,6 +35,7 @@ final class ListenerChanges {
     private final NodeListeners listeners;
     private final BrokerSide broker;
     private final Consumer<NodeSettings> changed;
+    private final Containment containment;
     private ConfigLayers seen;
     /// The value of `listeners` that the open listeners match. It is null while one of them is not open.
     private List<String> served;
@@ -41,7 +43,7 @@ final class ListenerChanges {
 
     /// @param changed hears where this node listens from now on, for others to be told
     ListenerChanges(World world, NodeSettings node, Guards guards, NodeListeners listeners, BrokerSide broker,
-            Consumer<NodeSettings> changed) {
+            Consumer<NodeSettings> changed, Containment containment) {
         this.world = world;
         this.loop = world.loops().controller();
         this.configs = new Configs(node);
@@ -51,6 +53,7 @@ final class ListenerChanges {
         this.listeners = listeners;
         this.broker = broker;
         this.changed = changed;
+        this.containment = containment;
     }
 
     /// Follows what the cluster says of this node; costs nothing as long as that is the same.
@@ -119,6 +122,9 @@ final class ListenerChanges {
             ready.add(listener);
         } catch (SettingsRefused refused) {
             LOG.error("The listener {} cannot be opened: {}", listener.name(), refused.getMessage());
+        } catch (RuntimeException | Error bug) {
+            // The setting is stored, so a halt would be repeated at every start.
+            containment.report(Containment.Part.JOB, "opening of listener " + listener.name(), bug);
         }
     }
 }

@@ -110,7 +110,7 @@ public final class Node {
                 : BrokerSettings.UNSTABLE_API_VERSIONS_ENABLE));
         this.broker = settings.isBroker() ? newBroker(features, front) : null;
         this.listenerChanges = broker == null ? null
-                : new ListenerChanges(world, settings, guards, listeners, broker, this::movedTo);
+                : new ListenerChanges(world, settings, guards, listeners, broker, this::movedTo, containment);
         this.feed = broker == null ? ClusterFeed.ofController(loop)
                 : new ClusterFeed(loop, broker.shards(), broker.assigned());
         channel.feed(feed);
@@ -248,7 +248,7 @@ public final class Node {
             ready.completeExceptionally(why);
         });
         var configs = new Configs(settings);
-        loop.insist(() -> guards.watch(() -> configs.layers(feed.image()).effective()));
+        loop.insist(() -> guards.watch(() -> configs.layers(feed.image()).effective(), containment));
         if (controller != null) startController();
         if (broker != null) startBroker();
         else startAlone();

@@ -73,7 +73,8 @@ public final class TlsIdentity implements TlsEngines {
     private static Instant ends(KeyStore store) throws GeneralSecurityException {
         Instant first = Instant.MAX;
         for (String alias : Collections.list(store.aliases())) {
-            if (!store.isKeyEntry(alias)) continue;
+            // A secret key is a key entry too, but has no certificates.
+            if (!store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class)) continue;
             for (Certificate each : store.getCertificateChain(alias)) {
                 if (!(each instanceof X509Certificate it)) continue;
                 Instant end = it.getNotAfter().toInstant();

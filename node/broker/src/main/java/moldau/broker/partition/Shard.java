@@ -109,6 +109,14 @@ public final class Shard {
         this.containment = containment;
     }
 
+    /// For a job whose files the next start deletes if the disk fails now. A bug in it is reported all the same.
+    public Work.Done reportingBugs(String job) {
+        return failure -> {
+            if (failure == null || failure instanceof DiskFault) return;
+            containment.report(Containment.Part.JOB, job, failure);
+        };
+    }
+
     /// Who opens a replica again after a bug; before the first is added.
     public void drops(Drops drops) {
         this.drops = drops;

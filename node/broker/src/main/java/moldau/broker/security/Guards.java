@@ -1,6 +1,7 @@
 package moldau.broker.security;
 
 import java.util.function.Supplier;
+import moldau.base.Containment;
 import moldau.base.Loop;
 import moldau.base.World;
 import moldau.base.settings.Settings;
@@ -16,6 +17,7 @@ public final class Guards {
     private final ListenerNetworks networks;
     private final Authentications authentications;
     private Supplier<Settings> now;
+    private Containment containment;
     private boolean isWatching;
 
     private Guards(World world, ListenerNetworks networks, Authentications authentications) {
@@ -34,8 +36,9 @@ public final class Guards {
     /// Looks from now on whether keys were exchanged. On the controller's loop.
     ///
     /// @param now the node's settings as they are
-    public void watch(Supplier<Settings> now) {
+    public void watch(Supplier<Settings> now, Containment containment) {
         this.now = now;
+        this.containment = containment;
         watchMore();
     }
 
@@ -51,7 +54,8 @@ public final class Guards {
                 authentications.look();
             }, loop, failure -> {
                 isWatching = false;
-                if (failure != null) throw failure;
+                // The keys in use are replaced only by complete ones, so the listeners go on as they are.
+                if (failure != null) containment.report(Containment.Part.JOB, "reloading of keys", failure);
                 watchMore();
             });
         });

@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import moldau.base.Containment;
 import moldau.base.LogDir;
 import moldau.base.Loop;
 import moldau.base.Task;
@@ -375,10 +374,8 @@ public final class AssignedPartitions {
     public void later(Removal removal) {
         if (removal == null) return;
         long atNanos = shard.clock().nanosIn(removal.delayMs());
-        shard.loop().at(atNanos, () -> shard.work().run(removal.disk(), removal::run, shard.loop(), failure -> {
-            if (failure == null || failure instanceof DiskFault) return;
-            shard.containment().report(Containment.Part.JOB, "deletion of " + removal.files(), failure);
-        }));
+        shard.loop().at(atNanos, () -> shard.work().run(removal.disk(), removal::run, shard.loop(),
+                shard.reportingBugs("deletion of " + removal.files())));
     }
 
     /// Brings a cut to the platter. A recovery point that was noted before must be gone before anything is

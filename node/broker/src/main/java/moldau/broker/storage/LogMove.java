@@ -210,7 +210,7 @@ final class LogMove implements FutureReplica {
     private void remove(Removal removal) {
         if (removal == null) return;
         Shard shard = partition.shard();
-        shard.work().run(removal.disk(), removal::run, shard.loop(), _ -> {});
+        shard.work().run(removal.disk(), removal::run, shard.loop(), shard.reportingBugs("move of " + this));
     }
 
     @Override

@@ -164,7 +164,10 @@ public final class Compactor {
     }
 
     private void abandon(Cleaning cleaning) {
-        shard.work().run(null, cleaning::abandon, shard.loop(), _ -> end());
+        shard.work().run(null, cleaning::abandon, shard.loop(), failure -> {
+            end();
+            shard.reportingBugs("compaction").done(failure);
+        });
     }
 
     /// @return null if none is worth it
