@@ -1,5 +1,7 @@
 package moldau.proxy;
 
+import static java.util.stream.Collectors.toMap;
+
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -26,7 +28,11 @@ final class QueueMember {
     /// A member serves only the takes that agree with it in all of this.
     record Purpose(String user, String address, String group, String topic, int recordsMax) {}
 
-    record Place(int partition, long offset) {}
+    record Place(int partition, long offset) {
+        static Place of(PackedJob job) {
+            return new Place(job.partition().partition(), job.offset());
+        }
+    }
 
     final Purpose purpose;
     private final ReaderSlots.Slot slot;
@@ -66,12 +72,17 @@ final class QueueMember {
 
     private List<PackedJob> hold(Map<TopicPartition, List<PackedJob>> polled) {
         List<PackedJob> jobs = polled.values().stream().flatMap(List::stream).toList();
-        for (PackedJob each : jobs) held.add(new Place(each.partition().partition(), each.offset()));
+        for (PackedJob each : jobs) held.add(Place.of(each));
         return jobs;
     }
 
     void forgetContent() {
         packer.release();
+    }
+
+    /// Gives back jobs that the caller has not been sent.
+    void release(List<PackedJob> jobs) {
+        if (!jobs.isEmpty()) acknowledge(jobs.stream().collect(toMap(Place::of, _ -> AcknowledgeType.RELEASE)));
     }
 
     /// The records that are not acknowledged yet.

@@ -72,8 +72,9 @@ final class QueueRoutes implements AutoCloseable {
         try {
             jobs = member.take(timeout);
             out = new BufferedOutputStream(call.http().stream(ProxyCall.JSON), ProxyCall.READ_BYTES);
-            write(call, jobs, format, out);
+            int written = write(call, jobs, format, out);
             member.forgetContent();
+            member.release(jobs.subList(written, jobs.size()));
         } catch (IOException | RuntimeException | Error e) {
             member.close();
             throw e;
@@ -92,24 +93,32 @@ final class QueueRoutes implements AutoCloseable {
     }
 
     /// Writes the response up to its receipt. Only one job at a time is in memory without its compression.
-    private static void write(ProxyCall call, List<PackedJob> jobs, EmbeddedFormat format, OutputStream out)
+    ///
+    /// @return how many jobs it has. It ends before one whose memory others hold, because a worker that got such a job
+    ///     without its content might acknowledge it with the rest.
+    private static int write(ProxyCall call, List<PackedJob> jobs, EmbeddedFormat format, OutputStream out)
             throws IOException {
         out.write("{\"records\":[".getBytes(StandardCharsets.UTF_8));
+        int count = 0;
         try (var unpacker = new PackedJob.Unpacker(call.http().memory())) {
             var json = new RecordJson(call, format, JsonSpelling.PLAIN, unpacker::need);
-            for (int i = 0; i < jobs.size(); i++) {
-                if (i > 0) out.write(',');
-                out.write(json(jobs.get(i), unpacker, json));
+            for (; count < jobs.size(); count++) {
+                byte[] job = json(jobs.get(count), unpacker, json);
+                if (count > 0) out.write(',');
+                out.write(job);
             }
+        } catch (Refusal busy) {
+            if (count == 0) throw busy;
         }
         out.write(']');
+        return count;
     }
 
-    /// A job for which there is no memory comes with the reason, so that those taken with it keep their delivery.
+    /// A job that can never fit comes with the reason, so that those taken with it keep their delivery.
     private static byte[] json(PackedJob job, PackedJob.Unpacker unpacker, RecordJson json) {
         try {
             return json.ofJob(unpacker.record(job), job.deliveries());
-        } catch (RecordTooLarge | Refusal e) {
+        } catch (RecordTooLarge e) {
             return RecordJson.withoutContent(job.partition(), job.offset(), job.timestampMs(), job.deliveries(),
                     e.getMessage());
         }

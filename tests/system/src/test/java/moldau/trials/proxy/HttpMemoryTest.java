@@ -175,6 +175,23 @@ class HttpMemoryTest {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void aJobWhoseMemoryOthersHoldIsGivenBackAndNotSentWithoutItsContent() throws IOException {
+        broker.createTopic("scans", 1);
+        set(Admin.GROUP, "clerks", "share.auto.offset.reset", "earliest");
+        write("scans", 0, "zstd", json("0"), json("'" + "x".repeat(500_000) + "'"));
+        String take = "/queues/clerks/take?topic=scans&limit=9";
+
+        try (Charge others = MEMORY.open(Use.RECORDS)) {
+            others.add(others.available() - 2 * MIB - RecordReader.CONSUMER_BYTES - (128 << 10));
+            assertEquals("[0]", program.await("POST", take, "receipt").expect(200).column("offset", "records"));
+        }
+
+        Reply later = program.await("POST", take, "receipt").expect(200);
+        assertEquals("[1] [2]", later.column("offset", "records") + " " + later.column("delivery_count", "records"));
+    }
+
+    @Test
     void aBatchThatIsTooLargeToFetchHoldsUpNeitherItsPartitionNorOthers() throws IOException {
         broker.createTopic("videos", 2);
         set(Admin.TOPIC, "videos", "max.message.bytes", "" + 4 * MIB);
