@@ -21,10 +21,16 @@ import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
 /// Objects in a bucket. The client repeats what may pass by itself; what remains is a [StoreFault].
 final class S3Store implements ObjectStore {
+    /// The HTTP statuses with which a store, or a proxy in front of it, says to try again later.
+    private static final List<Integer> BUSY = List.of(429, 500, 502, 503, 504);
+    private static final long FIRST_PAUSE_MS = 250;
+    private static final long PAUSE_MS_MAX = 4_000;
+
     private final S3Client client;
     private final Bucket bucket;
 
@@ -33,11 +39,30 @@ final class S3Store implements ObjectStore {
         this.bucket = bucket;
     }
 
+    /// The client gives up after three quick attempts, but a store may ask to slow down for many seconds. That is
+    /// waited out for as long as a call may take.
     private <T> T call(String doing, String key, Supplier<T> call) {
+        long startNs = System.nanoTime();
+        for (long pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, PAUSE_MS_MAX)) {
+            try {
+                return call.get();
+            } catch (SdkException | UncheckedIOException | IllegalStateException e) {
+                boolean isBusy = e instanceof S3Exception it && BUSY.contains(it.statusCode());
+                long spentMs = (System.nanoTime() - startNs) / 1_000_000;
+                if (isBusy && spentMs + pauseMs < bucket.callMs() && pause(pauseMs)) continue;
+                throw new StoreFault("cannot " + doing + " " + key + ": " + e.getMessage(), e);
+            }
+        }
+    }
+
+    /// @return false if the thread is interrupted
+    private static boolean pause(long ms) {
         try {
-            return call.get();
-        } catch (SdkException | UncheckedIOException | IllegalStateException e) {
-            throw new StoreFault("cannot " + doing + " " + key + ": " + e.getMessage(), e);
+            Thread.sleep(ms);
+            return true;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
         }
     }
 

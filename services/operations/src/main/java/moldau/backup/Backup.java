@@ -41,8 +41,8 @@ public final class Backup {
 
     private static final DateTimeFormatter ID =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
-    private static final String SCHEMAS = "_schemas";
-    private static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
+    static final String SCHEMAS = "_schemas";
+    static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
     private static final long TRANSACTIONS_WAIT_MS = 10_000;
     private static final byte READ_COMMITTED = 1;
     /// A compacted partition is copied again when its files have doubled, and have grown by at least this much.
@@ -54,13 +54,12 @@ public final class Backup {
     private final Consumer<String> notes;
     private final long startedMs = System.currentTimeMillis();
     private final String id = ID.format(Instant.ofEpochMilli(startedMs));
-    /// The record files that are still in the store, by the folder that an earlier backup wrote them to.
-    private final Map<String, Set<String>> stored = new ConcurrentHashMap<>();
+    private final Set<String> beingRestored = new HashSet<>();
     private Manifest last;
 
     /// @param topics which topics to copy. The schemas are always copied.
     /// @param isFull whether to copy everything again, whatever earlier backups have
-    /// @param keep how many backups stay in the location; 0 for all
+    /// @param keep how many backups of these topics stay in the location; 0 for all
     /// @param threads how many partitions are copied at a time
     public record Options(Pattern topics, boolean isFull, int keep, int threads) {}
 
@@ -93,13 +92,21 @@ public final class Backup {
                     .mapToLong(RecordFile::bytes).sum();
             assert newBytes <= bytes : newBytes + " of " + bytes;
             var manifest = new Manifest(new Manifest.Summary(
-                    id, clusterId, startedMs, System.currentTimeMillis(), topics.size(), bytes, newBytes),
+                    id, clusterId, startedMs, System.currentTimeMillis(), topics.size(), bytes, newBytes, selection()),
                     topics, state.withoutOffsetsOf(createdAgain(before, all)));
             lock.checkHeld();
             store.put(manifest);
-            if (options.keep() > 0) prune();
+            if (options.keep() > 0) prune(manifest.summary());
             return manifest;
         }
+    }
+
+    private String selection() {
+        return Manifest.Summary.selectionOf(options.topics().pattern());
+    }
+
+    private boolean isChosen(String topic) {
+        return topic.equals(SCHEMAS) || options.topics().matcher(topic).matches();
     }
 
     /// Offsets that were read for such a topic may be those of the deleted one, and would skip records of the new one.
@@ -117,7 +124,8 @@ public final class Backup {
         if (ids.getLast().compareTo(id) >= 0) {
             throw BackupFailure.refused("backup " + ids.getLast() + " is newer than this machine's clock");
         }
-        Manifest found = store.manifest(ids.getLast());
+        Manifest found = store.manifest(
+                ids.reversed().stream().filter(this::hasSameSelection).findFirst().orElse(ids.getLast()));
         Set<String> liveIds = live.stream().map(each -> each.topicId().toString()).collect(Collectors.toSet());
         boolean sharesTopics = found.topics().stream().anyMatch(each -> liveIds.contains(each.id()));
         if (found.summary().clusterId().equals(clusterId) && (sharesTopics || found.topics().isEmpty())) return found;
@@ -125,10 +133,19 @@ public final class Backup {
                 + " exists any more. Use another location, or run `moldau backup --full` once to go on here");
     }
 
+    private boolean hasSameSelection(String backup) {
+        try {
+            return selection().equals(store.summary(backup).selection());
+        } catch (BackupFailure _) {
+            // A damaged old backup must not stop new ones, and pruning reports it.
+            return false;
+        }
+    }
+
     private List<Source> sources(List<MetadataResponse.Topic> all) {
         List<MetadataResponse.Topic> chosen = all.stream()
                 .filter(each -> !each.isInternal() && !each.name().equals(REMOTE_LOG_METADATA))
-                .filter(each -> each.name().equals(SCHEMAS) || options.topics().matcher(each.name()).matches())
+                .filter(each -> isChosen(each.name()))
                 .sorted(Comparator.comparing(MetadataResponse.Topic::name)).toList();
         var sources = new ArrayList<Source>();
         if (chosen.isEmpty()) return sources;
@@ -141,8 +158,12 @@ public final class Backup {
             // The request for all topics leaves out those that are refused. The request for one throws the reason.
             var source = new Source(each, sources.size(),
                     configs.computeIfAbsent(each.name(), name -> admin.configs(Admin.TOPIC, name, null)));
-            if (source.config(Restore.MARK).isEmpty()) sources.add(source);
-            else notes.accept("Topic " + each.name() + " is left out, because it is being restored.");
+            if (source.config(Restore.MARK).isEmpty()) {
+                sources.add(source);
+                continue;
+            }
+            beingRestored.add(each.name());
+            notes.accept("Topic " + each.name() + " is left out, because it is being restored.");
         }
         return sources;
     }
@@ -275,34 +296,19 @@ public final class Backup {
             if (sinceMs >= Long.parseLong(source.config("delete.retention.ms")) / 2) return null;
             if (before.bytes() > 2 * before.fullBytes() + COMPACTED_GROWTH_BYTES) return null;
         }
-        for (RecordFile each : before.files()) {
-            int slash = each.key().lastIndexOf('/') + 1;
-            Set<String> names =
-                    stored.computeIfAbsent(each.key().substring(0, slash), it -> Set.copyOf(store.list(it)));
-            if (names.contains(each.key().substring(slash))) continue;
-            notes.accept(partition + " is copied again, because " + store.nameOf(each.key()) + " is missing.");
+        try {
+            before.files().forEach(store::probe);
+            return before;
+        } catch (BackupFailure | StoreFault e) {
+            notes.accept(partition + " is copied again, because " + e.getMessage() + ".");
             return null;
         }
-        return before;
     }
 
-    /// Files go before their manifest, so that the next backup finishes what a crash interrupts.
-    private void prune() {
-        List<String> ids = store.ids();
-        // A backup from a clock that ran ahead sorts after this one, and must not push it out.
-        int oldCount = Math.min(ids.size() - options.keep(), ids.indexOf(id));
-        if (oldCount <= 0) return;
+    private void prune(Manifest.Summary written) {
         try {
-            var needed = new HashSet<String>();
-            for (String each : ids.subList(oldCount, ids.size())) {
-                store.manifest(each).files().forEach(file -> needed.add(file.key()));
-            }
-            for (String each : ids.subList(0, oldCount)) {
-                assert each.compareTo(id) < 0 : each + " is not older than " + id;
-                store.manifest(each).files().stream().map(RecordFile::key).filter(key -> !needed.contains(key))
-                        .forEach(store::delete);
-                store.delete(BackupStore.manifestKey(each));
-            }
+            new Pruning(store, written, topic -> isChosen(topic) && !beingRestored.contains(topic))
+                    .keep(options.keep());
         } catch (BackupFailure | StoreFault e) {
             notes.accept("Old backups were not removed, because " + e.getMessage() + ".");
         }

@@ -26,6 +26,7 @@ public final class BackupStore implements AutoCloseable {
     private static final String MANIFESTS = "backups/";
     private static final String SUFFIX = ".jsonl";
     private static final int READ_BYTES = 4 << 20;
+    private static final int PROBED_WHOLE_BYTES = 256 << 10;
     private static final int SUMMARY_BYTES = 4096;
     private static final int MANIFEST_BYTES_MAX = 512 << 20;
 
@@ -95,7 +96,7 @@ public final class BackupStore implements AutoCloseable {
                 to.accept(piece);
             });
         } catch (StoreFault e) {
-            throw BackupFailure.damaged(nameOf(file.key()), "is missing or cannot be read: " + e.getMessage());
+            throw whyUnread(file, e);
         }
         if (size != file.bytes()) {
             throw BackupFailure.damaged(nameOf(file.key()), size > file.bytes() ? "is longer than it was written"
@@ -104,6 +105,27 @@ public final class BackupStore implements AutoCloseable {
         if (!hex(digest).equals(file.sha256())) {
             throw BackupFailure.damaged(nameOf(file.key()), "is corrupt: its checksum is wrong");
         }
+    }
+
+    /// Throws if a file is missing or has another size. Only a small file is read whole, for its checksum.
+    void probe(RecordFile file) {
+        if (file.bytes() <= PROBED_WHOLE_BYTES) {
+            read(file, _ -> {});
+            return;
+        }
+        try {
+            if (objects.read(prefix + file.key(), file.bytes() - 1, 2).remaining() == 1) return;
+        } catch (StoreFault e) {
+            throw whyUnread(file, e);
+        }
+        throw BackupFailure.damaged(nameOf(file.key()), "does not have its " + file.bytes() + " bytes");
+    }
+
+    /// A store that does not answer says nothing about the backup, which is damaged only if the file is not listed.
+    private RuntimeException whyUnread(RecordFile file, StoreFault fault) {
+        int slash = file.key().lastIndexOf('/') + 1;
+        if (list(file.key().substring(0, slash)).contains(file.key().substring(slash))) return fault;
+        return BackupFailure.damaged(nameOf(file.key()), "is missing");
     }
 
     /// Reads all files and compares their checksums.

@@ -1,5 +1,7 @@
 package moldau.backup;
 
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 
@@ -10,8 +12,26 @@ public record Manifest(Summary summary, List<Topic> topics, ClusterState state) 
     /// @param id the time of the start in UTC, such as `20260131T020000.000Z`, so ids sort by age
     /// @param bytes of all record files
     /// @param newBytes of the record files that this backup wrote
+    /// @param selection the pattern that chose the topics, see [#selectionOf]; null in backups up to release 0.4.0
     public record Summary(
-            String id, String clusterId, long startedMs, long finishedMs, int topicCount, long bytes, long newBytes) {}
+            String id, String clusterId, long startedMs, long finishedMs, int topicCount, long bytes, long newBytes,
+            String selection) {
+        static final String ALL_TOPICS = ".*";
+        private static final int SELECTION_CHARS_MAX = 500;
+
+        /// A summary has to stay small, so a long pattern is stored as its checksum.
+        public static String selectionOf(String pattern) {
+            if (pattern.length() <= SELECTION_CHARS_MAX) return pattern;
+            MessageDigest digest = BackupStore.sha256();
+            digest.update(pattern.getBytes(StandardCharsets.UTF_8));
+            return "the pattern with SHA-256 " + BackupStore.hex(digest);
+        }
+
+        /// Whether the backup is known to be of some topics only.
+        public boolean isPartial() {
+            return selection != null && !selection.equals(ALL_TOPICS);
+        }
+    }
 
     /// @param configs the settings that are set on the topic itself
     /// @param inherited the settings that decide which records the topic keeps, where they are defaults of the brokers

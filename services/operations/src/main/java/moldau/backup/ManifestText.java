@@ -42,7 +42,7 @@ final class ManifestText {
         Summary it = manifest.summary();
         line.accept(PlainJson.object("format", FORMAT, "version", VERSION, "id", it.id(), "clusterId", it.clusterId(),
                 "startedMs", it.startedMs(), "finishedMs", it.finishedMs(), "topicCount", it.topicCount(),
-                "bytes", it.bytes(), "newBytes", it.newBytes()));
+                "bytes", it.bytes(), "newBytes", it.newBytes(), "selection", it.selection()));
         manifest.topics().forEach(each -> line.accept(json(each)));
         json(manifest.state()).forEach(line);
         out.writeBytes(checksumLine(out.toByteArray(), out.size()));
@@ -102,7 +102,7 @@ final class ManifestText {
                         + ", and this release reads version " + VERSION + ". Use a newer release of Moldau");
             }
             return new Summary(it.text("id"), it.text("clusterId"), whole(it, "startedMs"), whole(it, "finishedMs"),
-                    it.number("topicCount"), whole(it, "bytes"), whole(it, "newBytes"));
+                    it.number("topicCount"), whole(it, "bytes"), whole(it, "newBytes"), it.text("selection", null));
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw BackupFailure.damaged(file, "does not begin like a manifest: " + e.getMessage());
         }

@@ -39,6 +39,7 @@ final class PartitionRestore {
     private final Uuid topicId;
     private final Partition partition;
     private final long untilMs;
+    private final long earlierEnd;
     private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
     /// The bytes of a batch that the last piece of a file ended in.
     private ByteBuffer rest = ByteBuffer.allocate(0);
@@ -47,13 +48,18 @@ final class PartitionRestore {
     private long confirmed;
     private long end;
     private long oldestMs = Long.MAX_VALUE;
+    /// The offset after the last batch that was looked at, also beyond the end.
+    private long seen;
+    private long earlyRecordsLeftOut;
 
     /// @param end without the markers of the aborted transactions
     /// @param oldestMs the timestamp of the oldest batch
-    record Result(long end, int abortedTransactions, long oldestMs) {}
+    /// @param earlyRecordsLeftOut at least so many records after the end have timestamps before the point in time
+    record Result(long end, int abortedTransactions, long oldestMs, long earlyRecordsLeftOut) {}
 
-    PartitionRestore(
-            BackupStore store, Admin admin, TopicPartition name, Uuid topicId, Partition partition, long untilMs) {
+    /// @param earlierEnd below this offset, no timestamp ends the partition
+    PartitionRestore(BackupStore store, Admin admin, TopicPartition name, Uuid topicId, Partition partition,
+            long untilMs, long earlierEnd) {
         this.store = store;
         this.links = admin.links();
         this.leader = new PartitionLeader(admin, name, topicId);
@@ -61,6 +67,7 @@ final class PartitionRestore {
         this.topicId = topicId;
         this.partition = partition;
         this.untilMs = untilMs;
+        this.earlierEnd = earlierEnd;
         this.position = partition.start();
         this.end = partition.end();
     }
@@ -75,32 +82,40 @@ final class PartitionRestore {
     Result run(LongConsumer progress) {
         send(false);
         for (RecordFile file : partition.files()) {
-            if (position < end) store.read(file, piece -> take(file, piece));
+            store.read(file, piece -> take(file, piece));
             progress.accept(file.bytes());
         }
         // An empty batch holds the end where the last offsets have no records.
         if (end > 0 && (position < end || end == partition.start())) add(empty(end - 1));
-        return new Result(end, send(true).abortedTransactions(), oldestMs);
+        return new Result(end, send(true).abortedTransactions(), oldestMs, earlyRecordsLeftOut);
     }
 
     private void take(RecordFile file, ByteBuffer piece) {
-        if (position >= end) return;
         ByteBuffer bytes = !rest.hasRemaining() ? piece
                 : ByteBuffer.allocate(rest.remaining() + piece.remaining()).put(rest).put(piece).flip();
         try {
             Batches batches = new Batches().over(bytes);
-            while (position < end && batches.next()) take(batches.batch());
+            while (batches.next()) {
+                Batch batch = batches.batch();
+                if (position < end && end == partition.end()) take(batch);
+                else if (batch.baseOffset() >= Math.max(seen, end)) leaveOut(batch);
+                seen = Math.max(seen, batch.nextOffset());
+            }
             rest = bytes.slice(batches.position(), bytes.limit() - batches.position());
         } catch (Malformed e) {
             throw BackupFailure.damaged(store.nameOf(file.key()), "is corrupt: " + e.getMessage());
         }
     }
 
+    private void leaveOut(Batch batch) {
+        if (!batch.isControl() && batch.maxTimestamp() <= untilMs) earlyRecordsLeftOut += batch.recordCount();
+    }
+
     private void take(Batch batch) {
         assert position < end : name + " reads on at " + position + ", and ends at " + end;
         if (batch.lastOffset() < position) return;
         if (!batch.isIntact()) throw new Malformed("the batch at offset " + batch.baseOffset() + " fails its checksum");
-        if (batch.maxTimestamp() > untilMs && cut(batch)) return;
+        if (batch.maxTimestamp() > untilMs && batch.lastOffset() >= earlierEnd && cut(batch)) return;
         if (batch.maxTimestamp() >= 0) oldestMs = Math.min(oldestMs, batch.maxTimestamp());
         position = batch.nextOffset();
         add(batch);
@@ -115,7 +130,7 @@ final class PartitionRestore {
             records.over(batch);
             while (records.next()) {
                 if (records.offset() < position) continue;
-                if (records.timestamp() <= untilMs) {
+                if (records.timestamp() <= untilMs || records.offset() < earlierEnd) {
                     Record it = records.record();
                     builder.appendAt(it.offset(), it.timestamp(), it.key(), it.value(), it.headers());
                     continue;
@@ -126,6 +141,7 @@ final class PartitionRestore {
                     add(new Batch().wrap(builder.build(Head.of(batch, Compression.NONE), end - 1)));
                     position = end;
                 }
+                while (records.next()) if (records.timestamp() <= untilMs) earlyRecordsLeftOut++;
                 return true;
             }
             return false;

@@ -2,8 +2,10 @@ package moldau.backup;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -43,12 +45,16 @@ public final class Restore {
     private final Options options;
     private final Consumer<String> notes;
     private final List<Target> targets = new ArrayList<>();
+    private final StateChanges stateChanges;
 
     /// @param newName for the only topic; null to keep the names
     /// @param replicas -1 for those of the backup, as far as there are brokers
     /// @param configs topic settings that replace those of the backup
     /// @param skipsExisting whether topics that have records are left alone, instead of stopping the restore
-    public record Options(String newName, int replicas, Map<String, String> configs, boolean skipsExisting) {}
+    /// @param includesClusterState whether settings, users, quotas and ACLs are written into a cluster in use too
+    public record Options(
+            String newName, int replicas, Map<String, String> configs, boolean skipsExisting,
+            boolean includesClusterState) {}
 
     /// @param failures a sentence for each thing that the cluster refused after the records were restored
     public record Report(int groups, List<String> failures) {}
@@ -74,6 +80,70 @@ public final class Restore {
         plan.gaps().forEach(each -> notes.accept(each.note()));
         int brokers = checkBrokers();
         for (Topic each : plan.topics()) consider(each, brokers);
+        stateChanges = plan.isWhole() ? considerState() : null;
+    }
+
+    /// A cluster in use may have newer settings than the backup, and may have removed users and ACLs on purpose.
+    ///
+    /// @return null if the cluster's state is left alone
+    private StateChanges considerState() {
+        var changes = StateChanges.between(new StateBackup(admin, _ -> {}).readWithoutGroups(), plan.state());
+        int count = changes.lines().size();
+        if (count == 0 || options.includesClusterState() || !isInUse()) {
+            changes.keptUsers().forEach(it -> notes.accept("User " + it + " exists and keeps the current password."));
+            return changes;
+        }
+        String differences = "settings, users, quotas and ACLs differ from the backup in " + count
+                + (count == 1 ? " place" : " places");
+        if (!options.skipsExisting()) {
+            throw BackupFailure.refused("this cluster is in use, and its " + differences + ". Leave them alone with"
+                    + " --skip-existing, or restore them with --cluster-state, which --dry-run lists");
+        }
+        notes.accept("This cluster's " + differences + ", and are left alone. --cluster-state restores them.");
+        return null;
+    }
+
+    /// Whether this is the cluster that was backed up, or has topics besides those that the restore fills.
+    private boolean isInUse() {
+        if (admin.describeCluster().clusterId().equals(plan.clusterId())) return true;
+        var expected = new HashSet<>(List.of(Backup.SCHEMAS, Backup.REMOTE_LOG_METADATA));
+        targets.forEach(each -> expected.add(each.wanted.name()));
+        return targets.size() < plan.topics().size()
+                || admin.topics().stream().anyMatch(each -> !each.isInternal() && !expected.contains(each.name()));
+    }
+
+    /// Whether the cluster gets the backup's settings, users, quotas and ACLs.
+    public boolean restoresClusterState() {
+        return stateChanges != null;
+    }
+
+    /// A line for each change that [#run] makes.
+    public List<String> changes() {
+        var lines = new ArrayList<String>();
+        for (Target each : targets) {
+            var configs = new TreeMap<>(each.wanted.configs());
+            configs.remove(MARK);
+            lines.add((each.found == Found.NOTHING ? "create and fill" : "fill") + " topic " + each.wanted.name()
+                    + (configs.isEmpty() ? "" : " with the settings " + configs));
+            var inherited = new TreeMap<>(each.topic.inherited());
+            inherited.keySet().removeAll(configs.keySet());
+            if (inherited.isEmpty()) continue;
+            lines.add("set " + inherited + " for topic " + each.wanted.name() + " where the brokers' defaults differ");
+        }
+        Map<String, String> names = names();
+        for (ClusterState.GroupOffsets group : plan.state().groups()) {
+            List<String> topics = group.offsets().stream().map(it -> names.get(it.topic())).filter(Objects::nonNull)
+                    .distinct().toList();
+            if (topics.isEmpty()) continue;
+            lines.add("set the offsets of group " + group.group() + " in " + String.join(", ", topics));
+        }
+        if (stateChanges != null) lines.addAll(stateChanges.lines());
+        return lines;
+    }
+
+    /// The restored name of each topic, by its name in the backup.
+    private Map<String, String> names() {
+        return targets.stream().collect(Collectors.toMap(it -> it.topic.name(), it -> it.wanted.name()));
     }
 
     private int checkBrokers() {
@@ -167,8 +237,8 @@ public final class Restore {
     /// @param progress as for [#verify]. Each file is read twice.
     public Report run(LongConsumer progress) {
         verify(progress);
-        var state = new StateRestore(admin, notes);
-        if (plan.isWhole()) state.settings(plan.state());
+        var state = new StateRestore(admin);
+        if (stateChanges != null) state.settings(stateChanges);
         var jobs = new ArrayList<Job>();
         for (Target each : targets) jobs.addAll(prepare(each));
         targets.forEach(this::keepInherited);
@@ -182,13 +252,20 @@ public final class Restore {
             oldestMs.merge(name.topic(), results.get(i).oldestMs(), Math::min);
             int aborted = results.get(i).abortedTransactions();
             if (aborted > 0) notes.accept("Open transactions that were aborted at the end of " + name + ": " + aborted);
+            noteEarlyRecords(name, results.get(i));
         }
         oldestMs.forEach(this::warnOfRetention);
-        int groups = state.groups(plan.state().groups(),
-                targets.stream().collect(Collectors.toMap(it -> it.topic.name(), it -> it.wanted.name())), ends);
+        int groups = state.groups(plan.state().groups(), names(), ends);
         targets.forEach(this::unmark);
-        if (plan.isWhole()) state.access(plan.state());
+        if (stateChanges != null) state.access(stateChanges);
         return new Report(groups, state.failures());
+    }
+
+    private void noteEarlyRecords(TopicPartition name, PartitionRestore.Result result) {
+        if (result.earlyRecordsLeftOut() == 0) return;
+        notes.accept(name + " ends before offset " + result.end() + ", whose timestamp is too late. After it, at least "
+                + result.earlyRecordsLeftOut() + " records with earlier timestamps are left out. If a producer's clock"
+                + " was wrong, restore with --backup or a later time.");
     }
 
     private List<Job> prepare(Target target) {
@@ -247,9 +324,11 @@ public final class Restore {
     }
 
     private <A> A atLeader(Job job, Function<PartitionRestore, A> work) {
+        var source = new TopicPartition(job.target.topic.name(), job.name.partition());
         try {
             return work.apply(new PartitionRestore(store, admin, job.name, job.topicId,
-                    job.target.topic.partitions().get(job.name.partition()), plan.untilMs()));
+                    job.target.topic.partitions().get(job.name.partition()), plan.untilMs(),
+                    plan.earlierEnds().getOrDefault(source, 0L)));
         } catch (PartitionLeader.TopicGone _) {
             throw deleted(job.name.topic());
         }

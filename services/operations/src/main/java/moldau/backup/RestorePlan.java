@@ -2,7 +2,9 @@ package moldau.backup;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -11,15 +13,23 @@ import java.util.stream.Stream;
 import moldau.backup.Manifest.Partition;
 import moldau.backup.Manifest.RecordFile;
 import moldau.backup.Manifest.Topic;
+import moldau.client.TopicPartition;
 
 /// What a restore takes from which backups.
 ///
 /// @param source the backups and the point in time, in words
-/// @param untilMs each partition ends before its first record with a later timestamp
-/// @param isWhole whether settings, ACLs, users and quotas are restored as well
-/// @param gaps where the backups do not reach the point in time
+/// @param untilMs each partition ends before its first record with a later timestamp, but not below `earlierEnds`
+/// @param isWhole whether settings, ACLs, users and quotas may be restored as well
+/// @param gaps where the backups do not reach the point in time, or lack topics
+/// @param earlierEnds where partitions end in a backup that was complete at the point in time. The cluster had these
+///     records then, whatever the clocks of their producers said.
+/// @param clusterId of the cluster that was backed up
 public record RestorePlan(
-        String source, List<Topic> topics, ClusterState state, long untilMs, boolean isWhole, List<Gap> gaps) {
+        String source, List<Topic> topics, ClusterState state, long untilMs, boolean isWhole, List<Gap> gaps,
+        Map<TopicPartition, Long> earlierEnds, String clusterId) {
+
+    /// Stands for the topics that a backup was not asked for. No topic has this name.
+    private static final String OTHER_TOPICS = "";
 
     /// @param topic null for all topics
     /// @param note a sentence for the operator
@@ -28,24 +38,49 @@ public record RestorePlan(
     /// @param id null for the newest backup
     public static RestorePlan of(BackupStore store, String id) {
         Manifest manifest = store.manifest(id);
-        return new RestorePlan(manifest.summary().id(), manifest.topics(), manifest.state(), Long.MAX_VALUE, true,
-                List.of());
+        return of(manifest, manifest.summary().id(), manifest.topics(), Long.MAX_VALUE, List.of());
+    }
+
+    /// Takes the newest backup that has the wanted topics.
+    public static RestorePlan newest(BackupStore store, Pattern wanted) {
+        var choice = new BackupChoice(store, wanted);
+        Manifest manifest = store.manifest(choice.ids().reversed().stream().filter(choice::serves).findFirst()
+                .orElse(null));
+        String id = manifest.summary().id();
+        String last = choice.ids().isEmpty() ? id : choice.ids().getLast();
+        List<Gap> gaps = last.compareTo(id) <= 0 ? List.of() : List.of(new Gap(null, "Backup " + last
+                + " is newer, but has only the topics that match " + store.summary(last).selection() + "."));
+        return of(manifest, id, manifest.topics(), Long.MAX_VALUE, gaps);
+    }
+
+    /// @param base the backup that gives the state
+    private static RestorePlan of(Manifest base, String source, List<Topic> topics, long untilMs, List<Gap> gaps) {
+        Manifest.Summary summary = base.summary();
+        var ends = new HashMap<TopicPartition, Long>();
+        for (Topic each : summary.finishedMs() <= untilMs ? base.topics() : List.<Topic>of()) {
+            for (int i = 0; i < each.partitions().size(); i++) {
+                ends.put(new TopicPartition(each.name(), i), each.partitions().get(i).end());
+            }
+        }
+        var all = new ArrayList<>(gaps);
+        if (summary.isPartial()) {
+            all.add(new Gap(OTHER_TOPICS, "Backup " + summary.id() + " has only the topics that match "
+                    + summary.selection() + "."));
+        }
+        return new RestorePlan(source, topics, base.state(), untilMs, true, all, ends, summary.clusterId());
     }
 
     /// The last backup before a point in time gives the state, with group offsets that skip nothing. The first backup
     /// after it adds the records in between. That one alone would not do: the accident may have deleted records.
-    public static RestorePlan until(BackupStore store, long untilMs) {
-        Manifest before = null;
-        Manifest after = null;
-        String beforeId = null;
-        for (String each : store.ids()) {
-            if (store.summary(each).startedMs() > untilMs) {
-                after = store.manifest(each);
-                break;
-            }
-            beforeId = each;
-        }
-        if (beforeId != null || after == null) before = store.manifest(beforeId);
+    public static RestorePlan until(BackupStore store, long untilMs, Pattern wanted) {
+        var choice = new BackupChoice(store, wanted);
+        List<String> ids = choice.ids();
+        int earlier = (int) ids.stream().takeWhile(each -> store.summary(each).startedMs() <= untilMs).count();
+        Manifest before = ids.subList(0, earlier).reversed().stream().filter(choice::serves).findFirst()
+                .map(store::manifest).orElse(null);
+        Manifest after = ids.stream().skip(earlier).filter(choice::serves).findFirst().map(store::manifest)
+                .orElse(null);
+        if (before == null && after == null) before = store.manifest(null);
         return between(before, after, untilMs);
     }
 
@@ -54,17 +89,16 @@ public record RestorePlan(
     static RestorePlan between(Manifest before, Manifest after, long untilMs) {
         String source = Stream.of(before, after).filter(Objects::nonNull).map(each -> each.summary().id())
                 .collect(Collectors.joining(" and ")) + " until " + Instant.ofEpochMilli(untilMs);
-        if (before == null) return new RestorePlan(source, after.topics(), after.state(), untilMs, true, List.of());
+        if (before == null) return of(after, source, after.topics(), untilMs, List.of());
         if (after == null) {
             var gap = new Gap(null, "No backup began after " + Instant.ofEpochMilli(untilMs)
                     + ", so all topics end as in backup " + before.summary().id() + ".");
-            return new RestorePlan(source, before.topics(), before.state(), untilMs, true, List.of(gap));
+            return of(before, source, before.topics(), untilMs, List.of(gap));
         }
         var topics = new TreeMap<String, Topic>();
         before.topics().forEach(each -> topics.put(each.name(), each));
         after.topics().forEach(each -> topics.merge(each.name(), each, RestorePlan::continued));
-        return new RestorePlan(source, List.copyOf(topics.values()), before.state(), untilMs, true,
-                gaps(before, after));
+        return of(before, source, List.copyOf(topics.values()), untilMs, gaps(before, after));
     }
 
     private static List<Gap> gaps(Manifest before, Manifest after) {
@@ -114,6 +148,7 @@ public record RestorePlan(
         List<Topic> chosen = topics.stream().filter(each -> names.matcher(each.name()).matches()).toList();
         if (chosen.isEmpty()) throw BackupFailure.notFound("backup " + source + " has no topic that matches " + names);
         return new RestorePlan(source, chosen, state, untilMs, false, gaps.stream()
-                .filter(each -> each.topic == null || names.matcher(each.topic).matches()).toList());
+                .filter(each -> each.topic == null || names.matcher(each.topic).matches()).toList(),
+                earlierEnds, clusterId);
     }
 }

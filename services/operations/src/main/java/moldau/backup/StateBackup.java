@@ -36,6 +36,7 @@ final class StateBackup {
     static final byte OF_TOPIC = 1;
     private static final byte OF_ALL_BROKERS = 3;
     private static final byte OF_GROUP = 8;
+    private static final String OFFSETS = "__consumer_offsets";
     /// The filter that matches every ACL.
     private static final byte ANY = 1;
     private static final List<String> KEEPING = List.of("cleanup.policy", "retention.ms", "retention.bytes");
@@ -56,6 +57,10 @@ final class StateBackup {
 
     ClusterState read() {
         return new ClusterState(groups(), settings(), acls(), users(), quotas());
+    }
+
+    ClusterState readWithoutGroups() {
+        return new ClusterState(List.of(), settings(), acls(), users(), quotas());
     }
 
     /// The settings that come from `source`. Brokers do not return the values of passwords.
@@ -94,17 +99,45 @@ final class StateBackup {
         return groups;
     }
 
-    /// A backup without the groups of one coordinator would look complete, so it waits for all of them.
+    /// A backup without the groups of one coordinator would look complete, so it waits for all of them. No broker
+    /// lists the groups of a partition that has no leader, or whose leader changes between two answers.
     private List<ListGroupsResponse.Group> listGroups() {
         long deadlineMs = links.nowMs() + links.timeoutMs();
         while (true) {
+            RuntimeException failure;
             try {
-                return admin.groups().list(List.of(), List.of());
+                Map<Integer, Lead> before = coordinators();
+                List<ListGroupsResponse.Group> groups = admin.groups().list(List.of(), List.of());
+                String doubt = whyIncomplete(before, coordinators());
+                if (before.isEmpty() && !groups.isEmpty()) {
+                    notes.accept("Groups may be missing, because this user may not describe " + OFFSETS + ".");
+                }
+                if (doubt == null) return groups;
+                failure = BackupFailure.refused("the backup would lack groups, because " + doubt);
             } catch (Refused | Unreachable e) {
-                boolean mayPass = !(e instanceof Refused it) || it.code() == Errors.COORDINATOR_LOAD_IN_PROGRESS;
-                if (!mayPass || links.nowMs() >= deadlineMs || !links.pause()) throw e;
+                if (e instanceof Refused it && it.code() != Errors.COORDINATOR_LOAD_IN_PROGRESS) throw e;
+                failure = e;
             }
+            if (links.nowMs() >= deadlineMs || !links.pause()) throw failure;
         }
+    }
+
+    /// @param broker -1 if the partition has no leader
+    record Lead(int broker, int epoch) {}
+
+    private Map<Integer, Lead> coordinators() {
+        var leads = new TreeMap<Integer, Lead>();
+        admin.topics().stream().filter(each -> each.name().equals(OFFSETS)).flatMap(each -> each.partitions().stream())
+                .forEach(it -> leads.put(it.partitionIndex(), new Lead(it.leaderId(), it.leaderEpoch())));
+        return leads;
+    }
+
+    /// @return null if every partition of the offsets topic had the same leader before and after groups were listed
+    static String whyIncomplete(Map<Integer, Lead> before, Map<Integer, Lead> after) {
+        for (var each : after.entrySet()) {
+            if (each.getValue().broker() < 0) return OFFSETS + "-" + each.getKey() + " has no leader";
+        }
+        return before.equals(after) ? null : "the leaders of " + OFFSETS + " keep changing";
     }
 
     private List<Settings> settings() {

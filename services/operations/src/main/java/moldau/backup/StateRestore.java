@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import moldau.backup.ClusterState.Acl;
 import moldau.backup.ClusterState.GroupOffsets;
@@ -31,12 +29,10 @@ final class StateRestore {
     private static final int ACLS_PER_REQUEST = 5_000;
 
     private final Admin admin;
-    private final Consumer<String> notes;
     private final List<String> failures = new ArrayList<>();
 
-    StateRestore(Admin admin, Consumer<String> notes) {
+    StateRestore(Admin admin) {
         this.admin = admin;
-        this.notes = notes;
     }
 
     /// A sentence for each thing that was not restored.
@@ -78,13 +74,13 @@ final class StateRestore {
     }
 
     /// The defaults of brokers come before the records, because they may say how long records are kept.
-    void settings(ClusterState state) {
+    void settings(StateChanges state) {
         state.settings().forEach(this::settings);
     }
 
     /// ACLs come last, because they may take permissions from the user who restores.
-    void access(ClusterState state) {
-        if (!state.users().isEmpty()) users(state.users());
+    void access(StateChanges state) {
+        users(state.users());
         for (Quota each : state.quotas()) attempt("The quota of " + each.entity(), () -> quota(each));
         if (!state.acls().isEmpty()) attempt("The ACLs", () -> acls(state.acls()));
     }
@@ -100,14 +96,9 @@ final class StateRestore {
         }
     }
 
-    /// A user who exists keeps the password, because the brokers or the operator may be using it.
     private void users(List<User> users) {
-        Set<String> existing = admin.users().describe(List.of()).keySet();
-        users.stream().map(User::name).distinct().filter(existing::contains)
-                .forEach(name -> notes.accept("User " + name + " exists and keeps the current password."));
         Base64.Decoder base64 = Base64.getDecoder();
         for (User each : users) {
-            if (existing.contains(each.name())) continue;
             var upsertion = AlterUserScramCredentialsRequest.Upsertion.DEFAULT.withName(each.name())
                     .withMechanism((byte) each.mechanism()).withIterations(each.iterations())
                     .withSalt(base64.decode(each.salt())).withStoredKey(base64.decode(each.storedKey()))

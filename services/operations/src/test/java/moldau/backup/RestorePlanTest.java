@@ -17,7 +17,7 @@ final class RestorePlanTest {
             topic("expired", "4", 6, 9), topic("truncated", "5", 0, 4), topic("new", "7", 0, 9));
 
     private static Manifest backup(String id, Topic... topics) {
-        return new Manifest(new Manifest.Summary(id, "cluster", 0, 0, topics.length, 0, 0), List.of(topics),
+        return new Manifest(new Manifest.Summary(id, "cluster", 0, 0, topics.length, 0, 0, null), List.of(topics),
                 new ClusterState(List.of(), List.of(), List.of(), List.of(), List.of()));
     }
 

@@ -1,6 +1,7 @@
 package moldau.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,16 @@ class StateBackupTest {
 
         assertEquals(List.of("same", "new"),
                 state.withoutOffsetsOf(again).groups().getFirst().offsets().stream().map(Offset::topic).toList());
+    }
+
+    @Test
+    void aListOfGroupsCountsOnlyIfEveryCoordinatorLedThroughout() {
+        var led = Map.of(0, new StateBackup.Lead(1, 0), 1, new StateBackup.Lead(2, 0));
+        var offline = Map.of(0, new StateBackup.Lead(1, 0), 1, new StateBackup.Lead(-1, 1));
+
+        assertNull(StateBackup.whyIncomplete(led, led));
+        assertEquals("__consumer_offsets-1 has no leader", StateBackup.whyIncomplete(offline, offline));
+        assertEquals("the leaders of __consumer_offsets keep changing", StateBackup.whyIncomplete(offline, led));
     }
 
     private static MetadataResponse.Topic topic(String name, int id) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -206,9 +207,14 @@ public final class BackupSchedule implements AutoCloseable {
         newest = List.copyOf(found);
     }
 
+    /// A backup of other topics, which another job wrote to the location, does not stand in for a scheduled one.
+    private Optional<Manifest.Summary> lastOfTheseTopics() {
+        String selection = Manifest.Summary.selectionOf(settings.get(BrokerSettings.MOLDAU_BACKUP_TOPICS));
+        return newest.stream().filter(each -> !each.isPartial() || each.selection().equals(selection)).findFirst();
+    }
+
     private long ageMs() {
-        List<Manifest.Summary> all = newest;
-        return all.isEmpty() ? Long.MAX_VALUE : System.currentTimeMillis() - all.getFirst().startedMs();
+        return lastOfTheseTopics().map(it -> System.currentTimeMillis() - it.startedMs()).orElse(Long.MAX_VALUE);
     }
 
     public Status status() {
@@ -218,10 +224,10 @@ public final class BackupSchedule implements AutoCloseable {
 
     public void tell(Readings to) {
         to.count(FAILURES, failureCount);
-        List<Manifest.Summary> all = newest;
-        if (all.isEmpty()) return;
-        to.value(AGE, Math.max(0, System.currentTimeMillis() - all.getFirst().startedMs()) / 1000);
-        to.value(BYTES, all.getFirst().bytes());
+        lastOfTheseTopics().ifPresent(last -> {
+            to.value(AGE, Math.max(0, System.currentTimeMillis() - last.startedMs()) / 1000);
+            to.value(BYTES, last.bytes());
+        });
     }
 
     /// A backup that is running is given up.

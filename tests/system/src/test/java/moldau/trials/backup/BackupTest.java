@@ -237,7 +237,7 @@ class BackupTest {
         backUp("raced");
         withStore(store -> {
             var restore = new Restore(site.admin, store, RestorePlan.of(store, null).only(Pattern.compile("raced")),
-                    new Restore.Options("raced-back", -1, Map.of(), false), _ -> {});
+                    new Restore.Options("raced-back", -1, Map.of(), false, false), _ -> {});
             site.write("raced-back", "of a producer");
             assertThrows(BackupFailure.class, () -> restore.run(_ -> {}));
         });
@@ -271,7 +271,7 @@ class BackupTest {
         try (Admin marker = Admin.open(site.as("marker", "secret"))) {
             withStore(store -> {
                 var restore = new Restore(marker, store, RestorePlan.of(store, null).only(Pattern.compile(topic)),
-                        new Restore.Options(target, -1, Map.of(), false), _ -> {});
+                        new Restore.Options(target, -1, Map.of(), false, false), _ -> {});
                 beforeTheMark.run();
                 assertEquals(Errors.CLUSTER_AUTHORIZATION_FAILED,
                         assertThrows(Refused.class, () -> restore.run(_ -> {})).code());

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.concurrent.atomic.AtomicInteger;
 import moldau.base.settings.Secret;
 import moldau.log.tier.ObjectStore;
 import moldau.log.tier.StoreFault;
@@ -25,6 +26,7 @@ class RangeReadTest {
     private ObjectStore store;
     private volatile String contentRange;
     private volatile boolean isChunked;
+    private final AtomicInteger busyAnswers = new AtomicInteger();
 
     @BeforeEach
     void start() throws IOException {
@@ -43,6 +45,10 @@ class RangeReadTest {
 
     private void answer(HttpExchange call) throws IOException {
         try (call) {
+            if (busyAnswers.getAndDecrement() > 0) {
+                call.sendResponseHeaders(503, -1);
+                return;
+            }
             if (contentRange != null) call.getResponseHeaders().add("Content-Range", contentRange);
             call.sendResponseHeaders(contentRange == null ? 200 : 206, isChunked ? 0 : OBJECT.length());
             call.getResponseBody().write(OBJECT.getBytes(US_ASCII));
@@ -64,6 +70,13 @@ class RangeReadTest {
         assertEquals(OBJECT, read(0, 100));
         isChunked = true;
         assertEquals("0123", read(0, 4));
+        assertEquals(OBJECT, read(0, 100));
+    }
+
+    @Test
+    void waitsOutMoreBusyAnswersThanTheClientRetries() {
+        busyAnswers.set(5);
+
         assertEquals(OBJECT, read(0, 100));
     }
 

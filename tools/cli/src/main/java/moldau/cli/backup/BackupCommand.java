@@ -45,7 +45,7 @@ public final class BackupCommand {
         Arguments given = Session.read(terminal, Location.options(Session.grammar(
                 "moldau backup create DIRECTORY|s3://BUCKET/PREFIX [--topics REGEX] [--keep 7] [--full]"))
                 .value("--topics", "regex", "back up only the topics whose whole name matches, and the schemas")
-                .value("--keep", "count", "afterwards, delete all but this many of the newest backups")
+                .value("--keep", "count", "afterwards, keep only this many of the newest backups of these topics")
                 .flag("--full", "copy all records again, instead of only the new ones"), words);
         if (given == null) return Exit.OK;
         var options = new Backup.Options(Location.topics(given), given.has("--full"),

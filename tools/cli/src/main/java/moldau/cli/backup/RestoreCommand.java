@@ -2,6 +2,7 @@ package moldau.cli.backup;
 
 import java.time.DateTimeException;
 import java.util.List;
+import java.util.regex.Pattern;
 import moldau.backup.Manifest;
 import moldau.backup.Restore;
 import moldau.backup.RestorePlan;
@@ -28,18 +29,22 @@ public final class RestoreCommand {
                 .value("-r,--replicas", "count", "the replication factor (default: as in the backup)")
                 .value("-c,--set,--config", "key=value", "a topic setting that replaces the backup's; can be repeated")
                 .flag("--skip-existing", "leave topics alone that exist, instead of stopping")
-                .flag("--dry-run", "check the backup and the cluster, and change nothing"), words);
+                .flag("--cluster-state", "restore settings, users, quotas and ACLs even into a cluster in use")
+                .flag("--dry-run", "check the backup and the cluster, and only list the changes"), words);
         if (given == null) return Exit.OK;
         given.exclude("--backup", "--until");
+        given.exclude("--topics", "--cluster-state");
         given.require("--as", "--topics");
         var options = new Restore.Options(given.get("--as", null),
                 given.has("--replicas") ? given.small("--replicas", 1) : -1, given.pairs("--config"),
-                given.has("--skip-existing"));
+                given.has("--skip-existing"), given.has("--cluster-state"));
         if (given.has("--replicas") && options.replicas() < 1) throw given.grammar().misused("-r must be at least 1");
         return Location.use(terminal, given, false, store -> {
-            RestorePlan whole = given.has("--until") ? RestorePlan.until(store, untilMs(given))
-                    : RestorePlan.of(store, given.get("--backup", null));
-            RestorePlan plan = given.has("--topics") ? whole.only(Location.topics(given)) : whole;
+            Pattern topics = Location.topics(given);
+            RestorePlan whole = given.has("--until") ? RestorePlan.until(store, untilMs(given), topics)
+                    : given.has("--backup") ? RestorePlan.of(store, given.get("--backup", null))
+                    : RestorePlan.newest(store, topics);
+            RestorePlan plan = given.has("--topics") ? whole.only(topics) : whole;
             return Session.run(terminal, given, null, cluster -> {
                 var restore = new Restore(cluster.admin(), store, plan, options, Location.notes(terminal));
                 return given.has("--dry-run") ? dryRun(terminal, plan, restore) : restore(terminal, plan, restore);
@@ -66,7 +71,8 @@ public final class RestoreCommand {
             restore.verify(Location.progress(line));
         }
         terminal.out().println("would restore " + plan.source() + ": "
-                + Location.count(restore.topics().size(), "topic") + access(plan));
+                + Location.count(restore.topics().size(), "topic") + access(plan, restore));
+        restore.changes().forEach(each -> terminal.out().println("  " + Printable.escape(each)));
         return Exit.OK;
     }
 
@@ -78,14 +84,14 @@ public final class RestoreCommand {
         String done = Location.count(restore.topics().size(), "topic") + ", "
                 + Location.count(report.groups(), "group");
         if (report.failures().isEmpty()) {
-            terminal.out().println("restored " + plan.source() + ": " + done + access(plan));
+            terminal.out().println("restored " + plan.source() + ": " + done + access(plan, restore));
             return Exit.OK;
         }
         report.failures().forEach(each -> terminal.err().println(Printable.escape(each)));
         throw Failure.of(Exit.FAILED, "M-2152 BACKUP_REFUSED", "restored " + done + ", but not what is listed above");
     }
 
-    private static String access(RestorePlan plan) {
-        return plan.isWhole() ? ", " + Location.access(plan.state()) : "";
+    private static String access(RestorePlan plan, Restore restore) {
+        return restore.restoresClusterState() ? ", " + Location.access(plan.state()) : "";
     }
 }

@@ -1,0 +1,171 @@
+package moldau.trials.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import moldau.base.settings.Secret;
+import moldau.client.Admin;
+import moldau.client.Producer;
+import moldau.client.TopicPartition;
+import moldau.trials.backup.Site.Said;
+import moldau.wire.ScramMechanism;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Backups and restores beside other jobs and live topics touch only what they were asked to, and say what they lack.
+@Tag("long")
+class ClusterInUseTest {
+    @TempDir
+    static Path shared;
+    private static Site site;
+
+    @TempDir
+    Path backups;
+
+    @BeforeAll
+    static void start() throws IOException {
+        site = new Site(shared, Map.of());
+    }
+
+    @AfterAll
+    static void stop() {
+        site.close();
+    }
+
+    @Test
+    void settingsUsersAndAclsComeBackOnlyOnRequest() {
+        site.run("topic", "create", "lost", "ledger");
+        site.write("lost", "one");
+        site.write("ledger", "one");
+        setDefaultRetention("86400000");
+        site.admin.users().set("leaver", ScramMechanism.SHA_512, 4096, new Secret("secret"));
+        site.run("acl", "grant", "leaver", "describe", "topic", "ledger");
+        Site.await("the ACL", () -> site.run("acl", "ls").contains("leaver"));
+        site.run("backup", backups, "--topics", "lost|ledger");
+        site.run("acl", "revoke", "leaver", "describe", "topic", "ledger");
+        site.admin.deleteTopic("lost");
+        setDefaultRetention("2592000000");
+
+        assertFalse(site.run("restore", backups, "--skip-existing", "--dry-run").contains("for all brokers"));
+        Said said = site.say("restore", backups, "--skip-existing");
+
+        assertTrue(said.exit() == 0 && said.err().contains("in 2 places, and are left alone"), said::toString);
+        assertEquals(List.of("0 one"), site.values("lost"));
+        assertEquals("2592000000", retention());
+        assertFalse(site.run("acl", "ls").contains("leaver"));
+
+        assertEquals(List.of("  set log.retention.ms=86400000 for all brokers",
+                "  create the ACL: allow User:leaver from host * Describe on topic ledger"),
+                site.run("restore", backups, "--skip-existing", "--cluster-state", "--dry-run").lines().skip(1)
+                        .toList());
+        site.run("restore", backups, "--skip-existing", "--cluster-state");
+        Site.await("the old state", () -> retention().equals("86400000") && site.run("acl", "ls").contains("leaver"));
+    }
+
+    private static void setDefaultRetention(String ms) {
+        site.admin.alterConfigs(Admin.BROKER, "",
+                List.of(new Admin.ConfigOp("log.retention.ms", Admin.ConfigOp.SET, ms)));
+        Site.await("the new default", () -> retention().equals(ms));
+    }
+
+    private static String retention() {
+        return site.admin.configs(Admin.TOPIC, "ledger", List.of("retention.ms")).getFirst().value();
+    }
+
+    @Test
+    void backupsOfOneTopicNeitherPushOutNorHideThoseOfTheCluster() {
+        site.run("topic", "create", "busy", "customers");
+        site.write("customers", "one");
+        site.run("backup", backups, "--keep", 2);
+        Path whole = Site.files(backups, ".jsonl").getFirst();
+        for (int i = 0; i < 3; i++) site.run("backup", backups, "--topics", "busy", "--keep", 2);
+
+        assertEquals(3, Site.files(backups, ".jsonl").size());
+        site.admin.deleteTopic("customers");
+        Site.await("the deletion", () -> site.admin.topic("customers") == null);
+        assertTrue(site.say("restore", backups, "--skip-existing").err().contains("only the topics that match busy"));
+        assertEquals(List.of("0 one"), site.values("customers"));
+
+        site.run("backup", backups, "--keep", 2);
+        assertTrue(Files.exists(whole));
+        site.run("backup", backups, "--keep", 1);
+        assertEquals(1, Site.files(backups, ".jsonl").size());
+    }
+
+    @Test
+    void aFastClockCutsNothingThatAnEarlierBackupHasAndLaterLossesAreNamed() {
+        site.run("topic", "create", "clocks");
+        writeAroundAFastClock();
+        site.run("backup", backups, "--topics", "clocks");
+        writeAroundAFastClock();
+        long untilMs = System.currentTimeMillis();
+        site.run("backup", backups, "--topics", "clocks");
+
+        Said said = site.say("restore", backups, "--topics", "clocks", "--as", "clocks-back", "--until", untilMs);
+
+        assertEquals(List.of("0 before", "1 fast", "2 after", "3 before"), site.values("clocks-back"));
+        assertTrue(said.err().contains("at least 1 records with earlier timestamps"), said::toString);
+    }
+
+    private static void writeAroundAFastClock() {
+        site.write("clocks", "before");
+        try (Producer producer = Producer.open(site.client(Map.of()))) {
+            producer.send(Site.event("clocks", 0, System.currentTimeMillis() + 1_800_000, "key", "fast")).join();
+        }
+        site.write("clocks", "after");
+    }
+
+    @Test
+    void aBackupDoesNotBuildOnAFileThatWasCut() throws IOException {
+        site.run("topic", "create", "cut-small", "cut-large");
+        site.write("cut-small", "one");
+        site.write("cut-large", "a".repeat(400_000));
+        site.run("backup", backups, "--topics", "cut-.*");
+        for (Path each : Site.files(backups, ".batches")) {
+            Files.write(each, Arrays.copyOf(Files.readAllBytes(each), (int) Files.size(each) - 1));
+        }
+
+        site.run("backup", backups, "--topics", "cut-.*", "--keep", 1);
+
+        assertEquals(0, Site.offline("backup", "verify", backups).exit());
+    }
+
+    @Test
+    void aBackupOfAnEarlierReleaseIsRestoredWhole(@TempDir Path home) throws IOException, InterruptedException {
+        Path archive = Stream.iterate(Path.of("").toAbsolutePath(), it -> it != null, Path::getParent)
+                .map(it -> it.resolve("shared/promises/2b48c5b8.backup")).filter(Files::exists).findFirst()
+                .orElse(null);
+        assumeTrue(archive != null, "there is no ../shared/promises");
+        assertEquals(0, new ProcessBuilder("tar", "-xzf", archive.toString(), "-C", backups.toString()).start()
+                .waitFor());
+        try (var fresh = new Site(home, Map.of())) {
+            fresh.run("restore", backups);
+
+            assertEquals(numbers(1500), values(fresh, "orders"));
+            assertEquals(numbers(500), values(fresh, "copied"));
+            assertEquals(Stream.concat(numbers(500).stream(), Stream.of("after")).toList(), values(fresh, "promoted"));
+            assertEquals(120, fresh.admin.groups().committed("clerk").get(new TopicPartition("promoted", 0)).offset());
+        }
+    }
+
+    private static List<String> numbers(int count) {
+        return IntStream.rangeClosed(1, count).mapToObj(Integer::toString).sorted().toList();
+    }
+
+    private static List<String> values(Site in, String topic) {
+        return in.values(topic).stream().map(it -> it.substring(it.indexOf(' ') + 1)).sorted().toList();
+    }
+}
