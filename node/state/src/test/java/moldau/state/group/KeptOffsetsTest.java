@@ -59,6 +59,22 @@ class KeptOffsetsTest {
     }
 
     @Test
+    void aConsumerWaitsUntilItIsKnownWhichTopicHasTheName() {
+        assertEquals(Errors.NONE, stage.commit(committing("orders", 0, 7)));
+        stage.kept.put(id, new Topics.Kept("orders", 3));
+        stage.ids.put("orders", Uuid.ZERO);
+        tell(null, Set.of("orders"));
+        assertEquals(Errors.UNSTABLE_OFFSET_COMMIT, stage.fetched("orders", 0, true).errorCode());
+
+        stage.ids.put("orders", new Uuid(8, 8));
+        assertEquals(Errors.NONE, stage.fetched("orders", 0, true).errorCode());
+        assertEquals(-1, stage.fetched("orders", 0, true).committedOffset());
+
+        undelete(null);
+        assertEquals(7, stage.fetched("orders", 0, true).committedOffset());
+    }
+
+    @Test
     void theyAreListedAsSoonAsTheTopicIsBack() {
         giveTheNameToAnotherTopic(null);
 

@@ -48,8 +48,6 @@ class UndeleteTest {
 
             assertTrue(site.say("topic", "delete", "orders", "--yes").err().contains("moldau topic undelete orders"));
             assertEquals(Map.of(), site.admin.groups().committed("billing"));
-            assertEquals(2, site.admin.groups().committedStable("billing", List.of(ORDERS)).get(ORDERS).offset(),
-                    "what a consumer is told");
             committing.commitTransaction();
             aborting.abortTransaction();
             Site.await("both transactions", () -> !site.run("txn", "ls").contains("Prepare"));

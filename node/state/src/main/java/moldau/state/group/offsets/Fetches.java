@@ -128,10 +128,9 @@ public final class Fetches {
                     if (committed != null && committed.isOfAnother(id)) committed = null;
                     if (committed == null) committed = KeptOffsets.notYetBack(offsets, group, topics.id(name), index);
                     // Consumers ask for stable offsets. Tools do not, and see that the topic has none.
-                    if (committed == null && stable && topics.id(name).isZero()) {
-                        committed = KeptOffsets.ofDeleted(offsets, topics, group, partition);
-                    }
-                    partitions.add(partition(group, partition, committed, stable));
+                    boolean waits = stable && isUndecided(group, partition, committed);
+                    partitions.add(waits ? nothing(index, Errors.UNSTABLE_OFFSET_COMMIT)
+                            : partition(group, partition, committed, stable));
                 }
             }
             (name == null ? unknown : answered).add(OffsetFetchResponse.GroupTopic.DEFAULT
@@ -141,6 +140,14 @@ public final class Fetches {
         }
         answered.addAll(unknown);
         return answered;
+    }
+
+    /// The offset of a deleted topic is right after an undelete, and skips records of a new topic of that name. No
+    /// offset is right for the new topic, and resets the position after an undelete. So a consumer has to ask again.
+    private boolean isUndecided(String group, Partition partition, CommittedOffset committed) {
+        if (!topics.id(partition.topic()).isZero()) return false;
+        return committed == null ? KeptOffsets.isInDeleted(offsets, topics, group, partition)
+                : topics.kept(committed.topicId()) != null;
     }
 
     private List<OffsetFetchResponse.GroupTopic> all(String group, int version, boolean stable) {

@@ -40,21 +40,15 @@ public final class KeptOffsets {
         return topicId.isZero() ? null : offsets.get(group, new Partition(PREFIX + topicId, index));
     }
 
-    /// The newest offset of a deleted topic that had this name, which no topic has now.
-    ///
-    /// A consumer that was told of no offset would reset its position, and skip or repeat records after an undelete.
-    ///
-    /// @return null if there is none
-    static CommittedOffset ofDeleted(Offsets offsets, Topics topics, String group, Partition partition) {
-        CommittedOffset newest = null;
+    /// Whether the group has an offset in a deleted topic that had this name, which no topic has now.
+    static boolean isInDeleted(Offsets offsets, Topics topics, String group, Partition partition) {
         for (var each : offsets.of(group).tailMap(new Partition(PREFIX, 0)).entrySet()) {
             if (!isKept(each.getKey())) break;
-            CommittedOffset it = each.getValue();
             boolean matches = each.getKey().index() == partition.index()
-                    && partition.topic().equals(topics.lastName(it.topicId()));
-            if (matches && (newest == null || it.recordOffset() > newest.recordOffset())) newest = it;
+                    && partition.topic().equals(topics.lastName(each.getValue().topicId()));
+            if (matches) return true;
         }
-        return newest;
+        return false;
     }
 
     /// The records that save the offsets of kept topics from `commits` for a topic that has taken their name. There are
