@@ -66,6 +66,7 @@ final class StopRoute {
                 if (!partition.replicas().has(id)) continue;
                 check.partition(topic.name(), i, partition.replicas().without(partition.adding()).toList(),
                         partition.isr().toList(), configs.of(topic.name(), image).minIsr());
+                check.reassignment(topic.name(), i, partition.adding().toList(), partition.isr().toList());
             }
         }
         return new Verdict(check.obstacles(), check.warnings());

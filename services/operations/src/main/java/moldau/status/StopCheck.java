@@ -18,6 +18,7 @@ public final class StopCheck {
     private final int node;
     private final Tally falling = new Tally();
     private final Tally below = new Tally();
+    private final Tally copying = new Tally();
     private final Tally withoutSpare = new Tally();
     private final List<String> quorumObstacles = new ArrayList<>();
     private final List<String> quorumWarnings = new ArrayList<>();
@@ -55,6 +56,14 @@ public final class StopCheck {
         else falling.add(topic, index);
     }
 
+    /// A move cannot go on without the only whole replica, and a controller of Apache Kafka may elect the half-made
+    /// copy in its place.
+    ///
+    /// @param adding the replicas that a reassignment is adding
+    public void reassignment(String topic, int index, List<Integer> adding, List<Integer> isr) {
+        if (isr.equals(List.of(node)) && !isr.containsAll(adding)) copying.add(topic, index);
+    }
+
     /// @param quorum as its leader describes it
     /// @param caughtUpMs how far a voter may lag behind the leader
     public void quorum(DescribeQuorumResponse.Partition quorum, long caughtUpMs) {
@@ -81,6 +90,7 @@ public final class StopCheck {
         var found = new ArrayList<>(quorumObstacles);
         below.describe(found, "would stay below min.insync.replicas");
         falling.describe(found, "would fall below min.insync.replicas");
+        copying.describe(found, "would lose the only whole replica during a reassignment");
         return found;
     }
 

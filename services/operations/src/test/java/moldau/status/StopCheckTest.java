@@ -57,6 +57,17 @@ class StopCheckTest {
     }
 
     @Test
+    void theOnlyWholeReplicaStaysWhileItIsCopied() {
+        var check = new StopCheck(1);
+        check.reassignment("spare", 0, List.of(3), List.of(1, 2));
+        check.reassignment("resting", 0, List.of(), List.of(1));
+        check.reassignment("orders", 0, List.of(3), List.of(1));
+
+        assertEquals(List.of("1 partition would lose the only whole replica during a reassignment: orders-0"),
+                check.obstacles());
+    }
+
+    @Test
     void aControllerStaysWhileTheMajorityNeedsIt() {
         assertEquals("yes", outcome(quorum(1, NOW_MS, NOW_MS - 1_000, NOW_MS)));
         assertEquals(List.of("the quorum would lose its majority, because controller 2 is down or not caught up"),

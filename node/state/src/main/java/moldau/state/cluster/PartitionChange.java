@@ -27,8 +27,11 @@ public final class PartitionChange {
         CLEAN,
         /// The first replica, if it is in sync.
         PREFERRED,
-        /// As CLEAN, and if nobody is in sync, any replica that is alive.
-        UNCLEAN
+        /// As CLEAN, and if nobody is in sync, any replica that is alive and is not still being added. Such a copy
+        /// may hold almost nothing, and its election would end the reassignment and delete the whole replica.
+        UNCLEAN,
+        /// As UNCLEAN, and as the last resort a replica that is being added. Only an operator asks for this.
+        FORCED
     }
 
     /// What the partition shall become, before elections and reassignments have their say.
@@ -199,9 +202,11 @@ public final class PartitionChange {
         int found = PartitionImage.NO_LEADER;
         if (mayLastKnownLead()) {
             found = was.lastKnownElr().get(0);
-        } else if (wanted.election() == Election.UNCLEAN) {
+        } else if (wanted.election() == Election.UNCLEAN || wanted.election() == Election.FORCED) {
             Ids alive = replicas.where(around.mayLead());
-            if (!alive.isEmpty()) found = alive.get(0);
+            Ids whole = alive.without(adding);
+            if (!whole.isEmpty()) found = whole.get(0);
+            else if (!alive.isEmpty() && wanted.election() == Election.FORCED) found = alive.get(0);
         }
         isUnclean = found != PartitionImage.NO_LEADER && found != was.leader();
         return found;

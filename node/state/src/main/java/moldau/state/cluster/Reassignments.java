@@ -227,7 +227,7 @@ final class Reassignments {
         }
         PartitionChangeRecord change = change(topic, index,
                 PartitionChange.Wanted.unchanged(partition).withElection(type == PREFERRED
-                        ? PartitionChange.Election.PREFERRED : PartitionChange.Election.UNCLEAN));
+                        ? PartitionChange.Election.PREFERRED : PartitionChange.Election.FORCED));
         if (change != null) return Problem.NONE;
         short code = type == PREFERRED
                 ? Errors.PREFERRED_LEADER_NOT_AVAILABLE : Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE;

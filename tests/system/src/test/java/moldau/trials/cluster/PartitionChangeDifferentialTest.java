@@ -145,7 +145,10 @@ class PartitionChangeDifferentialTest {
             boolean droppedAlive = leader >= 0 && alive.contains(leader)
                     && !wantedIsr.contains(leader);
             boolean shrinks = elr && (!removing.isEmpty() || !wantedRemoving.isEmpty());
-            return droppedAlive || shrinks || lastGoes;
+            boolean electsHalfCopy = election == PartitionChange.Election.UNCLEAN
+                    && wantedIsr.stream().noneMatch(alive::contains)
+                    && wantedReplicas.stream().filter(alive::contains).limit(1).anyMatch(wantedAdding::contains);
+            return droppedAlive || shrinks || lastGoes || electsHalfCopy;
         }
 
         String theirs() {
@@ -168,7 +171,7 @@ class PartitionChangeDifferentialTest {
                     .setElection(switch (election) {
                         case CLEAN -> PartitionChangeBuilder.Election.ONLINE;
                         case PREFERRED -> PartitionChangeBuilder.Election.PREFERRED;
-                        case UNCLEAN -> PartitionChangeBuilder.Election.UNCLEAN;
+                        case UNCLEAN, FORCED -> PartitionChangeBuilder.Election.UNCLEAN;
                     })
                     .setTargetIsr(wantedIsr)
                     .setTargetReplicas(wantedReplicas)

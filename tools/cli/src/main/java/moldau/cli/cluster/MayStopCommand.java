@@ -118,7 +118,10 @@ final class MayStopCommand {
             for (var each : topic.partitions()) {
                 var replicas = new ArrayList<>(each.replicaNodes());
                 var move = moving.get(new TopicPartition(topic.name(), each.partitionIndex()));
-                if (move != null) replicas.removeAll(move.addingReplicas());
+                if (move != null) {
+                    replicas.removeAll(move.addingReplicas());
+                    check.reassignment(topic.name(), each.partitionIndex(), move.addingReplicas(), each.isrNodes());
+                }
                 check.partition(topic.name(), each.partitionIndex(), replicas, each.isrNodes(),
                         Integer.parseInt(minIsr.getFirst().value()));
             }
