@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import moldau.balance.plan.BalancePolicy;
@@ -34,6 +35,7 @@ import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
+import moldau.wire.mirror.TopicMirror;
 
 /// Finds out the layout of a cluster, with requests that Apache Kafka's brokers answer too. The answers arrive on the
 /// client's event loop, one after the other.
@@ -42,6 +44,9 @@ final class LayoutSurvey {
     private static final String TIERED = "remote.storage.enable";
     private static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final String HAS_REMOTE_STORAGE = "remote.log.storage.system.enable";
+    /// The settings whose guarantees only Moldau's brokers keep, each with the value that asks for nothing.
+    private static final Map<String, String> GUARANTEES = Map.of("moldau.schema.required", "",
+            "moldau.durability", "replicated", "moldau.remote.compact", "false", TopicMirror.NAME, "");
     /// Describing settings occupies a broker's event loop, so a request names only this many topics.
     private static final int TOPICS_PER_REQUEST = 200;
     private static final int TIMEOUT_MS = 10_000;
@@ -161,8 +166,9 @@ final class LayoutSurvey {
     }
 
     private CompletableFuture<Void> describeSettings() {
-        var keys = List.of(PINNED, TIERED, MIN_IN_SYNC,
-                ThrottleSettings.LEADER_REPLICAS, ThrottleSettings.FOLLOWER_REPLICAS);
+        var keys = new ArrayList<>(List.of(PINNED, TIERED, MIN_IN_SYNC,
+                ThrottleSettings.LEADER_REPLICAS, ThrottleSettings.FOLLOWER_REPLICAS));
+        keys.addAll(new TreeSet<>(GUARANTEES.keySet()));
         var resources = new ArrayList<>(List.of(new DescribeConfigsRequest.Resource(Admin.BROKER, "", null)));
         for (var each : metadata.topics()) {
             resources.add(new DescribeConfigsRequest.Resource(Admin.TOPIC, each.name(), keys));
@@ -186,7 +192,15 @@ final class LayoutSurvey {
         topics.put(resource.resourceName(), new ClusterLayout.Topic(Boolean.parseBoolean(values.get(PINNED)),
                 Boolean.parseBoolean(values.get(TIERED)), minInSync == null ? 1 : Integer.parseInt(minInSync.strip()),
                 ThrottleSettings.entries(values.get(ThrottleSettings.LEADER_REPLICAS)),
-                ThrottleSettings.entries(values.get(ThrottleSettings.FOLLOWER_REPLICAS))));
+                ThrottleSettings.entries(values.get(ThrottleSettings.FOLLOWER_REPLICAS)),
+                resource.configs().stream().anyMatch(LayoutSurvey::asksForGuarantee)));
+    }
+
+    /// Apache Kafka hides the value of a setting that is set and that it does not know.
+    private static boolean asksForGuarantee(DescribeConfigsResponse.Config config) {
+        String nothing = GUARANTEES.get(config.name());
+        if (nothing == null) return false;
+        return config.value() == null ? config.isSensitive() : !config.value().strip().equalsIgnoreCase(nothing);
     }
 
     private static Map<String, String> values(DescribeConfigsResponse.Resource resource) {
@@ -202,9 +216,11 @@ final class LayoutSurvey {
         }
         for (var each : metadata.brokers()) {
             int id = each.nodeId();
-            String hasRemoteStorage = brokerSettings.getOrDefault(id, Map.of()).get(HAS_REMOTE_STORAGE);
+            Map<String, String> settings = brokerSettings.getOrDefault(id, Map.of());
+            String hasRemoteStorage = settings.get(HAS_REMOTE_STORAGE);
+            boolean isApache = !settings.isEmpty() && settings.get(BalancePolicy.LOST_BROKER_MS) == null;
             brokers.put(id, new Broker(id, each.rack(), disks.containsKey(id) ? Presence.UP : Presence.SILENT,
-                    !"false".equals(hasRemoteStorage), disks.getOrDefault(id, List.of())));
+                    !"false".equals(hasRemoteStorage), disks.getOrDefault(id, List.of()), isApache));
         }
         var partitions = new ArrayList<ClusterLayout.Partition>();
         for (MetadataResponse.Topic topic : metadata.topics()) {

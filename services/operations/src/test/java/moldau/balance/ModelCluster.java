@@ -256,7 +256,7 @@ final class ModelCluster {
         var topics = new HashMap<String, ClusterLayout.Topic>();
         settings.forEach((name, its) -> topics.put(name, new ClusterLayout.Topic(its.containsKey(BalancePolicy.PINNED),
                 false, 2, ThrottleSettings.entries(its.get(ThrottleSettings.LEADER_REPLICAS)),
-                ThrottleSettings.entries(its.get(ThrottleSettings.FOLLOWER_REPLICAS)))));
+                ThrottleSettings.entries(its.get(ThrottleSettings.FOLLOWER_REPLICAS)), false)));
         return new ClusterLayout(brokers, parts.values().stream().map(this::describe).toList(), topics,
                 new HashMap<>(settingsOf("")), Map.of(), false);
     }

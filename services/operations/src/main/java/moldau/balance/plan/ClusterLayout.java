@@ -31,14 +31,25 @@ public record ClusterLayout(
     /// @param rack null if the broker has none, or is not registered
     /// @param hasRemoteStorage whether the broker can hold replicas of tiered topics
     /// @param disks its log directories; empty if they are not known
-    public record Broker(int id, String rack, Presence presence, boolean hasRemoteStorage, List<Disk> disks) {
+    /// @param isApache whether the broker has shown that it does not know Moldau's settings
+    public record Broker(
+            int id, String rack, Presence presence, boolean hasRemoteStorage, List<Disk> disks, boolean isApache) {
+        public Broker(int id, String rack, Presence presence, boolean hasRemoteStorage, List<Disk> disks) {
+            this(id, rack, presence, hasRemoteStorage, disks, false);
+        }
+
         public boolean isAway() {
             return presence == Presence.FENCED || presence == Presence.UNREGISTERED;
         }
 
-        /// Whether the broker can reach all records of a topic, which for a tiered topic takes remote storage.
+        /// Whether the broker keeps a topic's guarantees and can reach all its records, which for a tiered topic takes
+        /// remote storage.
         public boolean canServe(Topic topic) {
-            return hasRemoteStorage || !topic.isTiered();
+            return keepsGuaranteesOf(topic) && (hasRemoteStorage || !topic.isTiered());
+        }
+
+        boolean keepsGuaranteesOf(Topic topic) {
+            return !isApache || !topic.needsMoldau();
         }
 
         /// Whether the controller accepts this broker in a reassignment. It refuses a cordoned broker even for a
@@ -56,6 +67,15 @@ public record ClusterLayout(
     public record Disk(
             String path, long totalBytes, long freeBytes, long keptBytes, boolean isCordoned, boolean isOffline) {
         private static final long RESERVE_BYTES_MAX = 1_000_000_000;
+        /// What may be written to a file system between the looks at two of its directories.
+        private static final long DRIFT_BYTES_MAX = 64 << 20;
+
+        /// Brokers do not name file systems, so two directories of a broker count as one if their sizes and their free
+        /// space agree. For two equal disks that is too careful only until their use differs.
+        boolean seemsToShareSpaceWith(Disk other) {
+            return totalBytes > 0 && totalBytes == other.totalBytes
+                    && Math.abs(freeBytes - other.freeBytes) <= Math.min(DRIFT_BYTES_MAX, totalBytes / 50);
+        }
 
         /// The bytes that count against the disk limit.
         public long usedBytes() {
@@ -71,10 +91,11 @@ public record ClusterLayout(
     /// @param isPinned whether the operator has placed the replicas by hand
     /// @param leaderThrottles the entries of `leader.replication.throttled.replicas`
     /// @param followerThrottles the entries of `follower.replication.throttled.replicas`
+    /// @param needsMoldau whether the topic has a guarantee that Apache Kafka's brokers ignore, such as fsync
     public record Topic(
             boolean isPinned, boolean isTiered, int minInSync, List<String> leaderThrottles,
-            List<String> followerThrottles) {
-        public static final Topic PLAIN = new Topic(false, false, 1, List.of(), List.of());
+            List<String> followerThrottles, boolean needsMoldau) {
+        public static final Topic PLAIN = new Topic(false, false, 1, List.of(), List.of(), false);
     }
 
     /// What one broker stores of a partition.
@@ -152,11 +173,13 @@ public record ClusterLayout(
     }
 
     /// Those of `candidates` that can take over from a leader whose disk is full: they are in sync and have room. A
-    /// broker that cannot serve the whole topic is among them only if no other one is.
+    /// broker that cannot serve the whole topic is among them only if no other one is, and one that would not keep
+    /// its guarantees never is.
     public List<Integer> successors(Partition partition, List<Integer> candidates) {
-        List<Integer> able = candidates.stream().filter(each -> partition.inSync().contains(each)
-                && partition.storedOn(each) != null && !isOnFullDisk(partition, each)).toList();
         Topic topic = topic(partition.name().topic());
+        List<Integer> able = candidates.stream().filter(each -> partition.inSync().contains(each)
+                && partition.storedOn(each) != null && !isOnFullDisk(partition, each)
+                && brokers.get(each).keepsGuaranteesOf(topic)).toList();
         List<Integer> serving = able.stream().filter(each -> brokers.get(each).canServe(topic)).toList();
         return serving.isEmpty() ? able : serving;
     }

@@ -73,22 +73,31 @@ final class DiskRelief {
                     || each.source.storedOn(broker.id) == null) {
                 continue;
             }
-            int other = each.reason == null ? otherDisk(broker, each) : -1;
+            double use = targetUse(broker.finalUse(disk));
+            int other = each.reason == null ? otherDisk(broker, each, use) : -1;
             if (other >= 0) {
                 draft.changeDisk(each, slot, other);
             } else if (mayLeave(each, broker) && (mayBlockWrites || each.brokers.length >= each.topic.minInSync())) {
-                DraftBroker target = repair.target(each, slot, draft.policy.diskLimit());
+                DraftBroker target = repair.target(each, slot, use);
                 if (target != null && each.keepsRacks(slot, target)) draft.replace(each, slot, target, MoveReason.DISK);
             }
         }
     }
 
+    /// A target that was filled up to the limit would soon give the replica back. So it keeps a margin, unless the disk
+    /// to relieve is above the limit by more than that margin.
+    private double targetUse(double sourceUse) {
+        double limit = draft.policy.diskLimit();
+        double comfort = draft.policy.diskComfort();
+        return sourceUse - limit > limit - comfort ? limit : comfort;
+    }
+
     /// The broker's emptiest disk that has room for the replica, or -1.
-    private int otherDisk(DraftBroker broker, DraftPartition partition) {
+    private int otherDisk(DraftBroker broker, DraftPartition partition, double use) {
         int best = -1;
         for (int i = 0; i < broker.diskCount(); i++) {
             boolean fits = broker.isUsable(i) && broker.disk(i).totalBytes() > 0
-                    && broker.peakUse(i, partition.bytes) <= draft.policy.diskLimit();
+                    && broker.peakUse(i, partition.bytes) <= use;
             if (fits && (best < 0 || broker.peakUse(i, 0) < broker.peakUse(best, 0))) best = i;
         }
         return best;

@@ -26,6 +26,8 @@ final class DraftBroker {
     final long[] leaving;
     final int[] held;
     private final Disk[] disks;
+    /// For each disk, the first one that is on the same file system.
+    private final int[] fileSystems;
     private final double diskComfort;
 
     /// @param diskComfort see [BalancePolicy#diskComfort]
@@ -43,6 +45,12 @@ final class DraftBroker {
         this.arriving = new long[disks.length];
         this.leaving = new long[disks.length];
         this.held = new int[disks.length];
+        this.fileSystems = new int[disks.length];
+        for (int i = 0; i < disks.length; i++) {
+            int first = 0;
+            while (first < i && !disks[first].seemsToShareSpaceWith(disks[i])) first++;
+            fileSystems[i] = first == i ? i : fileSystems[first];
+        }
         this.takesReplicas = isOpen();
     }
 
@@ -87,12 +95,23 @@ final class DraftBroker {
     double peakUse(int disk, long more) {
         Disk it = disks[disk];
         if (it.totalBytes() <= 0) return 0;
-        return (double) (it.usedBytes() + arriving[disk] + more) / it.totalBytes();
+        return (double) (it.usedBytes() + onFileSystem(disk, arriving) + more) / it.totalBytes();
     }
 
     /// The share of a disk that is in use when all moves have ended.
     double finalUse(int disk) {
-        return peakUse(disk, -leaving[disk]);
+        return peakUse(disk, -onFileSystem(disk, leaving));
+    }
+
+    private long onFileSystem(int disk, long[] bytesByDisk) {
+        long sum = 0;
+        for (int i = 0; i < disks.length; i++) if (fileSystems[i] == fileSystems[disk]) sum += bytesByDisk[i];
+        return sum;
+    }
+
+    /// Counts bytes whose disk is not known yet, once for each file system.
+    void expectAnywhere(long more) {
+        for (int i = 0; i < disks.length; i++) if (fileSystems[i] == i) arriving[i] += more;
     }
 
     BalancePlan.Share share() {

@@ -7,6 +7,7 @@ public enum Obstacle {
     NO_BROKER("no other broker can take a replica"),
     NO_ROOM("no other broker has enough disk space"),
     NO_REMOTE_STORAGE("the topic is tiered, and no other broker has remote.log.storage.system.enable=true"),
+    ONLY_APACHE("the other brokers run Apache Kafka, which ignores the topic's moldau.* settings"),
     UNASSIGNABLE("another replica is on a broker that is cordoned or not registered");
 
     private final String words;

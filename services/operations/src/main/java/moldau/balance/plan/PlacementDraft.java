@@ -73,10 +73,9 @@ final class PlacementDraft {
             DraftBroker broker = partition.brokers[i];
             if (source.reassigning().from().contains(broker.id)) continue;
             // Until the broker reports the new replica, it may be on any of its disks.
-            boolean isPlaced = source.storedOn(broker.id) != null;
-            for (int disk = 0; disk < broker.diskCount(); disk++) {
-                if (!isPlaced || disk == partition.disks[i]) broker.arriving[disk] += source.bytesMissingOn(broker.id);
-            }
+            long missing = source.bytesMissingOn(broker.id);
+            if (source.storedOn(broker.id) == null) broker.expectAnywhere(missing);
+            else broker.arriving[partition.disks[i]] += missing;
         }
         for (Stored each : source.stored()) {
             DraftBroker broker = byId.get(each.broker());

@@ -154,7 +154,7 @@ final class ReplicaRepair {
         for (DraftBroker each : takers) {
             if (partition.slotOf(each) >= 0) continue;
             if (partition.canBeServedBy(each)) return Obstacle.NO_ROOM;
-            found = Obstacle.NO_REMOTE_STORAGE;
+            found = each.source.keepsGuaranteesOf(partition.topic) ? Obstacle.NO_REMOTE_STORAGE : Obstacle.ONLY_APACHE;
         }
         return found;
     }

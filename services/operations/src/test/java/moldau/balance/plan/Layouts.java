@@ -64,7 +64,17 @@ final class Layouts {
     }
 
     Layouts topic(String name, boolean isPinned, boolean isTiered, int minInSync) {
-        topics.put(name, new Topic(isPinned, isTiered, minInSync, List.of(), List.of()));
+        topics.put(name, new Topic(isPinned, isTiered, minInSync, List.of(), List.of(), false));
+        return this;
+    }
+
+    Layouts apache(int id) {
+        brokers.put(id, new Broker(id, brokers.get(id).rack(), Presence.UP, true, brokers.get(id).disks(), true));
+        return this;
+    }
+
+    Layouts needingMoldau(String name) {
+        topics.put(name, new Topic(false, false, 1, List.of(), List.of(), true));
         return this;
     }
 

@@ -299,6 +299,34 @@ class PlannerTest {
     }
 
     @Test
+    void aTopicThatNeedsMoldauIsNeitherMovedToApacheKafkaNorLedByIt() {
+        Layouts cluster = Layouts.ofBrokers(2).apache(2).needingMoldau("t").add("t", 4, GB, 1);
+        assertEquals(List.of(), cluster.command().balance().plan().moves());
+        assertEquals(4, cluster.command().drain(1).plan().blockedBy(Obstacle.ONLY_APACHE).size());
+
+        Layouts full = Layouts.ofBrokers(2).disks(1, disk("/data", 100)).apache(2).needingMoldau("t")
+                .add("t", 1, GB, 1, 2);
+        assertEquals(List.of(), full.balancer().handOver().plan().moves());
+    }
+
+    @Test
+    void directoriesOnOneFileSystemShareItsFreeSpace() {
+        Layouts cluster = Layouts.ofBrokers(2).disks(2, disk("/a", 0), disk("/b", 0), disk("/c", 0))
+                .add("t", 6, 30 * GB, 1);
+
+        assertEquals(2, cluster.command().balance().plan().copies());
+    }
+
+    @Test
+    void aDiskJustAboveItsLimitDoesNotPushAnotherToIt() {
+        Layouts cluster = Layouts.ofBrokers(2).disks(1, disk("/data", 83)).disks(2, disk("/data", 68))
+                .add("t", 1, 10 * GB, 1);
+        assertEquals(List.of(), cluster.balancer().relieveDisks().plan().moves());
+
+        assertEquals(1, cluster.disks(1, disk("/data", 90)).balancer().relieveDisks().plan().copies());
+    }
+
+    @Test
     void aCordonedBrokerIsNamedInNoReassignment() {
         var cordoned = new ClusterLayout.Disk("/data", 100 * GB, 100 * GB, 0, true, false);
         Layouts cluster = Layouts.ofBrokers(5).disks(2, cordoned).add("t", 4, GB, 1, 2, 3);

@@ -90,7 +90,8 @@ final class Decommission {
                     + " because no other broker can take them; it will not lead them");
             if (!isRunning()) out.println("  to restore these replicas, add a broker and run this command again");
         }
-        refuseIfBlocked(plan, List.of(Obstacle.NO_ROOM, Obstacle.NO_REMOTE_STORAGE, Obstacle.UNASSIGNABLE));
+        refuseIfBlocked(plan,
+                List.of(Obstacle.NO_ROOM, Obstacle.NO_REMOTE_STORAGE, Obstacle.ONLY_APACHE, Obstacle.UNASSIGNABLE));
         warnOfCompromises(plan);
         if (!given.has("--dry-run")) {
             boolean changes = !plan.moves().isEmpty() || !plan.blockedBy(Obstacle.REASSIGNING).isEmpty();
@@ -267,7 +268,7 @@ final class Decommission {
 
     private void refuseUnlessAllCanMove(BalancePlan plan) {
         refuseIfBlocked(plan, List.of(Obstacle.NO_LEADER, Obstacle.NO_BROKER, Obstacle.NO_ROOM,
-                Obstacle.NO_REMOTE_STORAGE, Obstacle.UNASSIGNABLE));
+                Obstacle.NO_REMOTE_STORAGE, Obstacle.ONLY_APACHE, Obstacle.UNASSIGNABLE));
         if (!reassigning().containsAll(plan.blockedBy(Obstacle.REASSIGNING))) {
             refuseIfBlocked(plan, List.of(Obstacle.REASSIGNING));
         }
@@ -282,6 +283,7 @@ final class Decommission {
                     + blocked.getFirst() + ", cannot leave broker " + broker + ", because " + obstacle.words())
                     .hint("first", switch (obstacle) {
                         case NO_ROOM -> "add a broker, free disk space, or raise moldau.balance.disk.percent";
+                        case ONLY_APACHE -> "turn off required schemas, fsync, remote compaction or the mirror";
                         case NO_REMOTE_STORAGE -> "give another broker the settings for remote storage";
                         case UNASSIGNABLE -> "drain that broker, or remove its cordoned.log.dirs";
                         case REASSIGNING -> "cancel the reassignment, which waits for a broker that is not running";
