@@ -55,6 +55,8 @@ class ControllerDifferentialTest {
             var run = new Run(seed);
             try (var both = run.both) {
                 run.play();
+            } catch (TwoControllers.HalfMadeCopyElected _) {
+                // All steps before this one have agreed, and the clusters differ from here on.
             } catch (AssertionError difference) {
                 differences.add(difference.getMessage() + "\nafter\n" + run.both.recent());
             }

@@ -21,7 +21,9 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Controller;
 import moldau.state.cluster.ControllerLimits;
 import moldau.state.cluster.Features;
+import moldau.state.cluster.PartitionImage;
 import moldau.state.cluster.RecordVersions;
+import moldau.state.cluster.TopicImage;
 import moldau.wire.message.Api;
 import moldau.wire.record.BrokerRegistrationChangeRecord;
 import moldau.wire.record.ClearElrRecord;
@@ -136,7 +138,23 @@ final class TwoControllers implements AutoCloseable {
                 "errorMessage=.*?(?=, responses=|, results=|])", "errorMessage=");
     }
 
+    /// Ends a run in which Apache Kafka has elected a replica that is being added, which we refuse on purpose
+    /// (docs/internals/differences-in-a-cluster.md).
+    static final class HalfMadeCopyElected extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    private boolean electsHalfMadeCopy(MetadataRecord record) {
+        return record instanceof PartitionChangeRecord it && it.leaderRecoveryState() != PartitionImage.RECOVERED
+                && it.isr() != null && before.topic(it.topicId()) instanceof TopicImage topic
+                && topic.partition(it.partitionId()) instanceof PartitionImage was
+                && was.adding().has(it.leader()) && !was.complete().has(it.leader());
+    }
+
     private void compareRecords(int from) {
+        if (!agree(from) && apache.since(from).stream().anyMatch(this::electsHalfMadeCopy)) {
+            throw new HalfMadeCopyElected();
+        }
         assertEquals(theirLines(from), ourLines(from), () -> name + ": records of " + what);
         while (log.size() < apache.endOffset()) log.add(NoOpRecord.DEFAULT);
         before = image();
