@@ -72,6 +72,11 @@ public final class Containment {
         if (!Planted.isIn(bug)) unplanted.accept(bug);
     }
 
+    /// Reports the bugs of connections to other nodes. Whoever calls it closes the connection.
+    public Guard ofLinks() {
+        return bug -> report(Part.REQUEST, "response of another node", bug);
+    }
+
     /// Returns whether the bug is to be logged.
     private synchronized boolean note(Part part, String subject, Throwable bug) {
         long nowMs = clock.nowMs();

@@ -3,6 +3,7 @@ package moldau.broker;
 import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Endpoint;
+import moldau.base.Guard;
 import moldau.base.Network;
 import moldau.base.World;
 import moldau.base.settings.Settings;
@@ -31,12 +32,12 @@ final class Elsewhere {
 
     /// @param network by which controllers are reached
     Elsewhere(World world, Network network, NodeSettings node, String clusterId, MetadataLog log,
-            LocalChannel here) {
+            LocalChannel here, Guard bugs) {
         Settings settings = node.settings();
         var loop = world.loops().controller();
         var toVoters = new Link.Way(network, loop, world.clock(),
                 "raft-client-" + node.nodeId(),
-                settings.get(QuorumSettings.CONTROLLER_QUORUM_REQUEST_TIMEOUT_MS));
+                settings.get(QuorumSettings.CONTROLLER_QUORUM_REQUEST_TIMEOUT_MS), bugs);
         fetching = new Peers(toVoters);
         electing = new Peers(toVoters);
         courier = new NetworkCourier(fetching, electing, clusterId, new NetworkCourier.Known(bootstrap(node),
@@ -47,7 +48,7 @@ final class Elsewhere {
         voterRequests = new VoterRequests(log, clusterId, electing);
         var way = new Link.Way(network, loop, world.clock(), Asker.NODE + node.nodeId(),
                 Math.min(settings.get(QuorumSettings.CONTROLLER_SOCKET_TIMEOUT_MS),
-                        settings.get(BrokerSettings.REQUEST_TIMEOUT_MS)));
+                        settings.get(BrokerSettings.REQUEST_TIMEOUT_MS)), bugs);
         controller = new LeaderChannel(way, here, () -> log.leaderId() == node.nodeId()
                 ? null : courier.endpoint(log.leaderId()));
     }

@@ -35,7 +35,6 @@ final class ListenerChanges {
     private final NodeListeners listeners;
     private final BrokerSide broker;
     private final Consumer<NodeSettings> changed;
-    private final Containment containment;
     private ConfigLayers seen;
     /// The value of `listeners` that the open listeners match. It is null while one of them is not open.
     private List<String> served;
@@ -43,7 +42,7 @@ final class ListenerChanges {
 
     /// @param changed hears where this node listens from now on, for others to be told
     ListenerChanges(World world, NodeSettings node, Guards guards, NodeListeners listeners, BrokerSide broker,
-            Consumer<NodeSettings> changed, Containment containment) {
+            Consumer<NodeSettings> changed) {
         this.world = world;
         this.loop = world.loops().controller();
         this.configs = new Configs(node);
@@ -53,7 +52,6 @@ final class ListenerChanges {
         this.listeners = listeners;
         this.broker = broker;
         this.changed = changed;
-        this.containment = containment;
     }
 
     /// Follows what the cluster says of this node; costs nothing as long as that is the same.
@@ -124,7 +122,7 @@ final class ListenerChanges {
             LOG.error("The listener {} cannot be opened: {}", listener.name(), refused.getMessage());
         } catch (RuntimeException | Error bug) {
             // The setting is stored, so a halt would be repeated at every start.
-            containment.report(Containment.Part.JOB, "opening of listener " + listener.name(), bug);
+            guards.containment().report(Containment.Part.JOB, "opening of listener " + listener.name(), bug);
         }
     }
 }

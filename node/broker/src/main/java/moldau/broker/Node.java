@@ -95,7 +95,7 @@ public final class Node {
         this.settings = settings;
         this.home = home;
         this.loop = world.loops().controller();
-        this.containment = new Containment(world.clock(), LOG::error, world::contained);
+        this.containment = guards.containment();
         this.guards = guards;
         this.plugins = plugins;
         this.quotas = new ClientQuotas(world.clock(), settings.settings(), plugins.quotas());
@@ -103,14 +103,14 @@ public final class Node {
         this.channel = new LocalChannel(loop);
         this.metadataLog = home.openMetadataLog(world, settings);
         this.elsewhere = new Elsewhere(world, guards.networks().toControllers(), settings, home.clusterId(),
-                metadataLog, channel);
+                metadataLog, channel, containment.ofLinks());
         // As Apache Kafka: a controller shows what its apis allow, not what its features do.
         var features = new FeatureTable(settings.settings().get(settings.isBroker()
                 ? BrokerSettings.UNSTABLE_FEATURE_VERSIONS_ENABLE
                 : BrokerSettings.UNSTABLE_API_VERSIONS_ENABLE));
         this.broker = settings.isBroker() ? newBroker(features, front) : null;
         this.listenerChanges = broker == null ? null
-                : new ListenerChanges(world, settings, guards, listeners, broker, this::movedTo, containment);
+                : new ListenerChanges(world, settings, guards, listeners, broker, this::movedTo);
         this.feed = broker == null ? ClusterFeed.ofController(loop)
                 : new ClusterFeed(loop, broker.shards(), broker.assigned());
         channel.feed(feed);
@@ -207,7 +207,7 @@ public final class Node {
             throw SettingsRefused.because(
                     "The settings name a plug-in directory, but this node was started without plug-in support.");
         }
-        var guards = Guards.of(world, settings, plugins);
+        var guards = Guards.of(world, settings, plugins, new Containment(world.clock(), LOG::error, world::contained));
         Home home = Home.open(world, settings, clusterId);
         try {
             var node = new Node(world, settings, guards, home, plugins, front);
@@ -248,7 +248,7 @@ public final class Node {
             ready.completeExceptionally(why);
         });
         var configs = new Configs(settings);
-        loop.insist(() -> guards.watch(() -> configs.layers(feed.image()).effective(), containment));
+        loop.insist(() -> guards.watch(() -> configs.layers(feed.image()).effective()));
         if (controller != null) startController();
         if (broker != null) startBroker();
         else startAlone();

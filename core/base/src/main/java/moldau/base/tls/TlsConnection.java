@@ -151,6 +151,8 @@ final class TlsConnection implements Connection, Connection.Events {
             }
         } catch (SSLException e) {
             fail(Reasons.of(e));
+        } catch (RuntimeException | Error bug) {
+            if (!endsAfter(bug)) throw bug;
         } finally {
             advancing = false;
         }
@@ -161,6 +163,15 @@ final class TlsConnection implements Connection, Connection.Events {
             opened.trim();
         }
         sealAtTurnEnd();
+    }
+
+    /// Closes the connection if that is all that a bug costs. The engine is not asked for last words.
+    private boolean endsAfter(Throwable bug) {
+        if (!containsBug(bug)) return false;
+        if (over) return true;
+        trouble = "an internal error";
+        end(Reason.RESET, false);
+        return true;
     }
 
     private boolean work() {
@@ -322,7 +333,11 @@ final class TlsConnection implements Connection, Connection.Events {
     private void sealNow() {
         willSeal = false;
         if (over) return;
-        if (!unsealed.isEmpty()) sealSome();
+        try {
+            if (!unsealed.isEmpty()) sealSome();
+        } catch (RuntimeException | Error bug) {
+            if (!endsAfter(bug)) throw bug;
+        }
         if (over || !closing || !unsealed.isEmpty()) return;
         end(null, true);
     }
@@ -541,7 +556,7 @@ final class TlsConnection implements Connection, Connection.Events {
 
     @Override
     public boolean containsBug(Throwable bug) {
-        return user != null && user.containsBug(bug);
+        return user == null ? network.containsBug(bug) : user.containsBug(bug);
     }
 
     @Override

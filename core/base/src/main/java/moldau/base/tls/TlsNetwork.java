@@ -23,6 +23,13 @@ public final class TlsNetwork implements Network {
     /// Hears of who came and could not agree with us. On the connection's loop.
     public interface Failed {
         void handshakeFailed(Endpoint peer, String why);
+
+        /// A bug has struck in a handshake, in either direction.
+        ///
+        /// @return whether it costs only that connection; if not, the bug escapes its event loop
+        default boolean containsBug(Throwable bug) {
+            return false;
+        }
     }
 
     /// @param work for the arithmetic of handshakes
@@ -36,6 +43,10 @@ public final class TlsNetwork implements Network {
 
     Clock clock() {
         return clock;
+    }
+
+    boolean containsBug(Throwable bug) {
+        return failed.containsBug(bug);
     }
 
     Work work() {

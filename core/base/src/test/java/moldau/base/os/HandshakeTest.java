@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Network;
 import moldau.base.Network.Connection;
+import moldau.base.fault.Planted;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
 import moldau.base.tls.Authority;
@@ -80,6 +83,38 @@ final class HandshakeTest {
 
         meet(key(OURS, NODE), ClientCertificate.REQUIRED, Map.of());
         assertTrue(atListener.startsWith("it presented no certificate from a CA in the local truststore"), atListener);
+    }
+
+    @Test
+    void aBugInAHandshakeEndsOnlyItsConnection() {
+        var world = stage.world();
+        var bugs = new CopyOnWriteArrayList<Throwable>();
+        var planted = new Planted("at the end of the handshake");
+        var identity = TlsIdentity.read(Settings.parse(SecuritySettings.TABLE, key(OURS, NODE)).orThrow(),
+                world::file, ClientCertificate.NONE);
+        var listening = new TlsNetwork(world.network(), world.clock(), world.work(), identity, new TlsNetwork.Failed() {
+            @Override
+            public void handshakeFailed(Endpoint peer, String why) {}
+
+            @Override
+            public boolean containsBug(Throwable bug) {
+                return bugs.add(bug);
+            }
+        });
+        Loop loop = world.loops().data(0);
+        Network.Listener listener = listening.listen(new Endpoint("127.0.0.1", 0), new Loop[] {loop}, _ -> {
+            if (bugs.isEmpty()) throw planted;
+            atListener = "open";
+            return new End(false);
+        });
+
+        network(Map.of(), ClientCertificate.NONE).connect(listener.endpoint(), loop, new End(true));
+        stage.until(() -> !bugs.isEmpty());
+        network(Map.of(), ClientCertificate.NONE).connect(listener.endpoint(), loop, new End(true));
+        stage.until(() -> atListener.equals("open"));
+
+        assertEquals(List.of(planted), bugs);
+        listener.close();
     }
 
     /// Lets a client come to a listener and waits until both know what became of it.

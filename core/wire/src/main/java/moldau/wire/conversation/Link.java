@@ -9,6 +9,7 @@ import java.util.Map;
 import moldau.base.Buffers;
 import moldau.base.Clock;
 import moldau.base.Endpoint;
+import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.MoldauVersion;
 import moldau.base.Network;
@@ -72,7 +73,12 @@ public final class Link {
     /// @param loop where everything happens
     /// @param clientId what we call ourselves
     /// @param answerMs how long an answer may take
-    public record Way(Network network, Loop loop, Clock clock, String clientId, int answerMs) {}
+    /// @param bugs hears of a bug in parsing a response, which then costs only the connection; null to let it escape
+    public record Way(Network network, Loop loop, Clock clock, String clientId, int answerMs, Guard bugs) {
+        public Way(Network network, Loop loop, Clock clock, String clientId, int answerMs) {
+            this(network, loop, clock, clientId, answerMs, null);
+        }
+    }
 
     /// What became of a request; one of the two is called, once.
     public interface Reply {
@@ -363,13 +369,24 @@ public final class Link {
         @Override
         public boolean frame(ByteBuffer frame) {
             if (over) return true;
-            if (versions != null) manner.received(Integer.BYTES + frame.remaining());
-            Correspondence.Answer answer = correspondence.answer(frame);
+            Correspondence.Answer answer = parse(frame);
             hold(answer.response().throttleTimeMs());
             if (versions == null) greeted((ApiVersionsResponse) answer.response());
             else sent.poll().reply.answered(answer.response(), answer.version());
             sendWaiting();
             return true;
+        }
+
+        /// Nothing outside the connection has changed yet. A bug of whoever gets the response is not caught here.
+        private Correspondence.Answer parse(ByteBuffer frame) {
+            try {
+                if (versions != null) manner.received(Integer.BYTES + frame.remaining());
+                return correspondence.answer(frame);
+            } catch (RuntimeException | Error bug) {
+                if (bug instanceof Malformed || way.bugs() == null) throw bug;
+                way.bugs().failed(bug);
+                throw new Malformed("an internal error");
+            }
         }
 
         @Override

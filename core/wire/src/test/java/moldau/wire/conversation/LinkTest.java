@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import moldau.base.Endpoint;
+import moldau.base.fault.Planted;
 import moldau.base.os.OsWorld;
 import moldau.wire.Errors;
 import moldau.wire.WireWriter;
@@ -24,7 +25,7 @@ class LinkTest {
     /// The newest version of ApiVersions that Apache Kafka 4.3 knows.
     private static final short OLDER_MAX = 4;
 
-    private static final Manner MANNER = new Manner() {
+    private static class Plain implements Manner {
         @Override
         public long setupNanos(int failures) {
             return 10_000_000_000L;
@@ -44,7 +45,7 @@ class LinkTest {
         public boolean keepsAnswers() {
             return false;
         }
-    };
+    }
 
     /// It refuses our version of ApiVersions in version 0 and says how far it goes, as an older node does while a
     /// cluster is upgraded.
@@ -56,7 +57,7 @@ class LinkTest {
             var way = new Link.Way(world.network(), world.loops().data(0), world.clock(), "test", 10_000);
             var version = new CompletableFuture<Integer>();
 
-            way.loop().post(() -> new Link(way, MANNER, new Endpoint("127.0.0.1", older.getLocalPort()))
+            way.loop().post(() -> new Link(way, new Plain(), new Endpoint("127.0.0.1", older.getLocalPort()))
                     .ask(ApiVersionsRequest.DEFAULT.withClientSoftwareName("test").withClientSoftwareVersion("1"),
                             new Link.Reply() {
                                 @Override
@@ -71,6 +72,41 @@ class LinkTest {
                             }));
 
             assertEquals((int) OLDER_MAX, version.get(20, TimeUnit.SECONDS));
+        }
+    }
+
+    @Test
+    void aBugInParsingIsReportedAndLeavesTheRequestUnanswered() throws Exception {
+        try (var node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var world = new OsWorld(OsWorld.Options.standard().withLoops(1))) {
+            Thread.ofVirtual().start(() -> serve(node));
+            var planted = new Planted("in a response");
+            var reported = new CompletableFuture<Throwable>();
+            var silence = new CompletableFuture<Silence>();
+            var way = new Link.Way(world.network(), world.loops().data(0), world.clock(), "test", 10_000,
+                    reported::complete);
+            var faulty = new Plain() {
+                @Override
+                public void received(int bytes) {
+                    throw planted;
+                }
+            };
+
+            way.loop().post(() -> new Link(way, faulty, new Endpoint("127.0.0.1", node.getLocalPort()))
+                    .ask(Link.HELLO, new Link.Reply() {
+                        @Override
+                        public void answered(Response response, int version) {
+                            silence.completeExceptionally(new AssertionError(response));
+                        }
+
+                        @Override
+                        public void unanswered(Silence why) {
+                            silence.complete(why);
+                        }
+                    }));
+
+            assertEquals(Silence.Cause.UNREACHABLE, silence.get(20, TimeUnit.SECONDS).cause());
+            assertEquals(planted, reported.getNow(null));
         }
     }
 

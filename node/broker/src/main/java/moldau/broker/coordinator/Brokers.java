@@ -30,7 +30,8 @@ public final class Brokers implements Component {
         this.self = self;
         this.shard = shard;
         this.peers = new Peers(new Link.Way(self.network(), shard.loop(), shard.clock(),
-                "broker-" + self.id() + "-" + purpose + "-" + shard.loop().index(), REQUEST_MS));
+                "broker-" + self.id() + "-" + purpose + "-" + shard.loop().index(), REQUEST_MS,
+                shard.containment().ofLinks()));
     }
 
     public boolean isSelf(int broker) {

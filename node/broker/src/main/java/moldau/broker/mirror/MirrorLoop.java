@@ -156,7 +156,7 @@ public final class MirrorLoop implements Component {
     private SourceCluster connect(MirrorDefinition mirror) {
         if (unusable.containsKey(mirror.name())) return null;
         try {
-            return new SourceCluster(parts.world(), shard.loop(), mirror);
+            return new SourceCluster(parts.world(), shard.loop(), mirror, shard.containment().ofLinks());
         } catch (IllegalArgumentException | UncheckedIOException wrong) {
             unusable.put(mirror.name(), "the client settings cannot be used: " + wrong.getMessage());
             return null;

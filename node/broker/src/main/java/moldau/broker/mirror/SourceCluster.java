@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import moldau.base.Endpoint;
+import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.Network;
 import moldau.base.World;
@@ -65,10 +66,10 @@ final class SourceCluster implements BrokerCalls {
     }
 
     /// @throws IllegalArgumentException if the mirror's security settings cannot be used
-    SourceCluster(World world, Loop loop, MirrorDefinition definition) {
+    SourceCluster(World world, Loop loop, MirrorDefinition definition, Guard bugs) {
         this.definition = definition;
         this.way = new Link.Way(network(world, definition.client()), loop, world.clock(),
-                "moldau-mirror-" + definition.name(), ANSWER_MS);
+                "moldau-mirror-" + definition.name(), ANSWER_MS, bugs);
         this.peers = new Peers(way);
     }
 

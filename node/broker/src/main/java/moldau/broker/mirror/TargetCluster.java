@@ -44,7 +44,7 @@ final class TargetCluster implements BrokerCalls {
         this.shard = shard;
         this.controller = controller;
         this.peers = new Peers(new Link.Way(self.network(), shard.loop(), shard.clock(),
-                "broker-" + self.id() + "-mirrors", SourceCluster.ANSWER_MS));
+                "broker-" + self.id() + "-mirrors", SourceCluster.ANSWER_MS, shard.containment().ofLinks()));
     }
 
     int self() {

@@ -53,7 +53,8 @@ public final class Fetchers implements Component {
         this.perLeader = () -> Math.min(perLeader.getAsInt(), PER_LEADER_MAX);
         this.count = this.perLeader.getAsInt();
         this.way = new Link.Way(self.network(), shard.loop(), shard.clock(),
-                "broker-" + self.id() + "-fetcher-" + shard.loop().index(), rules.requestMs());
+                "broker-" + self.id() + "-fetcher-" + shard.loop().index(), rules.requestMs(),
+                shard.containment().ofLinks());
     }
 
     /// The partition follows somebody else, or in another epoch, or nobody.

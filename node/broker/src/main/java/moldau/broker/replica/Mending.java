@@ -51,7 +51,8 @@ public final class Mending implements Scrubber.Remedy {
         this.all = fetchers;
         this.shard = fetchers.shard();
         this.peers = new Peers(new Link.Way(fetchers.self().network(), shard.loop(), shard.clock(),
-                "broker-" + fetchers.self().id() + "-mender-" + shard.loop().index(), fetchers.rules().requestMs()));
+                "broker-" + fetchers.self().id() + "-mender-" + shard.loop().index(), fetchers.rules().requestMs(),
+                shard.containment().ofLinks()));
     }
 
     @Override

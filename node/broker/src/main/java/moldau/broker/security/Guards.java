@@ -16,29 +16,30 @@ public final class Guards {
     private final World world;
     private final ListenerNetworks networks;
     private final Authentications authentications;
+    private final Containment containment;
     private Supplier<Settings> now;
-    private Containment containment;
     private boolean isWatching;
 
-    private Guards(World world, ListenerNetworks networks, Authentications authentications) {
+    private Guards(World world, ListenerNetworks networks, Authentications authentications, Containment containment) {
         this.world = world;
         this.networks = networks;
         this.authentications = authentications;
+        this.containment = containment;
     }
 
     /// As the settings ask for. Blocks: keys and certificates are read.
     ///
     /// @throws moldau.broker.config.SettingsRefused if they ask for what cannot be had
-    public static Guards of(World world, NodeSettings node, NodePlugins plugins) {
-        return new Guards(world, new ListenerNetworks(world, node), new Authentications(world, node, plugins));
+    public static Guards of(World world, NodeSettings node, NodePlugins plugins, Containment containment) {
+        return new Guards(world, new ListenerNetworks(world, node, containment),
+                new Authentications(world, node, plugins), containment);
     }
 
     /// Looks from now on whether keys were exchanged. On the controller's loop.
     ///
     /// @param now the node's settings as they are
-    public void watch(Supplier<Settings> now, Containment containment) {
+    public void watch(Supplier<Settings> now) {
         this.now = now;
-        this.containment = containment;
         watchMore();
     }
 
@@ -72,6 +73,11 @@ public final class Guards {
     /// A listener that is no more.
     public void remove(String listener) {
         networks.remove(listener);
+    }
+
+    /// The node's. It is made before the node, because the listeners are.
+    public Containment containment() {
+        return containment;
     }
 
     public ListenerNetworks networks() {

@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import moldau.base.Containment;
 import moldau.base.Endpoint;
 import moldau.base.Network;
 import moldau.base.Printable;
@@ -32,6 +33,7 @@ public final class ListenerNetworks {
 
     private final World world;
     private final Settings settings;
+    private final Containment containment;
     private final Map<String, Network> byName = new ConcurrentHashMap<>();
     private final Map<String, ListenerKeys> keys = new ConcurrentHashMap<>();
     private final Network toBrokers;
@@ -40,8 +42,9 @@ public final class ListenerNetworks {
     /// Blocks: keys and certificates are read.
     ///
     /// @throws SettingsRefused if a listener's keys cannot be used
-    public ListenerNetworks(World world, NodeSettings node) {
+    public ListenerNetworks(World world, NodeSettings node, Containment containment) {
         this.world = world;
+        this.containment = containment;
         this.settings = node.settings();
         for (Listener each : node.listeners()) add(settings, each.name(), each.protocol(), true);
         String controllers = settings.get(BrokerSettings.CONTROLLER_LISTENER_NAMES).getFirst()
@@ -124,7 +127,7 @@ public final class ListenerNetworks {
         identity.warn(world.clock().wallMs());
         keys.put(listener, identity);
         return new TlsNetwork(world.network(), world.clock(), world.work(), identity,
-                (peer, why) -> refused(listener, peer, why));
+                new Failures(listener, containment));
     }
 
     /// Whether there is something to [#look] at.
@@ -162,8 +165,17 @@ public final class ListenerNetworks {
         keys.look(own);
     }
 
-    private static void refused(String listener, Endpoint peer, String why) {
-        LOG.info("The TLS handshake with {} on listener {} failed: {}", peer, listener, Printable.of(why));
+    private record Failures(String listener, Containment containment) implements TlsNetwork.Failed {
+        @Override
+        public void handshakeFailed(Endpoint peer, String why) {
+            LOG.info("The TLS handshake with {} on listener {} failed: {}", peer, listener, Printable.of(why));
+        }
+
+        @Override
+        public boolean containsBug(Throwable bug) {
+            containment.report(Containment.Part.REQUEST, "TLS handshake on listener " + listener, bug);
+            return true;
+        }
     }
 
     /// The network a listener of this node is to listen on.
