@@ -152,10 +152,65 @@ class DataCommandsTest {
     }
 
     @Test
-    void anImportThatBrokersRefuseSaysHowFarItCame() {
-        ok("", "topic", "create", "keyed", "-p", "1", "-c", "cleanup.policy=compact");
+    void aRowThatTheTopicWouldRefuseOrDeleteStopsTheImportBeforeItWrites() {
+        ok("", "topic", "create", "strict", "-p", "1", "-c", "cleanup.policy=compact,delete",
+                "-c", "retention.ms=86400000", "-c", "max.message.bytes=1000");
 
-        Said said = say("id,n\n,1\n,2\n", "produce", "keyed", "--csv", "--key-column", "id");
+        Map.of("2,2020-01-01,", "retention would delete", "2,2262-01-05,", "too far in the future", ",,", "has no key",
+                "2,," + "x".repeat(1_000), "max.message.bytes", "2,202512291030,", "--time-format yyyyMMddHHmm")
+                .forEach((row, cause) -> {
+                    Said said = say("id,at,note\n1,,x\n" + row + "\n",
+                            "produce", "strict", "--csv", "--key-column", "id", "--time-column", "at");
+                    assertEquals(Exit.FAILED, said.exit(), cause);
+                    assertTrue(said.err().contains("line 3: ") && said.err().contains(cause), said.err());
+                });
+        assertEquals("", read("strict"));
+    }
+
+    @Test
+    void anImportTakesTheFormatAndZoneOfItsTimesAndSaysWhatItDid() {
+        fill("local", "at\n2026-03-01 14:30\n2026-03-01T14:30:00Z\n",
+                "--csv", "--time-column", "at", "--time-zone", "Europe/Prague");
+
+        Said said = say("at;n\n01.07.2026 14:30;2,5\n", "produce", "local", "--csv", "--time-column", "at",
+                "--time-format", "dd.MM.yyyy HH:mm", "--time-zone", "Europe/Prague");
+
+        assertEquals("% 1 row to local; separator ';', UTF-8; text: at; numbers with a decimal comma: n\n", said.err());
+        assertEquals("2026-03-01T13:30:00Z\n2026-03-01T14:30:00Z\n2026-07-01T12:30:00Z\n",
+                read("local", "-f", "%d{iso}\\n"));
+    }
+
+    @Test
+    void eachExportedCellComesBackWithItsType() {
+        String values = """
+                {"a":"{\\"total\\":12}"}
+                {"a":{"total":12}}
+                {"a":"[1]"}
+                {"a":"'[1]"}
+                {"a":[1]}
+                {"a":{}}
+                {"a":"[draft]"}
+                {"a":-5}
+                {"a":"-5"}
+                {"a":"-"}
+                {"a":"five"}
+                {"a":true}
+                {"a":"true"}
+                {"a":123456789012345678901234567890}
+                """;
+        fill("typed", values);
+
+        fill("typed-again", read("typed", "-o", "csv"), "--csv");
+
+        assertEquals(values, read("typed-again"));
+    }
+
+    @Test
+    void anImportThatBrokersRefuseSaysHowFarItCame() {
+        ok("", "topic", "create", "tiny", "-p", "1", "-c", "max.message.bytes=70");
+
+        // Only the brokers know the size of compressed records.
+        Said said = say("id,n\n,1\n,2\n", "produce", "tiny", "--csv", "-z", "gzip");
 
         assertEquals(Exit.FAILED, said.exit());
         assertTrue(said.err().contains("the import stopped after 0 of 2 records"), said.err());

@@ -69,8 +69,12 @@ public final class CsvColumns {
 
     public String row(RecordFields record) {
         var cells = new ArrayList<>(columns.size());
-        columns.forEach((name, path) ->
-                cells.add(!isChosen && name.equals(VALUE) && isInFields(record) ? null : path.in(record)));
+        // An import recognizes an export by its offsets. No other reader has a use for marked texts.
+        boolean isForImport = columns.containsKey(OFFSET);
+        columns.forEach((name, path) -> {
+            Object cell = !isChosen && name.equals(VALUE) && isInFields(record) ? null : path.in(record);
+            cells.add(isForImport && !RESERVED.contains(name) ? ExportedCell.of(cell) : cell);
+        });
         return CsvLine.of(cells);
     }
 }

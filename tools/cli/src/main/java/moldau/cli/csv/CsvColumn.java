@@ -19,6 +19,10 @@ final class CsvColumn {
     /// How accountants write negative numbers: `(7.5)` and `7.5-`.
     private static final Pattern BOOKED_NEGATIVE = Pattern.compile("\\((\\d[^()]*)\\)|(\\d.*)-");
     private static final Pattern FULL_WIDTH = Pattern.compile("[０-９．，－]");
+    /// An IP address such as `192.168.100.101` is also a number with points between its thousands.
+    private static final Pattern ADDRESS = Pattern.compile("(?:(?:25[0-5]|2[0-4]\\d|1?\\d?\\d)(?:\\.|$)){4}");
+    /// A grade such as `1-` is also a negative number, as accountants write it.
+    private static final Pattern GRADE = Pattern.compile("[1-6]-?");
 
     private record Cell(long line, String text) {}
 
@@ -29,6 +33,9 @@ final class CsvColumn {
     private long texts;
     /// Without one, numbers in brackets are footnotes or area codes.
     private boolean hasOrdinaryNumber;
+    private boolean hasOnlyAddresses = true;
+    private boolean hasOnlyGrades = true;
+    private boolean hasTrailingMinus;
     /// The first cell of each sort; null until there is one.
     private Cell firstText;
     private Cell onlyWithPoint;
@@ -51,6 +58,9 @@ final class CsvColumn {
         boolean withPoint = Notation.POINT.accepts(cell);
         boolean withComma = Notation.COMMA.accepts(cell);
         hasOrdinaryNumber |= (withPoint || withComma) && !text.startsWith("(") && !text.endsWith("-");
+        hasOnlyAddresses = hasOnlyAddresses && ADDRESS.matcher(cell).matches();
+        hasOnlyGrades = hasOnlyGrades && GRADE.matcher(text).matches();
+        hasTrailingMinus |= text.endsWith("-");
         if (withPoint || withComma) numbers++;
         else if (isBoolean(cell)) booleans++;
         else if (texts++ == 0) firstText = new Cell(line, text);
@@ -74,7 +84,18 @@ final class CsvColumn {
     }
 
     private boolean isNumeric() {
-        return declared.kind() == Kind.NUMBER || hasOrdinaryNumber && booleans + texts == 0;
+        boolean onlyLooksNumeric = hasOnlyAddresses || hasOnlyGrades && hasTrailingMinus;
+        return declared.kind() == Kind.NUMBER || hasOrdinaryNumber && booleans + texts == 0 && !onlyLooksNumeric;
+    }
+
+    /// The type that [#settle] has chosen, in words.
+    String type() {
+        return switch (kind) {
+            case NUMBER -> notation == Notation.COMMA ? "numbers with a decimal comma" : "numbers";
+            case BOOLEAN -> "booleans";
+            case STRUCTURE -> "JSON";
+            default -> "text";
+        };
     }
 
     /// Whether this line has the only cell that keeps the column from being one of numbers.
@@ -88,10 +109,12 @@ final class CsvColumn {
         return onlyWithPoint != null ? Notation.POINT : Notation.COMMA;
     }
 
+    /// Only the column's own cells decide its notation, because the columns of one file can have different sources.
+    ///
     /// @param given by the user; null if none is
-    /// @param ofFile what the other columns prove; null if they prove nothing
+    /// @param isPointDecimal whether `1.234` may be read as a fraction without proof
     /// @param notice is told if a column of numbers is read as text because of a few cells
-    void settle(Notation given, Notation ofFile, char separator, Consumer<String> notice) {
+    void settle(Notation given, boolean isPointDecimal, Consumer<String> notice) {
         kind = declared.kind() != Kind.ANY ? declared.kind() : isNumeric() ? Kind.NUMBER
                 : booleans > 0 && numbers + texts == 0 ? Kind.BOOLEAN : Kind.TEXT;
         if (kind == Kind.TEXT && texts > 0 && numbers >= texts && !firstText.text.matches("\\+?\\d+")) {
@@ -105,10 +128,9 @@ final class CsvColumn {
                             + onlyWithPoint.line + " has " + CsvProblems.quoted(onlyWithPoint.text))
                     .hint("to keep them as text", "--text-columns " + CsvProblems.quoted(name));
         }
-        Notation known = given != null ? given : provenNotation() != null ? provenNotation() : ofFile;
+        Notation known = given != null ? given : provenNotation();
         if (known != null) notation = known;
-        // Where commas separate the cells, a point is the decimal separator.
-        if (known != null || ambiguous == null || separator == ',' && ambiguous.text.contains(".")) return;
+        if (known != null || ambiguous == null || isPointDecimal && ambiguous.text.contains(".")) return;
         throw CsvProblems.at(ambiguous.line, CsvProblems.quoted(ambiguous.text) + " in column "
                         + CsvProblems.quoted(name) + " may have a decimal separator or a thousands separator")
                 .hint("say which one is decimal", "--decimal point or --decimal comma");

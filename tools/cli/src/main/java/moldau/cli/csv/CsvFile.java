@@ -2,7 +2,6 @@ package moldau.cli.csv;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.base.Printable;
 import moldau.client.Event;
@@ -20,14 +20,13 @@ import moldau.registry.format.FieldType.Kind;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.CsvColumns;
 import moldau.registry.record.CsvLine;
-import moldau.registry.record.RecordFields;
-import moldau.registry.record.TimeText;
+import moldau.registry.record.ExportedCell;
 
 /// A CSV file whose rows become records. Opening it reads all of it, so that the types of its columns and most of its
 /// errors are known before a record is sent. Only one row at a time is in memory.
 ///
 /// A file that Moldau has exported is recognized by its column `_offset`. Its keys and timestamps are restored, and
-/// quotes in it mark text.
+/// each of its cells shows its own type.
 public final class CsvFile {
     private static final Pattern TOTALS =
             Pattern.compile("(?i)(grand )?(totals?|totale|totaal|sum|summe|gesamt|gesamtsumme|somme|suma):?");
@@ -50,6 +49,9 @@ public final class CsvFile {
     private final List<CsvColumn> columns = new ArrayList<>();
     private final boolean isExport;
     private final boolean hasSchema;
+    private final CsvTimes times;
+    /// The columns that the user wants as text.
+    private final List<Integer> texts;
     private final int keyIndex;
     private final int timeIndex;
     /// The column that holds a record's whole value; -1 if there is none.
@@ -69,7 +71,8 @@ public final class CsvFile {
         boolean hasFields = IntStream.range(0, names.size())
                 .anyMatch(i -> i != keyIndex && i != timeIndex && !NOT_FIELDS.contains(names.get(i)));
         this.valueIndex = isExport || !hasFields ? names.indexOf(CsvColumns.VALUE) : -1;
-        List<Integer> texts = options.textColumns().stream().map(each -> index(each, null)).toList();
+        this.times = options.times();
+        this.texts = options.textColumns().stream().map(each -> index(each, null)).toList();
         for (String each : names) {
             String field = Objects.requireNonNullElse(alike(each, schema.keySet()), each);
             if (columns.stream().anyMatch(column -> column.name.equals(field))) {
@@ -120,23 +123,42 @@ public final class CsvFile {
         CsvRow last = eachRow(row -> {
             if (first.isEmpty()) first.add(row);
             for (int i = 0; i < columns.size(); i++) {
-                if (!isMarkedAsText(row, i)) columns.get(i).see(row.line(), row.cells().get(i));
+                if (!showsItsType(row, i)) columns.get(i).see(row.line(), row.cells().get(i));
             }
         });
         if (last != null && !options.isLayoutGiven() && !isExport && columns.size() > 1) {
             refuseUnits(first.getFirst());
             refuseTotals(last);
         }
-        List<Notation> proven =
-                columns.stream().map(CsvColumn::provenNotation).filter(Objects::nonNull).distinct().toList();
         Notation given = options.decimal() == 0 ? null : Notation.of(options.decimal());
-        for (CsvColumn each : columns) {
-            each.settle(given, proven.size() == 1 ? proven.getFirst() : null, layout.separator(), notice);
-        }
+        // Where commas separate the cells, a point is the decimal separator, unless a column casts doubt on that.
+        boolean isPointDecimal = layout.separator() == ','
+                && columns.stream().noneMatch(each -> each.provenNotation() == Notation.COMMA);
+        for (CsvColumn each : columns) each.settle(given, isPointDecimal, notice);
     }
 
     private boolean isMarkedAsText(CsvRow row, int index) {
         return isExport && !hasSchema && row.quoted().get(index);
+    }
+
+    /// An export that a spreadsheet has saved with another separator may have decimal commas, and is read by columns.
+    private boolean showsItsType(CsvRow row, int index) {
+        return isExport && !hasSchema && !texts.contains(index)
+                && (layout.separator() == ',' || row.quoted().get(index));
+    }
+
+    /// How the file is read: its separator, its encoding, and the types of its columns.
+    public String reading() {
+        var byType = new LinkedHashMap<String, List<String>>();
+        for (int i = 0; i < columns.size(); i++) {
+            if (!isField(names.get(i))) continue;
+            byType.computeIfAbsent(columns.get(i).type(), _ -> new ArrayList<>()).add(columns.get(i).name);
+        }
+        String types = isExport && !hasSchema ? "; types as exported" : byType.entrySet().stream()
+                .map(each -> "; " + each.getKey() + ": " + Printable.escape(String.join(", ", each.getValue())))
+                .collect(Collectors.joining());
+        return "separator " + CsvProblems.quoted(String.valueOf(layout.separator())) + ", "
+                + encoding.charset().name() + types;
     }
 
     private void refuseUnits(CsvRow first) {
@@ -200,8 +222,9 @@ public final class CsvFile {
         var fields = new LinkedHashMap<String, Object>();
         for (int i = 0; i < columns.size(); i++) {
             if (!isField(names.get(i))) continue;
-            Object value = isMarkedAsText(row, i)
-                    ? structureOrText(text(row, i)) : columns.get(i).value(row.line(), text(row, i));
+            String cell = text(row, i);
+            Object value = showsItsType(row, i) ? ExportedCell.value(cell, hasTextMark(row, i))
+                    : columns.get(i).value(row.line(), isExport ? ExportedCell.text(cell) : cell);
             // A field that is left out gets the schema's default.
             if (value != null || !hasSchema && !isExport) fields.put(columns.get(i).name, value);
         }
@@ -210,22 +233,13 @@ public final class CsvFile {
         return valueIndex >= 0 && isMarkedAsText(row, valueIndex) ? "" : null;
     }
 
-    private static Object structureOrText(String cell) {
-        try {
-            return cell.startsWith("{") || cell.startsWith("[") ? PlainJson.read(cell) : cell;
-        } catch (IllegalArgumentException e) {
-            return cell;
-        }
+    /// The text `-5` is exported with the apostrophe of a formula, and the number without it.
+    private static boolean hasTextMark(CsvRow row, int index) {
+        return row.quoted().get(index) || row.cells().get(index).startsWith("'");
     }
 
     private long timestampMs(CsvRow row) {
         String cell = timeIndex < 0 ? "" : row.cells().get(timeIndex).strip();
-        if (cell.isEmpty()) return Event.NOW;
-        // A shorter number is a spreadsheet's count of days, or a date without separators.
-        Instant time = cell.matches("\\d{9,19}") ? TimeText.ofEpoch(RecordFields.number(cell)) : TimeText.parse(cell);
-        if (time != null && time.toEpochMilli() >= 0) return time.toEpochMilli();
-        throw CsvProblems.at(row.line(), CsvProblems.quoted(cell) + " in column "
-                        + CsvProblems.quoted(names.get(timeIndex)) + " is not a time since 1970")
-                .hint("write times like", "2026-03-01, 2026-03-01 14:30 (UTC), 2026-03-01T14:30:00+01:00");
+        return cell.isEmpty() ? Event.NOW : times.timestampMs(row.line(), names.get(timeIndex), cell);
     }
 }

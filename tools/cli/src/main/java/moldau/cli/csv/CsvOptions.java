@@ -15,14 +15,16 @@ import moldau.cli.options.Grammar;
 /// @param names the column names of a file that has none; empty if not given
 public record CsvOptions(
         char separator, Charset charset, char decimal, int headerLine, List<String> names, String keyColumn,
-        String timeColumn, List<String> textColumns) {
+        String timeColumn, CsvTimes times, List<String> textColumns) {
     private static final List<String> OPTIONS = List.of("--key-column", "--time-column", "--text-columns",
-            "--columns", "--header-line", "--separator", "--decimal", "--charset");
+            "--columns", "--header-line", "--separator", "--decimal", "--charset", "--time-format", "--time-zone");
 
     public static Grammar addTo(Grammar grammar) {
         return grammar.flag("--csv", "read CSV with a header, and send each row as a JSON object")
                 .value("--key-column", "name", "with --csv: the column that is also the key")
                 .value("--time-column", "name", "with --csv: the column that is also the timestamp")
+                .value("--time-format", "pattern", "with --time-column: such as 'dd.MM.yyyy HH:mm' (default: ISO 8601)")
+                .value("--time-zone", "zone", "with --time-column: the zone of times that name none (default: UTC)")
                 .value("--text-columns", "a,b", "with --csv: columns that stay text, even if they hold numbers")
                 .value("--columns", "a,b", "with --csv: the column names of a file that has no header")
                 .value("--header-line", "number", "with --csv: the line with the column names (default: detected)")
@@ -40,7 +42,7 @@ public record CsvOptions(
         return new CsvOptions(separator(given), charset(given), decimal.isEmpty() ? 0 : decimal.equals("comma") ? ','
                 : '.', given.has("--header-line") ? given.integer("--header-line", 1, 1) : 0,
                 names(given, "--columns"), given.get("--key-column", null), given.get("--time-column", null),
-                names(given, "--text-columns"));
+                CsvTimes.of(given), names(given, "--text-columns"));
     }
 
     /// The names that an option lists with commas between them.

@@ -22,7 +22,7 @@ import moldau.client.Producer;
 /// writes nothing and can be sent again when it is fixed.
 final class CsvImport implements AutoCloseable {
     /// @param name null for standard input
-    private record Source(String name, CsvFile file) {}
+    private record Source(String name, CsvFile file, long rows) {}
 
     private final Terminal terminal;
     private final CsvOptions options;
@@ -44,21 +44,18 @@ final class CsvImport implements AutoCloseable {
     }
 
     /// @param name of a file; null for standard input
-    /// @param recordBytesMax the producer's `max.request.size`
-    void check(String name, int recordBytesMax) {
+    void check(String name, TopicRules rules) {
         try {
             CsvFile file = CsvFile.open(rereadable(name), options,
                     encodings.value() == null ? Map.of() : encodings.value().fields(),
                     notice -> terminal.err().println("% " + (name == null ? "" : name + ": ") + notice));
             if (file == null) return;
+            long before = recordCount;
             file.forEach(entry -> {
                 recordCount++;
-                byte[] value = event(entry).value();
-                if (value == null || value.length <= recordBytesMax) return;
-                throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "line " + entry.line()
-                        + ": the record has " + value.length + " bytes, and max.request.size is " + recordBytesMax);
+                rules.check(event(entry), entry.line());
             });
-            sources.add(new Source(name, file));
+            sources.add(new Source(name, file, recordCount - before));
         } catch (IOException e) {
             throw unreadable(name, e).hint("written", "nothing");
         } catch (Failure bad) {
@@ -92,13 +89,17 @@ final class CsvImport implements AutoCloseable {
         }
     }
 
-    /// Sends what was checked.
+    /// Sends what was checked, and says how each file was read.
     ///
     /// @return the number of records
     long send(Producer producer) {
         var deliveries = new Deliveries();
         try {
             send(producer, deliveries);
+            for (Source each : sources) {
+                terminal.err().println("% " + (each.name == null ? "" : each.name + ": ") + each.rows
+                        + (each.rows == 1 ? " row" : " rows") + " to " + topic + "; " + each.file.reading());
+            }
             return deliveries.count();
         } catch (RuntimeException e) {
             terminal.err().println("% the import stopped after " + deliveries.written() + " of " + recordCount

@@ -32,7 +32,6 @@ import moldau.wire.batch.Header;
 public final class Produce {
     /// Files come faster than keys are pressed: four times the default.
     private static final String BATCH_BYTES = "65536";
-    private static final String REQUEST_SIZE = "max.request.size";
 
     private Produce() {}
 
@@ -57,7 +56,7 @@ public final class Produce {
         String topic = given.words().getFirst();
         return Session.run(terminal, given, topic, cluster -> {
             long count = produce(terminal, given, cluster, topic);
-            if (terminal.errIsPerson()) {
+            if (terminal.errIsPerson() && (count == 0 || !given.has("--csv"))) {
                 terminal.err().println("% " + count + (count == 1 ? " record" : " records") + " to " + topic);
             }
             return Exit.OK;
@@ -78,9 +77,10 @@ public final class Produce {
                 Waiting _ = Waiting.tell(terminal, producer::waitingFor)) {
             if (csv != null) {
                 try (var rows = new CsvImport(terminal, csv, encodings, topic, events::completed)) {
-                    int bytesMax = Integer.parseInt(cluster.settings().getOrDefault(REQUEST_SIZE, "1048576").strip());
-                    if (files.isEmpty()) rows.check(null, bytesMax);
-                    for (String file : files) rows.check(file, bytesMax);
+                    TopicRules rules =
+                            TopicRules.of(cluster, topic, settings, notice -> terminal.err().println("% " + notice));
+                    if (files.isEmpty()) rows.check(null, rules);
+                    for (String file : files) rows.check(file, rules);
                     return rows.send(producer);
                 }
             }

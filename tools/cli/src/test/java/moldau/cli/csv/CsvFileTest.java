@@ -114,6 +114,16 @@ class CsvFileTest {
     }
 
     @Test
+    void aColumnIsReadByItsOwnCellsAlone() throws IOException {
+        assertEquals(List.of("{\"address\":\"192.168.100.101\",\"seconds\":1.250}"),
+                read("address,seconds\n192.168.100.101,1.250\n"));
+        assertEquals(List.of("{\"grade\":\"1-\"}", "{\"grade\":\"2\"}"), read("grade\n1-\n2\n"));
+        assertRefused("'1.250' in column 'b' may have a decimal separator", "a,b\n1.000.000,1.250\n");
+        assertRefused("'1.250' in column 'b' may have a decimal separator", "a;b\n2,5;1.250\n");
+        assertRefused("'1,250' in column 'b' may have a decimal separator", "a;b\n2.5;1,250\n");
+    }
+
+    @Test
     void optionsSettleWhatIsOpen() throws IOException {
         assertEquals(List.of("{\"a\":\"x\",\"n\":1234}"), read("a;n\nx;1.234\n", "--decimal", "comma"));
         assertEquals(List.of("{\"a\":\"x\",\"n\":\"1\"}"), read("x,1\n", "--columns", "a,n", "--text-columns", "n"));

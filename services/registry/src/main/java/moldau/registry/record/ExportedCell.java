@@ -1,0 +1,49 @@
+package moldau.registry.record;
+
+import java.math.BigDecimal;
+import java.util.regex.Pattern;
+import moldau.registry.json.PlainJson;
+
+/// A field in a CSV export, written so that an import gives it its type again. Quotes tell a text from a number or a
+/// boolean. An apostrophe tells a text that holds JSON from an object or a list, because both may need quotes.
+public final class ExportedCell {
+    private static final Pattern NUMBER = Pattern.compile("-?(?:0|[1-9]\\d{0,400})(?:\\.\\d{1,400})?");
+
+    private ExportedCell() {}
+
+    /// @param field as [PlainJson] represents values
+    /// @return what [CsvLine] is to write
+    static Object of(Object field) {
+        return field instanceof String text && holdsStructure(text) ? "'" + text : field;
+    }
+
+    /// The text of a cell, without the apostrophe that [#of] has added.
+    public static String text(String cell) {
+        return cell.startsWith("'") && holdsStructure(cell) ? cell.substring(1) : cell;
+    }
+
+    /// The field that a cell stands for; null for none.
+    ///
+    /// @param isMarked whether the cell was in quotes or began with an apostrophe
+    public static Object value(String cell, boolean isMarked) {
+        Object structure = structure(cell);
+        if (structure != null) return structure;
+        if (isMarked) return text(cell);
+        if (cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false")) return Boolean.valueOf(cell);
+        return cell.isEmpty() ? null : NUMBER.matcher(cell).matches() ? new BigDecimal(cell) : text(cell);
+    }
+
+    private static boolean holdsStructure(String text) {
+        int start = 0;
+        while (text.startsWith("'", start)) start++;
+        return structure(text.substring(start)) != null;
+    }
+
+    private static Object structure(String text) {
+        try {
+            return text.startsWith("{") || text.startsWith("[") ? PlainJson.read(text) : null;
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+}
