@@ -156,7 +156,7 @@ class DataCommandsTest {
         ok("", "topic", "create", "strict", "-p", "1", "-c", "cleanup.policy=compact,delete",
                 "-c", "retention.ms=86400000", "-c", "max.message.bytes=1000");
 
-        Map.of("2,2020-01-01,", "retention would delete", "2,2262-01-05,", "too far in the future", ",,", "has no key",
+        Map.of("2,2020-01-01,", "retention would delete", "2,2262-01-05,", "too far in the future", ",,x", "has no key",
                 "2,," + "x".repeat(1_000), "max.message.bytes", "2,202512291030,", "--time-format yyyyMMddHHmm")
                 .forEach((row, cause) -> {
                     Said said = say("id,at,note\n1,,x\n" + row + "\n",
@@ -278,6 +278,8 @@ class DataCommandsTest {
             }
 
             assertEquals("_value\ncommitted\n", sql("select _value from bids"));
+            String remark = say("", "sql", "select count(*) from bids").err();
+            assertTrue(remark.contains("an open transaction holds them back"), remark);
         }
     }
 
@@ -337,6 +339,77 @@ class DataCommandsTest {
     }
 
     @Test
+    void decimalsStayExact() throws IOException {
+        register("ledger-value", "booking.avsc", """
+                {"type":"record","name":"Booking","fields":[
+                 {"name":"euros","type":["null",{"type":"bytes","logicalType":"decimal","precision":9,"scale":2}]},
+                 {"name":"tokens","type":{"type":"bytes","logicalType":"decimal","precision":38,"scale":18}},
+                 {"name":"huge","type":{"type":"bytes","logicalType":"decimal","precision":50,"scale":0}}]}""");
+        String huge = "9".repeat(45);
+        fill("ledger", """
+                {"euros":0.10,"tokens":1.000000000000000001,"huge":1}
+                {"euros":0.20,"tokens":0.000000000000000002,"huge":%s}
+                {"euros":null,"tokens":0,"huge":1}
+                """.formatted(huge), "--encode");
+
+        assertEquals("e,t,h\n0.30,1.000000000000000003,\"" + huge + "\"\n",
+                sql("select sum(euros) e, sum(tokens) t, max(huge) h from ledger"));
+    }
+
+    @Test
+    void olderRecordsGetTheAliasesAndDefaultsOfTheLatestSchema() throws IOException {
+        register("carts-value", "cart.avsc", """
+                {"type":"record","name":"Cart","fields":[{"name":"price","type":"long"},{"name":"gone","type":"int"},
+                 {"name":"items","type":{"type":"array","items":
+                  {"type":"record","name":"Item","fields":[{"name":"id","type":"int"}]}}}]}""");
+        fill("carts", "{\"price\":10,\"gone\":1,\"items\":[{\"id\":7}]}\n", "--encode");
+        register("carts-value", "cart.avsc", """
+                {"type":"record","name":"Cart","fields":[{"name":"amount","aliases":["price"],"type":"long"},
+                 {"name":"due","type":{"type":"int","logicalType":"date"},"default":1},
+                 {"name":"items","type":{"type":"array","items":{"type":"record","name":"Item","fields":[
+                  {"name":"sku","aliases":["id"],"type":"int"},{"name":"n","type":"int","default":1}]}}}]}""");
+
+        assertEquals("amount,due,gone,sku,n\n10,1970-01-02,1,7,1\n", sql(
+                "select amount, due, gone, (items->0->>'sku')::int sku, (items->0->>'n')::int n from carts"));
+    }
+
+    @Test
+    void fieldsThatDifferOnlyInCaseAreExplained() {
+        fill("payments", "{\"Amount\":1,\"id\":1}\n{\"amount\":100,\"id\":2}\n");
+
+        Said said = say("", "sql", "select sum(amount) from payments");
+
+        assertTrue(said.err().contains("field \"amount\", so that field is the column \"amount_\""), said.err());
+        assertEquals("s\n100\n", sql("select sum(amount_) s from payments"));
+        assertEquals("", say("", "sql", "select sum(id) from payments").err());
+    }
+
+    @Test
+    void keysThatAreNumbersNeedNoPermissionForSchemas() throws IOException {
+        fill("numbered", "0000000000000007 {\"total\":5}\n0000000002dfa7da {\"total\":6}\n", "-f", "%k{hex} %v\\n");
+        HttpServer registry = registryThatAnswers(403);
+        try {
+            Said said = say("", "sql", "select _key, total from numbered order by 2", "-o", "csv",
+                    "--registry", "http://127.0.0.1:" + registry.getAddress().getPort());
+
+            assertEquals("_key,total\n0x0000000000000007,5\n0x0000000002dfa7da,6\n", said.out(), said.err());
+            assertTrue(said.err().contains("you may not read schemas"), said.err());
+        } finally {
+            registry.stop(0);
+        }
+    }
+
+    private static HttpServer registryThatAnswers(int status) throws IOException {
+        HttpServer registry = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        registry.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(status, -1);
+            exchange.close();
+        });
+        registry.start();
+        return registry;
+    }
+
+    @Test
     void protobufsLongNumbersAreNumbers() throws IOException {
         register("meters-value", "meter.proto", "syntax = \"proto3\"; message Meter { string id = 1; int64 wh = 2; }");
         fill("meters", "id,wh\n7,9007199254740993\n8,2\n", "--csv", "--encode");
@@ -362,12 +435,7 @@ class DataCommandsTest {
     @Test
     void aGroupPrintsWhatItCommitsWhenTheRegistryFailsDuringAnExport() throws IOException {
         fill("half-encoded", "{\"id\":17}\n\0\0\0\0\1x\n");
-        HttpServer registry = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        registry.createContext("/", exchange -> {
-            exchange.sendResponseHeaders(503, -1);
-            exchange.close();
-        });
-        registry.start();
+        HttpServer registry = registryThatAnswers(503);
         try {
             Said said = say("", "consume", "half-encoded", "-g", "exporters", "--from-beginning", "--exit",
                     "-o", "csv", "--registry", "http://127.0.0.1:" + registry.getAddress().getPort());

@@ -5,6 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 import org.apache.avro.AvroRuntimeException;
@@ -127,6 +130,24 @@ final class AvroSchema implements ParsedSchema {
             fields.put(each.name(), new FieldType(kind(each.schema()), isRequired));
         }
         return fields;
+    }
+
+    @Override
+    public Set<String> decimalFields() {
+        if (schema.getType() != Schema.Type.RECORD) return Set.of();
+        return schema.getFields().stream().filter(each -> isDecimal(each.schema())).map(Schema.Field::name)
+                .collect(Collectors.toSet());
+    }
+
+    private static boolean isDecimal(Schema type) {
+        return type.isUnion() ? type.getTypes().stream().allMatch(each -> each.isNullable() || isDecimal(each))
+                : type.getLogicalType() instanceof LogicalTypes.Decimal;
+    }
+
+    @Override
+    public UnaryOperator<Object> evolutionFrom(ParsedSchema writer) {
+        return writer instanceof AvroSchema other && !other.whole.equals(whole)
+                ? new AvroEvolution(schema, other.schema) : null;
     }
 
     private static FieldType.Kind kind(Schema type) {

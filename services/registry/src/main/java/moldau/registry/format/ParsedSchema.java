@@ -3,6 +3,8 @@ package moldau.registry.format;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import moldau.registry.json.MemoryMeter;
 
 /// A schema that its format's library has understood, with all that it refers to. For any thread.
@@ -63,6 +65,19 @@ public interface ParsedSchema {
     /// @param message of Protobuf; null for the first
     default Map<String, FieldType> fields(String message) {
         return Map.of();
+    }
+
+    /// The outermost fields that hold exact decimals.
+    default Set<String> decimalFields() {
+        return Set.of();
+    }
+
+    /// Gives the values of another schema the field names and defaults of this one. The result is for one thread,
+    /// and takes values without the names of their branches.
+    ///
+    /// @return null if the values stay as they are
+    default UnaryOperator<Object> evolutionFrom(ParsedSchema writer) {
+        return null;
     }
 
     /// Whether all of it is one string of Avro, as keys often are: people write that without quotes.

@@ -1,9 +1,10 @@
 package moldau.cli.sql;
 
 import java.time.Instant;
+import java.util.Locale;
 import org.duckdb.DuckDBColumnType;
 
-/// The type of a column. Times and JSON travel as numbers and texts, and the table's view converts them.
+/// The type of a column. Times, decimals and JSON travel as numbers and texts, and the table's view converts them.
 /// A cell is a `Boolean`, a `Long`, a `Double`, or the bytes of a text in UTF-8.
 enum ColumnType {
     /// Only nulls were seen.
@@ -11,6 +12,8 @@ enum ColumnType {
     BOOLEAN(DuckDBColumnType.BOOLEAN, "%s"),
     INTEGER(DuckDBColumnType.BIGINT, "%s"),
     REAL(DuckDBColumnType.DOUBLE, "%s"),
+    /// With as many places after the point as its column has.
+    DECIMAL(DuckDBColumnType.VARCHAR, "%s::decimal(" + TopicColumns.DECIMAL_DIGITS_MAX + ", %d)"),
     /// In microseconds, as `TIME` is.
     DATE(DuckDBColumnType.BIGINT, "make_timestamp(%s)::date"),
     TIME(DuckDBColumnType.BIGINT, "make_timestamptz(%s)"),
@@ -29,15 +32,19 @@ enum ColumnType {
         return time.getEpochSecond() * 1_000_000 + time.getNano() / 1_000;
     }
 
-    String converted(String column) {
-        return conversion.formatted(column);
+    String converted(String column, int scale) {
+        return String.format(Locale.ROOT, conversion, column, scale);
+    }
+
+    boolean isNumber() {
+        return this == INTEGER || this == DECIMAL || this == REAL;
     }
 
     /// The narrowest type that holds the values of both.
     ColumnType with(ColumnType other) {
         if (other == this || other == UNKNOWN) return this;
         if (this == UNKNOWN) return other;
-        if (this == INTEGER && other == REAL || this == REAL && other == INTEGER) return REAL;
+        if (isNumber() && other.isNumber()) return this == REAL || other == REAL ? REAL : DECIMAL;
         return this == DATE && other == TIME || this == TIME && other == DATE ? TIME : TEXT;
     }
 }

@@ -1,6 +1,7 @@
 package moldau.cli.sql;
 
 import java.io.StringWriter;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -48,9 +49,8 @@ final class FieldReader {
         return expected != null || !positions.isEmpty();
     }
 
-    /// @param numbers the fields that a schema declares as numbers, although their values may be in quotes
     /// @return false if the bytes are not a JSON object; all cells are then null
-    boolean read(byte[] json, int from, int length, Set<String> numbers, Object[] cells) {
+    boolean read(byte[] json, int from, int length, DeclaredNumbers numbers, Object[] cells) {
         return scan(json, from, length, cells) || parse(json, from, length, numbers, cells);
     }
 
@@ -61,7 +61,7 @@ final class FieldReader {
         return false;
     }
 
-    boolean parse(byte[] json, int from, int length, Set<String> numbers, Object[] cells) {
+    boolean parse(byte[] json, int from, int length, DeclaredNumbers numbers, Object[] cells) {
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), json, from, length)) {
             if (parser.nextToken() != JsonToken.START_OBJECT) return false;
             int missing = positions.size();
@@ -69,10 +69,10 @@ final class FieldReader {
                 parser.nextToken();
                 Integer position = positions.get(name);
                 if (position != null && cells[position] == null) {
-                    cells[position] = cell(parser, name, wanted.get(position).type(), numbers.contains(name));
+                    cells[position] = cell(parser, wanted.get(position), numbers);
                     if (cells[position] != null) missing--;
                 } else if (expected != null && !expected.contains(name)) {
-                    known.widen(name, typeOf(parser, numbers.contains(name)));
+                    widen(parser, name, typeOf(parser, name, numbers));
                 }
                 parser.skipChildren();
             }
@@ -83,11 +83,18 @@ final class FieldReader {
         }
     }
 
-    private Object cell(JsonParser parser, String name, ColumnType type, boolean isNumber) {
+    private void widen(JsonParser parser, String name, ColumnType seen) {
+        if (seen == ColumnType.DECIMAL) known.widenFor(name, parser.getDecimalValue());
+        else known.widen(name, seen);
+    }
+
+    private Object cell(JsonParser parser, Column column, DeclaredNumbers numbers) {
+        String name = column.name();
+        ColumnType type = column.type();
         if (parser.currentToken() == JsonToken.VALUE_NULL) return null;
-        ColumnType seen = type == ColumnType.TEXT ? type : typeOf(parser, isNumber);
+        ColumnType seen = type == ColumnType.TEXT ? type : typeOf(parser, name, numbers);
         if (type.with(seen) != type) {
-            known.widen(name, seen);
+            widen(parser, name, seen);
             return null;
         }
         if (type == ColumnType.TEXT && parser.currentToken().isNumeric() && mixed.add(name)) known.noteNumber(name);
@@ -96,13 +103,22 @@ final class FieldReader {
             case BOOLEAN -> parser.getBooleanValue();
             case INTEGER -> isQuoted ? Long.parseLong(parser.getString()) : parser.getLongValue();
             case REAL -> isQuoted ? Double.parseDouble(parser.getString()) : parser.getDoubleValue();
+            case DECIMAL -> decimal(column, new BigDecimal(parser.getString()));
             case DATE, TIME -> ColumnType.micros(TimeText.parse(parser.getString()));
             default -> (parser.currentToken().isStructStart() ? copied(parser) : parser.getString())
                     .getBytes(StandardCharsets.UTF_8);
         };
     }
 
-    private static ColumnType typeOf(JsonParser parser, boolean isNumber) {
+    private byte[] decimal(Column column, BigDecimal number) {
+        if (column.holds(number)) return number.toPlainString().getBytes(StandardCharsets.UTF_8);
+        known.widenFor(column.name(), number);
+        return null;
+    }
+
+    private static ColumnType typeOf(JsonParser parser, String name, DeclaredNumbers numbers) {
+        if (parser.currentToken().isNumeric() && numbers.decimals().contains(name)) return ColumnType.DECIMAL;
+        boolean isNumber = numbers.all().contains(name);
         return switch (parser.currentToken()) {
             case VALUE_NULL -> ColumnType.UNKNOWN;
             case VALUE_TRUE, VALUE_FALSE -> ColumnType.BOOLEAN;

@@ -7,15 +7,13 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.cli.sql.TopicColumns.Own;
 import moldau.client.Received;
 import moldau.client.Shape;
 import moldau.client.TopicPartition;
-import moldau.registry.format.FieldType;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.Decoded;
@@ -33,11 +31,18 @@ final class RowMaker {
     private final FieldReader fields;
     private final ScanBounds.Range timesMs;
     private final RecordDecoder decoder;
+    private final Supplier<ParsedSchema> latest;
     private long unstructured;
+    private boolean isDeniedSchemas;
     private ParsedSchema lastSchema;
-    private Set<String> numbersOfLastSchema;
+    private DeclaredNumbers numbersOfLastSchema;
+    /// Null if the values of the last schema stay as they are.
+    private UnaryOperator<Object> evolutionOfLastSchema;
 
-    RowMaker(List<Column> wanted, FieldReader fields, ScanBounds.Range timesMs, RecordDecoder decoder) {
+    /// @param latest gives the schema whose field names and defaults Avro values get, or null
+    RowMaker(List<Column> wanted, FieldReader fields, ScanBounds.Range timesMs, RecordDecoder decoder,
+            Supplier<ParsedSchema> latest) {
+        this.latest = latest;
         this.own = wanted.stream().map(Column::own).toArray(Own[]::new);
         this.wantsFields = fields.wantsAny();
         this.needsOnlyFields =
@@ -89,6 +94,11 @@ final class RowMaker {
         return unstructured;
     }
 
+    /// Whether numbers that look as if they named a schema were left as bytes, because the registry is off limits.
+    boolean isDeniedSchemas() {
+        return isDeniedSchemas;
+    }
+
     private static Long place(Own column, TopicPartition partition, long offset, long timestampMs) {
         if (column == Own.TIMESTAMP) return micros(timestampMs);
         return column == Own.OFFSET ? offset : partition.partition();
@@ -107,50 +117,65 @@ final class RowMaker {
         // A header may name the schema of a value that happens to begin like JSON.
         if (length == 0 || bytes[from] != '{' || at.headerCount() > 0) {
             Received record = Shape.RECEIVED.of(partition, batch, at);
-            if (answered(decoder.value(record)) instanceof Decoded.Text decoded) {
-                byte[] json = decoded.searched().getBytes(StandardCharsets.UTF_8);
-                boolean hasSchema = !decoded.format().equals("CBOR") && !decoded.format().equals("MSGPACK");
-                return fields.read(json, 0, json.length, hasSchema ? declaredNumbers() : Set.of(), cells);
+            if (answered(decoder.value(record), length) instanceof Decoded.Text decoded) {
+                return readDecoded(decoded, cells);
             }
         }
-        return fields.read(bytes, from, length, Set.of(), cells);
+        return fields.read(bytes, from, length, DeclaredNumbers.NONE, cells);
     }
 
-    private Set<String> declaredNumbers() {
-        ParsedSchema schema = decoder.lastSchema();
-        if (schema != lastSchema) {
-            lastSchema = schema;
-            numbersOfLastSchema = schema.fields(null).entrySet().stream()
-                    .filter(each -> each.getValue().kind() == FieldType.Kind.NUMBER)
-                    .map(Map.Entry::getKey).collect(Collectors.toSet());
+    private boolean readDecoded(Decoded.Text decoded, Object[] cells) {
+        boolean hasSchema = !decoded.format().equals("CBOR") && !decoded.format().equals("MSGPACK");
+        if (hasSchema && decoder.lastSchema() != lastSchema) {
+            ParsedSchema reader = decoded.format().equals("AVRO") ? latest.get() : null;
+            lastSchema = decoder.lastSchema();
+            evolutionOfLastSchema = reader == null ? null : reader.evolutionFrom(lastSchema);
+            numbersOfLastSchema = DeclaredNumbers.of(
+                    evolutionOfLastSchema == null ? List.of(lastSchema) : List.of(lastSchema, reader));
         }
-        return numbersOfLastSchema;
+        String text = decoded.searched();
+        if (hasSchema && evolutionOfLastSchema != null && decoded.isStructure()) {
+            text = PlainJson.write(evolutionOfLastSchema.apply(PlainJson.read(text)));
+        }
+        byte[] json = utf8(text);
+        return fields.read(json, 0, json.length, hasSchema ? numbersOfLastSchema : DeclaredNumbers.NONE, cells);
     }
 
-    /// A registry that does not answer ends the query, because its result would miss records.
-    private static Decoded answered(Decoded decoded) {
-        if (decoded instanceof Decoded.Unanswered silence) throw silence.why();
-        return decoded;
+    /// A registry that does not answer ends the query, because its result would miss records. But a 64-bit number or
+    /// a UUID can begin like a schema's id, and whoever may read the topic needs no further permission for those.
+    private Decoded answered(Decoded decoded, int length) {
+        if (!(decoded instanceof Decoded.Unanswered silence)) return decoded;
+        boolean isDenied = silence.why().status() == 401 || silence.why().status() == 403;
+        if (!isDenied || length != Long.BYTES && length != 2 * Long.BYTES) throw silence.why();
+        isDeniedSchemas = true;
+        return null;
     }
 
     private static byte[] utf8(String text) {
         return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private static String text(Decoded decoded, ByteBuffer bytes) {
-        return answered(decoded) instanceof Decoded.Text text ? text.searched() : text(bytes);
+    private String text(Decoded decoded, ByteBuffer bytes) {
+        if (bytes == null) return null;
+        return answered(decoded, bytes.remaining()) instanceof Decoded.Text text ? text.searched() : text(bytes);
     }
 
-    /// Bytes that are not UTF-8 are written in hexadecimal, so that different keys stay different.
+    /// Bytes that are not UTF-8 are written in hexadecimal, so that different keys stay different. So are those that
+    /// begin with a zero, as binary numbers do.
     private static String text(ByteBuffer bytes) {
         if (bytes == null) return null;
+        if (bytes.hasRemaining() && bytes.get(bytes.position()) == 0) return hex(bytes);
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(bytes.duplicate()).toString();
         } catch (CharacterCodingException e) {
-            var copy = new byte[bytes.remaining()];
-            bytes.get(bytes.position(), copy);
-            return "0x" + HexFormat.of().formatHex(copy);
+            return hex(bytes);
         }
+    }
+
+    private static String hex(ByteBuffer bytes) {
+        var copy = new byte[bytes.remaining()];
+        bytes.get(bytes.position(), copy);
+        return "0x" + HexFormat.of().formatHex(copy);
     }
 
     private static String headers(List<Header> headers) {

@@ -119,6 +119,10 @@ final class SliceReader implements AutoCloseable {
         return current.records();
     }
 
+    boolean isDeniedSchemas() {
+        return maker.isDeniedSchemas();
+    }
+
     /// How many of the records had a value without fields, where fields were wanted.
     long unstructured() {
         return maker.unstructured();

@@ -1,6 +1,8 @@
 package moldau.cli.sql;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +15,8 @@ import moldau.registry.record.CsvColumns;
 final class TopicColumns {
     /// Values whose names are data, such as maps by user id, have fields without end.
     static final int FIELDS_MAX = 1_000;
+    /// DuckDB's limit, for the digits before and after the point together.
+    static final int DECIMAL_DIGITS_MAX = 38;
 
     /// The parts that every record has, in the order of their columns.
     enum Own {
@@ -33,11 +37,21 @@ final class TopicColumns {
     }
 
     /// @param own null for a field of the value
-    record Column(String name, ColumnType type, Own own) {}
+    /// @param scale the places after the point, if the type is [ColumnType#DECIMAL]
+    record Column(String name, ColumnType type, Own own, int scale) {
+        Column(String name, ColumnType type, Own own) {
+            this(name, type, own, 0);
+        }
+
+        boolean holds(BigDecimal number) {
+            return fits(number, scale);
+        }
+    }
 
     private final Map<String, ColumnType> fields = new LinkedHashMap<>();
     /// What some values of a column of text are instead: [ColumnType#REAL] for numbers, or [ColumnType#TIME].
     private final Map<String, ColumnType> mixed = new LinkedHashMap<>();
+    private final Map<String, Integer> scales = new HashMap<>();
     private boolean hasWidened;
     private boolean isCut;
 
@@ -56,8 +70,24 @@ final class TopicColumns {
         else if (isTime(known) || isTime(seen)) mixed.putIfAbsent(field, ColumnType.TIME);
     }
 
+    /// Makes room for a decimal, by more places or else as text, which keeps all its digits. Called by any thread.
+    synchronized void widenFor(String field, BigDecimal number) {
+        widen(field, ColumnType.DECIMAL);
+        if (fields.get(field) != ColumnType.DECIMAL) return;
+        int known = scales.getOrDefault(field, 0);
+        int scale = Math.max(known, number.scale());
+        hasWidened |= scale != known;
+        scales.put(field, scale);
+        if (!fits(number, scale)) widen(field, ColumnType.TEXT);
+    }
+
+    private static boolean fits(BigDecimal number, int scale) {
+        long wholeDigits = Math.max(0, (long) number.precision() - number.scale());
+        return number.scale() <= scale && wholeDigits + scale <= DECIMAL_DIGITS_MAX;
+    }
+
     private static boolean isNumber(ColumnType type) {
-        return type == ColumnType.INTEGER || type == ColumnType.REAL;
+        return type != null && type.isNumber();
     }
 
     private static boolean isTime(ColumnType type) {
@@ -88,7 +118,7 @@ final class TopicColumns {
         hasWidened = false;
         var columns = new ArrayList<Column>();
         for (Own each : Own.values()) columns.add(new Column(each.column, each.type, each));
-        fields.forEach((name, type) -> columns.add(new Column(name, type, null)));
+        fields.forEach((name, type) -> columns.add(new Column(name, type, null, scales.getOrDefault(name, 0))));
         return columns;
     }
 

@@ -112,6 +112,7 @@ final class TopicQuery {
             }
             table.columns.explainMixed(field -> scan.used().stream().anyMatch(each -> each.name().equals(field)))
                     .forEach(each -> remarks.add(table.topic + ": " + each));
+            table.remarks(scan).forEach(each -> remarks.add(table.topic + ": " + each));
             if (scan.deleted() > 0) {
                 remarks.add(table.topic + ": offsets that were deleted while the query ran, and are missing from its"
                         + " result: " + scan.deleted());

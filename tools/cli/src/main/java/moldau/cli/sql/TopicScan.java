@@ -124,6 +124,10 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
         return readers.stream().mapToLong(SliceReader::unstructured).sum();
     }
 
+    boolean isDeniedSchemas() {
+        return readers.stream().anyMatch(SliceReader::isDeniedSchemas);
+    }
+
     /// How many offsets were deleted before the scan came to them.
     long deleted() {
         return readers.stream().mapToLong(SliceReader::deleted).sum();

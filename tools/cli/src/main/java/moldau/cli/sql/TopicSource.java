@@ -29,6 +29,10 @@ final class TopicSource {
         }
     }
 
+    /// @param decided each partition from its first record to its first open transaction
+    /// @param undecided the offsets from there on, which a reader of committed records cannot read yet
+    record Extent(List<Slice> decided, List<Slice> undecided) {}
+
     private final ClusterClients cluster;
     private final Supplier<RegistryClient> registry;
 
@@ -45,16 +49,19 @@ final class TopicSource {
         return cluster.admin().topics().stream().map(MetadataResponse.Topic::name).toList();
     }
 
-    /// Each partition from its first record to where its transactions are decided now.
-    List<Slice> whole(String topic) {
+    Extent whole(String topic) {
         Admin admin = cluster.admin();
         var latest = new TreeMap<TopicPartition, Long>();
         for (TopicPartition each : admin.partitions(topic)) latest.put(each, Admin.LATEST);
+        // These are asked for first, so that records that come meanwhile do not seem to be undecided.
+        Map<TopicPartition, Admin.Position> written = admin.offsets(latest);
         Map<TopicPartition, Admin.Position> ends = admin.offsets(latest, READ_COMMITTED);
         var slices = new ArrayList<Slice>();
         admin.offsets(latest.keySet(), Admin.EARLIEST)
                 .forEach((each, start) -> slices.add(new Slice(each, start, ends.get(each).offset())));
-        return slices.stream().filter(each -> each.size() > 0).toList();
+        return new Extent(slices.stream().filter(each -> each.size() > 0).toList(), slices.stream()
+                .map(each -> new Slice(each.partition, each.to, written.get(each.partition).offset()))
+                .filter(each -> each.size() > 0).toList());
     }
 
     /// The parts of these slices that can have records within the bounds. Timestamps need not rise with offsets, so
@@ -79,8 +86,16 @@ final class TopicSource {
                 "enable.auto.commit", "false", "max.poll.records", Integer.toString(batchesMax)), shape);
     }
 
+    LatestSchema latestSchema(String topic) {
+        return new LatestSchema(this::registry, topic);
+    }
+
+    private synchronized RegistryClient registry() {
+        return registry.get();
+    }
+
     /// For one thread.
-    synchronized RecordDecoder decoder() {
-        return new RecordDecoder(registry.get());
+    RecordDecoder decoder() {
+        return new RecordDecoder(registry());
     }
 }

@@ -5,10 +5,13 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import moldau.base.Printable;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.cli.sql.TopicColumns.Own;
 import moldau.cli.sql.TopicSource.Slice;
@@ -25,14 +28,22 @@ final class TopicTable {
     private final TopicSource source;
     private final ScanBounds bounds;
     private final List<Slice> slices;
+    private final List<Slice> undecided;
+    private final LatestSchema latest;
+    /// The name in SQL of each column that was declared last.
+    private final Map<Column, String> names = new LinkedHashMap<>();
 
     TopicTable(TopicSource source, String topic, ScanBounds bounds) {
         this.source = source;
         this.topic = topic;
         this.bounds = bounds;
-        List<Slice> whole = source.whole(topic);
-        this.slices = source.within(whole, bounds);
-        sample(whole);
+        this.latest = source.latestSchema(topic);
+        TopicSource.Extent whole = source.whole(topic);
+        this.slices = source.within(whole.decided(), bounds);
+        this.undecided = whole.undecided().stream().filter(each ->
+                bounds.partitions.contains(each.partition().partition()) && each.from() <= bounds.offsets.most)
+                .toList();
+        sample(whole.decided());
     }
 
     /// Learns the fields from the first records that the query reads, and from the topic's newest ones.
@@ -52,7 +63,7 @@ final class TopicTable {
     private void learn(Collection<Slice> sample) {
         List<Column> known = columns.fix().stream().filter(each -> each.own() == null).toList();
         var fields = new FieldReader(columns, known, known.stream().map(Column::name).collect(Collectors.toSet()));
-        var maker = new RowMaker(known, fields, new ScanBounds.Range(), source.decoder());
+        var maker = new RowMaker(known, fields, new ScanBounds.Range(), source.decoder(), latest);
         try (var reader = new SliceReader(source, maker, new ArrayDeque<>(sample))) {
             while (!reader.next().isEmpty()) {
                 // The fields are noted while the rows are made.
@@ -68,24 +79,55 @@ final class TopicTable {
         Set<String> fields =
                 all.stream().filter(each -> each.own() == null).map(Column::name).collect(Collectors.toSet());
         Set<String> expected = query.all().anyMatch(each -> each.is("STAR")) ? fields : null;
-        var scan = new TopicScan(source, all, slices, wanted ->
-                new RowMaker(wanted, new FieldReader(columns, wanted, expected), bounds.timesMs, source.decoder()));
+        var scan = new TopicScan(source, all, slices, wanted -> new RowMaker(wanted,
+                new FieldReader(columns, wanted, expected), bounds.timesMs, source.decoder(), latest));
         try (var builder = DuckDBFunctions.tableFunction()) {
             builder.withName(function).withProjectionPushdown().withFunction(scan).register(database.connection());
         }
         var selected = new ArrayList<String>();
         var taken = new HashSet<String>();
+        names.clear();
         for (int i = 0; i < all.size(); i++) {
             Column each = all.get(i);
             // Names in SQL ignore letter case, and names in JSON do not.
             String name = each.name().isEmpty() ? "_" : each.name().replace('\0', '_');
             while (!taken.add(name.toLowerCase(Locale.ROOT))) name += "_";
+            names.put(each, name);
             boolean isOnRequest = each.own() == Own.HEADERS || each.own() == Own.VALUE && !fields.isEmpty();
             if (isOnRequest && !query.mentions(name)) continue;
-            selected.add(each.type().converted("c" + i) + " as " + LockedDatabase.identifier(name));
+            selected.add(each.type().converted("c" + i, each.scale()) + " as " + LockedDatabase.identifier(name));
         }
         database.execute("create or replace temporary view " + LockedDatabase.identifier(topic) + " as select "
                 + String.join(", ", selected) + " from " + function + "()");
         return scan;
+    }
+
+    /// Says where the view may not show what the user expects of it.
+    List<String> remarks(TopicScan scan) {
+        var remarks = new ArrayList<String>();
+        if (!undecided.isEmpty()) {
+            remarks.add("offsets that are missing from the result, because an open transaction holds them back: "
+                    + undecided.stream().mapToLong(Slice::size).sum() + "; the first is " + undecided.getFirst().from()
+                    + " in partition " + undecided.getFirst().partition().partition());
+        }
+        names.forEach((column, name) -> {
+            List<Column> alike = names.keySet().stream()
+                    .filter(each -> each.name().equalsIgnoreCase(column.name())).toList();
+            if (alike.getFirst().equals(column) || alike.stream().noneMatch(scan.used()::contains)) return;
+            remarks.add("SQL cannot tell " + quoted(alike.getFirst().name()) + " from the field "
+                    + quoted(column.name()) + ", so that field is the column " + quoted(name));
+        });
+        if (latest.refusal() != null) {
+            remarks.add("older records lack the defaults and aliases of the latest schema, which cannot be read: "
+                    + Printable.escape(latest.refusal()));
+        }
+        if (scan.isDeniedSchemas()) {
+            remarks.add("keys or values of 8 or 16 bytes are not decoded, because you may not read schemas");
+        }
+        return remarks;
+    }
+
+    private static String quoted(String name) {
+        return Printable.escape(LockedDatabase.identifier(name));
     }
 }

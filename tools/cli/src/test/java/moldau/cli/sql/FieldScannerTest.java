@@ -77,7 +77,7 @@ class FieldScannerTest {
                 accepted++;
                 var parsed = new Object[wanted.size()];
                 Supplier<String> which = () -> wanted + " of " + new String(json, UTF_8);
-                assertTrue(reader.parse(json, 0, json.length, Set.of(), parsed), which);
+                assertTrue(reader.parse(json, 0, json.length, DeclaredNumbers.NONE, parsed), which);
                 assertArrayEquals(parsed, scanned, which);
                 assertFalse(known.hasWidened(), which);
                 assertEquals(List.of(), known.explainMixed(_ -> true), which);
@@ -105,7 +105,7 @@ class FieldScannerTest {
             case UNKNOWN -> "null";
             case BOOLEAN -> Boolean.toString(random.nextBoolean());
             case INTEGER -> Long.toString(random.nextLong() >> random.nextInt(64));
-            case REAL -> (random.nextLong() >> 16 + random.nextInt(48)) + "." + "0".repeat(random.nextInt(3))
+            case REAL, DECIMAL -> (random.nextLong() >> 16 + random.nextInt(48)) + "." + "0".repeat(random.nextInt(3))
                     + (random.nextInt() >>> 1 + random.nextInt(31)) + pick(List.of("", "", "", "e-7", "E+21"));
             case DATE -> "\"2026-03-0" + (1 + random.nextInt(9)) + '"';
             case TIME -> "\"2026-03-01T12:00:0" + random.nextInt(10) + ".25+01:00\"";

@@ -30,7 +30,7 @@ class SliceReaderTest {
     private static SliceReader reader(ClusterClients cluster, long from, long to) {
         var fields = new FieldReader(new TopicColumns(), List.of(), null);
         return new SliceReader(new TopicSource(cluster, null),
-                new RowMaker(List.of(), fields, new ScanBounds.Range(), null),
+                new RowMaker(List.of(), fields, new ScanBounds.Range(), null, null),
                 new ArrayDeque<>(List.of(new Slice(LOG, from, to))));
     }
 
