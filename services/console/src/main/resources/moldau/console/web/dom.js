@@ -23,7 +23,7 @@ export function make(node, props, kids) {
             : value,
       );
   }
-  for (const kid of kids.flat(9))
+  for (const kid of kids.flat(Infinity))
     if (kid !== undefined && kid !== null && kid !== false)
       node.append(typeof kid === 'string' ? plain(kid) : kid);
   return node;

@@ -27,6 +27,8 @@ export function records(info) {
     isLive = params.get('live') === '1',
     asked = 0,
     retry;
+  /** Whether new records are not followed, because nobody looks at the page. */
+  let isPaused = false;
   /** What was typed and not written waits for the next try. */
   let unsent;
   /** Where the search began, and so where its export ends. */
@@ -266,7 +268,8 @@ export function records(info) {
     news?.close();
     news = null;
     clearTimeout(retry);
-    if (until !== null) return answered('news');
+    isPaused = until === null && document.hidden;
+    if (until !== null || isPaused) return answered('news');
     news = new EventSource(`${path}/news?${query({})}`);
     let isOpen = false;
     news.onopen = () => {
@@ -283,14 +286,40 @@ export function records(info) {
       skipped += came.skipped;
       leftOutLive = came.leftOut;
       if ($('gaps')) Object.assign($('gaps'), { textContent: gaps(), hidden: !gaps() });
-      waiting.unshift(...came.records.reverse());
-      if (waiting.length > KEPT_MAX) waiting.length = KEPT_MAX;
-      if (isLive && !$('rows').matches(':hover')) newer();
-      else {
-        $('newer').hidden = !waiting.length;
-        $('newer').textContent = `${fmt.int(waiting.length)} newer`;
-      }
+      offer(came.records.reverse());
     });
+  }
+
+  function offer(newestFirst) {
+    waiting.unshift(...newestFirst);
+    if (waiting.length > KEPT_MAX) waiting.length = KEPT_MAX;
+    if (isLive && !$('rows').matches(':hover')) newer();
+    else {
+      $('newer').hidden = !waiting.length;
+      $('newer').textContent = `${fmt.int(waiting.length)} newer`;
+    }
+  }
+
+  /** A browser has six connections to a host, so a page that is hidden or left gives up the one of its stream. */
+  function pause() {
+    if (!news || news.readyState === EventSource.CLOSED) return;
+    news.close();
+    isPaused = true;
+  }
+
+  /** The list keeps its place if its newest page is unchanged but for new records. Otherwise it is read anew. */
+  async function resume() {
+    if (!isPaused || until !== null) return;
+    isPaused = false;
+    const mine = asked;
+    const page = await get(`${path}/records?${query({})}`).catch(() => null);
+    if (mine !== asked) return;
+    const place = (record) => `${record.partition}:${record.offset}`;
+    const known = new Set([...waiting, ...found].map(place));
+    const count = page ? page.records.findIndex((each) => known.has(place(each))) : -1;
+    if (count < 0 || !page.records.slice(count).every((each) => known.has(place(each)))) return search();
+    offer(page.records.slice(0, count));
+    follow();
   }
 
   function newer() {
@@ -431,6 +460,7 @@ export function records(info) {
   search();
   refreshOutcomes();
   if (params.get('send')) send();
+  document.addEventListener('visibilitychange', () => (document.hidden ? pause() : resume()));
 
   addEventListener('keydown', (e) => {
     if (e.target.closest('input, select, textarea, dialog')) return;
