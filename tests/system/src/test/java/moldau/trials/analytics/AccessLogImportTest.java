@@ -170,6 +170,24 @@ class AccessLogImportTest {
         System.out.print(Files.readString(home.resolve("analytics-year.mjs.txt")));
     }
 
+    @Test
+    void aShorterLogThatBeginsAlikeIsRefusedAndAnOlderCopyIsNot() throws Exception {
+        // Requests that are no page views leave the counts of the other tests alone.
+        var time = OffsetDateTime.now();
+        String check = line("10.0.0.1", time, "HEAD /healthz", 200, "-", "checker");
+        String first = line("192.0.2.1", time, "POST /first", 200, "-", BROWSERS.getFirst());
+        String second = line("192.0.2.2", time, "POST /second", 200, "-", BROWSERS.getFirst());
+        Path one = Files.writeString(home.resolve("one.log"), check + first.repeat(20));
+        Path copy = Files.writeString(home.resolve("copy.log"), check + first.repeat(6) + first.substring(0, 30));
+        Path two = Files.writeString(home.resolve("two.log"), check + second.repeat(9));
+
+        var result = service.importLogs("live.example=" + one, "live.example=" + copy, "live.example=" + two);
+
+        assertEquals(1, result.exit(), result.output());
+        assertTrue(result.output().matches("(?s).*copy.log: 0 page views.*two.log: .*differs from it in line 2.*"),
+                result.output());
+    }
+
     private static String view(String page) {
         return line("192.0.2.7", OffsetDateTime.now(), "GET " + page, 200, "-", BROWSERS.getFirst());
     }

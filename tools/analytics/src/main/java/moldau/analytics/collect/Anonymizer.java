@@ -26,8 +26,8 @@ public record Anonymizer(DailySalts salts, CountryFile countries, ZoneId zone) {
         String country = CountryFile.code(request.country);
         if (country.isEmpty()) country = countries.of(TrustedProxies.literal(request.address));
         var profile = new PageView.Profile(country, agent.device(), agent.browser(), agent.system());
-        var view = new PageView(request.site, request.atMs, request.page.path(), request.step, request.cents,
-                origin(request), profile, agent.isBot());
+        var view = new PageView(request.site, request.atMs, PageName.of(request.page.path()), request.step,
+                request.cents, origin(request), profile, agent.isBot());
         return new Identified(visitor(request.site, request.atMs, request.address, request.userAgent), view);
     }
 

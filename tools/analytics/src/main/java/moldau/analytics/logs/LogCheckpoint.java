@@ -28,8 +28,8 @@ import moldau.wire.Errors;
 ///
 /// Page views wait in memory until the commit, so that no transaction is open while a slow input is read.
 final class LogCheckpoint implements AutoCloseable {
-    /// The last line that was read.
-    record Mark(long offset, long number, long checksum) {}
+    /// The last line that was read, and some of those before it.
+    record Mark(long offset, long number, long checksum, List<Landmark> landmarks) {}
 
     private static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
@@ -42,6 +42,7 @@ final class LogCheckpoint implements AutoCloseable {
     private final LogImport.Target target;
     private final byte[] log;
     private final List<Event> waiting = new ArrayList<>();
+    private final List<Landmark> landmarks = new ArrayList<>();
     private long waitingBytes;
     private Producer producer;
     private Mark mark;
@@ -51,6 +52,7 @@ final class LogCheckpoint implements AutoCloseable {
         this.target = target;
         this.log = log.getBytes(UTF_8);
         connect();
+        if (mark != null) landmarks.addAll(mark.landmarks);
     }
 
     private void connect() {
@@ -92,7 +94,8 @@ final class LogCheckpoint implements AutoCloseable {
 
     private static Mark parse(byte[] value) {
         String[] parts = new String(value, UTF_8).split(" ");
-        return new Mark(Long.parseLong(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]));
+        return new Mark(Long.parseLong(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]),
+                Arrays.stream(parts).skip(3).map(Landmark::parse).toList());
     }
 
     /// @return null if nothing of the log has been committed
@@ -106,13 +109,18 @@ final class LogCheckpoint implements AutoCloseable {
         waitingBytes += value.length;
     }
 
+    /// Keeps a line that was read as a landmark, if one is due.
+    void pass(LineInput.Line line) {
+        if (landmarks.isEmpty() || line.number() >= 2 * landmarks.getLast().number()) landmarks.add(Landmark.of(line));
+    }
+
     boolean isFull() {
         return waitingBytes >= WAITING_BYTES_MAX;
     }
 
     /// Writes the records that were added, and repeats a transaction that has timed out.
     void commit(LineInput.Line last) {
-        var next = new Mark(last.offset(), last.number(), last.checksum());
+        var next = new Mark(last.offset(), last.number(), last.checksum(), List.copyOf(landmarks));
         for (int attempt = 1; !next.equals(mark); attempt++) {
             try {
                 write(next);
@@ -128,7 +136,9 @@ final class LogCheckpoint implements AutoCloseable {
     private void write(Mark next) {
         // A record that fails makes the commit fail.
         waiting.forEach(producer::send);
-        byte[] value = (next.offset + " " + next.number + " " + next.checksum).getBytes(UTF_8);
+        var text = new StringBuilder(next.offset + " " + next.number + " " + next.checksum);
+        for (Landmark each : next.landmarks) text.append(' ').append(each.text());
+        byte[] value = text.toString().getBytes(UTF_8);
         producer.send(new Event(target.positions(), 0, Event.NOW, log, value, List.of()));
         producer.commitTransaction();
         mark = next;

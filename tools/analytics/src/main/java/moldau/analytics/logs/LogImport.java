@@ -88,6 +88,7 @@ public final class LogImport implements AutoCloseable {
             if (!line.isComplete() && (isGrowing || !isWhole(line, summary))) break;
             if (line.text().isBlank()) continue;
             send(line, summary);
+            if (pending.isEmpty()) checkpoint.pass(line);
             uncommitted = line;
             // The mark must not lie before the first request, where `resume` starts to look for it.
             boolean isDue = checkpoint.isFull() || line.number() - committedLines() >= LINES_PER_TRANSACTION;
@@ -149,14 +150,31 @@ public final class LogImport implements AutoCloseable {
     /// @return false if the input ends before that line, as an older copy of the log does
     private static boolean resume(LineInput input, Line firstRequest, LogCheckpoint.Mark mark) throws IOException {
         Line last = firstRequest;
-        if (mark.offset() > firstRequest.offset()) {
-            input.skipTo(mark.offset(), mark.number());
-            last = input.next();
+        // A shorter file never comes to the mark, so only the landmarks tell another server's log from an older copy.
+        for (Landmark each : mark.landmarks()) {
+            last = advance(input, last, each.offset(), each.number());
+            if (last == null) return false;
+            if (each.matches(last)) continue;
+            // A copy can end within a line.
+            if (!last.isComplete()) return false;
+            throw anotherLog(each.number());
         }
+        last = advance(input, last, mark.offset(), mark.number());
         if (last == null) return false;
         if (last.checksum() == mark.checksum()) return true;
-        throw new IOException("a log with the same first request was imported up to line " + mark.number()
-                + ", but this file differs there. If it is another log, remove its first request");
+        throw anotherLog(mark.number());
+    }
+
+    /// @return null if the input ends before that offset
+    private static Line advance(LineInput input, Line current, long offset, long number) throws IOException {
+        if (offset <= current.offset()) return current;
+        input.skipTo(offset, number);
+        return input.next();
+    }
+
+    private static IOException anotherLog(long line) {
+        return new IOException("a log with the same first request was imported, but this file differs from it in line "
+                + line + ". If it is another server's log, remove the requests that both begin with");
     }
 
     /// A last line without a line break may have been cut. It is left for a later import unless it can be parsed.

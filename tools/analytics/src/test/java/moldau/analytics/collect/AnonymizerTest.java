@@ -61,6 +61,20 @@ class AnonymizerTest {
     }
 
     @Test
+    void secretsAreNoPartOfAPagesName() throws IOException {
+        for (String each : List.of("/#access_token=a1&type=recovery /", "/#/id_token=a1 /#/",
+                "/#/callback#access_token=a1/b2 /#/callback", "/#/inbox&code=a1 /#/inbox", "/cart;jsessionid=A1 /cart",
+                "/users/ann%40mail.example/edit /users/(hidden)/edit", "/in/eyJhbGciOiJIUzI1NiJ9.e30.c2ln /in/(hidden)",
+                "/password-reset/7/9f86d081884c7d659a2f /password-reset/7/(hidden)")) {
+            assertEquals(each.split(" ")[1], view(each.split(" ")[0], "").page());
+        }
+        for (String each : List.of("/#/inbox/7", "/commit/9f86d081884c7d659a2f", "/@ann", "/npm/vue@3.5.0", "/a=b/",
+                "/token/how-to-choose-one-in-2026")) {
+            assertEquals(each, view(each, "").page());
+        }
+    }
+
+    @Test
     void aVisitorKeepsTheIdOverARestartButNotOverDaysOrSites() throws IOException {
         Anonymizer first = anonymizer(CountryFile.NONE);
         String id = first.visitor("a.example", NOON_MS, "192.0.2.7", FIREFOX);

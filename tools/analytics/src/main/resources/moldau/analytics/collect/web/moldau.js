@@ -6,7 +6,9 @@
   const URL_LENGTH_MAX = 1000;
   /* With data-hash, the fragment is part of the page, as single-page applications with hash routing need. */
   const usesHash = 'hash' in script.dataset;
-  const page = () => location.pathname + (usesHash ? location.hash.split('?')[0] : '');
+  /* Login services return their tokens as name=value in the fragment, so the route ends before the first such field. */
+  const route = () => location.hash.split('?')[0].replace(/[#&;]?[^#&;/]*=.*/, '');
+  const page = () => location.pathname + (usesHash ? route() : '');
   let referrer = document.referrer.split('/').slice(0, 3).join('/');
   let counted;
 
@@ -55,8 +57,11 @@
     view();
   });
 
+  /* Until this script has loaded, the tag's first line collects the page's events. */
+  const early = window.moldau?.queue ?? [];
   /* moldau('Paid', 4990) reports a custom event, with its revenue in cents if it has any. */
   window.moldau = (name, cents = 0) => send({ s: name, c: Math.round(cents) || 0 });
   window.moldau.isLoaded = true;
   view();
+  for (const event of early) window.moldau(...event);
 })();

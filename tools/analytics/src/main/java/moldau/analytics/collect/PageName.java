@@ -1,0 +1,41 @@
+package moldau.analytics.collect;
+
+import java.util.regex.Pattern;
+
+/// Takes secrets and personal data out of a path, as far as their form or their place gives them away.
+final class PageName {
+    private static final String HIDDEN = "(hidden)";
+    /// A session id as servlet containers append it.
+    private static final Pattern PARAMETERS = Pattern.compile(";[^/#;=]*+=[^/#]*+");
+    private static final Pattern WEB_TOKEN = Pattern.compile("eyJ[\\w-]{8,}+\\.");
+    private static final Pattern MAIL_ADDRESS = Pattern.compile("[\\w.+-]++@\\p{Alpha}[\\w.-]*\\.\\p{Alpha}{2,}");
+    private static final Pattern BEFORE_TOKEN = Pattern.compile(
+            "(?i)(?:[a-z]+[-_])?(?:reset|token|verify|confirm|activate|invite|magic|unsubscribe)(?:[-_][a-z]+)?");
+    /// Words with hyphens between them are the title of an article.
+    private static final Pattern TOKEN = Pattern.compile("(?![a-z]+-[a-z]+-)(?=.*[\\dA-Z])[\\w.=-]{16,}");
+
+    private PageName() {}
+
+    static String of(String path) {
+        String[] segments = PARAMETERS.matcher(withoutFragmentFields(path)).replaceAll("").split("/", -1);
+        boolean expectsToken = false;
+        for (int i = 0; i < segments.length; i++) {
+            String each = segments[i];
+            if (expectsToken && TOKEN.matcher(each).matches() || WEB_TOKEN.matcher(each).find()
+                    || MAIL_ADDRESS.matcher(each).matches()) {
+                segments[i] = HIDDEN;
+            }
+            expectsToken |= BEFORE_TOKEN.matcher(each).matches();
+        }
+        return String.join("/", segments);
+    }
+
+    /// Login services return their tokens as `#name=value`, also after a route.
+    private static String withoutFragmentFields(String path) {
+        int fragment = path.indexOf('#');
+        int end = fragment < 0 ? -1 : path.indexOf('=', fragment);
+        if (end < 0) return path;
+        while ("#/&;?".indexOf(path.charAt(end)) < 0) end--;
+        return path.substring(0, path.charAt(end) == '/' ? end + 1 : end);
+    }
+}
