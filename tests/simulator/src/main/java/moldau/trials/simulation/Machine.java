@@ -14,6 +14,7 @@ import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.config.SettingsRefused;
 import moldau.broker.metadata.Directories;
 import moldau.broker.metadata.Format;
 import moldau.broker.metadata.MetaProperties;
@@ -211,7 +212,13 @@ final class Machine implements Resident {
     boolean accepts(Map<String, String> changes) {
         var changed = new TreeMap<>(texts.getFirst());
         changed.putAll(changes);
-        return NodeSettings.read(changed) instanceof NodeSettings.Read.Good;
+        if (!(NodeSettings.read(changed) instanceof NodeSettings.Read.Good(NodeSettings settings))) return false;
+        try {
+            SettingsRefused.unlessProtected(settings);
+            return true;
+        } catch (SettingsRefused _) {
+            return false;
+        }
     }
 
     /// Ends its node, and starts it again in another disguise.
