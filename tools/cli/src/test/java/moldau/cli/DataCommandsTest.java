@@ -410,6 +410,14 @@ class DataCommandsTest {
     }
 
     @Test
+    void aSchemaMayAskForANumberOfTwentyDigits() throws IOException {
+        register("hashes-value", "hash.proto", "syntax = \"proto3\"; message Hash { uint64 sum = 1; }");
+        fill("hashes", "sum\n18446744073709551615\n", "--csv", "--encode");
+
+        assertEquals("{\"sum\":\"18446744073709551615\"}\n", read("hashes", "--decode"));
+    }
+
+    @Test
     void protobufsLongNumbersAreNumbers() throws IOException {
         register("meters-value", "meter.proto", "syntax = \"proto3\"; message Meter { string id = 1; int64 wh = 2; }");
         fill("meters", "id,wh\n7,9007199254740993\n8,2\n", "--csv", "--encode");

@@ -105,7 +105,9 @@ public final class AnalyticsCommand {
                     ? AnalyticsOptions.PASSWORD_VARIABLE : options.passwordFile()) + ", with any user name");
             terminal.out().println("  page views   " + service.collectorAddress()
                     + " (let your reverse proxy pass /stats/ to it)");
-            terminal.out().println("  your pages   <script defer src=\"/stats/moldau.js\"></script>");
+            terminal.out().println("  your pages   "
+                    + "<script>window.moldau ??= (...event) => (moldau.queue ??= []).push(event)</script>");
+            terminal.out().println("               <script defer src=\"/stats/moldau.js\"></script>");
             terminal.out().flush();
             while (!stopping.isAsked()) {
                 if (service.failure() != null) {

@@ -142,6 +142,8 @@ final class CsvColumn {
         String cell = kind == Kind.NUMBER ? plain(text) : text.strip();
         if (cell.isEmpty() || MISSING.contains(cell)) return null;
         if (kind == Kind.NUMBER && notation.accepts(cell)) return notation.parse(cell);
+        // So many digits are otherwise an id, but a schema may ask for an unsigned number or a decimal.
+        if (kind == Kind.NUMBER && cell.matches("-?\\d{20,100}")) return notation.parse(cell);
         if (kind == Kind.BOOLEAN && (isBoolean(cell) || cell.matches("[01]"))) {
             return cell.equals("1") || cell.equalsIgnoreCase("true");
         }
