@@ -4,6 +4,7 @@ const SVG = 'http://www.w3.org/2000/svg';
 
 /** h('div.tr', {onclick, title, '--part': .4}, 'text', node): the one way to make an element. */
 const HIDDEN =
+  // eslint-disable-next-line no-control-regex -- Finding control characters is the purpose of this pattern.
   /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u200b-\u200f\u202a-\u202e\u2060-\u2069\ufeff]/g;
 /** Characters that cannot be seen, or that turn the reading direction, show as their code. */
 export const plain = (text) =>
