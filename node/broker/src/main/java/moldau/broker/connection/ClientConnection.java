@@ -224,6 +224,10 @@ public final class ClientConnection implements Connection.Events, Guard {
         }));
     }
 
+    ResponseMemory memory() {
+        return all.memory();
+    }
+
     ClientConnections first() {
         return first;
     }
@@ -258,9 +262,7 @@ public final class ClientConnection implements Connection.Events, Guard {
         return isIn;
     }
 
-    /// The client has logged in, and may ask for anything from now on.
-    ///
-    /// @param lifetimeMs after which it has to log in again; 0 for never
+    /// The client has logged in, and may ask for anything from now on: for `lifetimeMs`, or for ever if that is 0.
     public void letIn(Principal principal, long lifetimeMs) {
         this.principal = principal;
         all.counts().authenticated(this, true);
@@ -454,9 +456,7 @@ public final class ClientConnection implements Connection.Events, Guard {
         if (whenClosed != null) whenClosed.values().forEach(Task::run);
     }
 
-    /// Runs `task` when this is closed, in place of what was to be done for `what` so far.
-    ///
-    /// @param task null: nothing any more
+    /// Runs `task` when this is closed, in place of what was to be done for `what` so far. Null cancels that.
     public void whenClosed(Object what, Task task) {
         if (whenClosed == null) whenClosed = new LinkedHashMap<>();
         whenClosed.compute(what, (_, _) -> task);

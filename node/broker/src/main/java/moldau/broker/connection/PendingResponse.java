@@ -3,6 +3,7 @@ package moldau.broker.connection;
 import java.util.EnumSet;
 import java.util.Set;
 import moldau.base.Clock;
+import moldau.base.MemoryShare;
 import moldau.base.Network.Connection;
 import moldau.base.Task;
 import moldau.wire.message.Api;
@@ -22,7 +23,7 @@ final class PendingResponse implements Responder {
     private boolean answered;
     private Object[] pieces;
     private long chargedBytes;
-    private boolean hasRecords;
+    private boolean isOfReader;
     private int pooledBytes;
     private String closeWhy;
     private Task whenGone;
@@ -63,8 +64,8 @@ final class PendingResponse implements Responder {
             return;
         }
         if (isTimed) request.bill().worked(clock.nowNanos() - beganNanos);
-        hasRecords = responses.borrows() && (request.api() == Api.FETCH || request.api() == Api.SHARE_FETCH);
-        if (!charge(responses.heapBytes())) {
+        isOfReader = request.api() == Api.FETCH || request.api() == Api.SHARE_FETCH && responses.borrows();
+        if (!charge(responses.heapBytes(), responses.borrows())) {
             ResponseWriter.release(responses.take());
             lacksMemory();
             return;
@@ -75,12 +76,15 @@ final class PendingResponse implements Responder {
     }
 
     /// @return whether the response may be sent
-    private boolean charge(long heapBytes) {
+    private boolean charge(long heapBytes, boolean borrows) {
         if (heapBytes <= ResponseMemory.UNCHARGED_BYTES_MAX || request.isOfCluster()) return true;
-        // Records were read only after room was found for them, and a share group has counted their delivery.
-        if (hasRecords) all.memory().share().charge(heapBytes);
-        if (hasRecords || all.memory().share().tryReserve(heapBytes)) chargedBytes = heapBytes;
-        return isCharged() || heapBytes <= ResponseMemory.GRANTED_BYTES_MAX || request.api() == Api.PRODUCE;
+        MemoryShare share = all.memory().share();
+        boolean isSmall = heapBytes <= ResponseMemory.GRANTED_BYTES_MAX;
+        if (isOfReader && isSmall && !borrows && share.readerRoomBytes() == 0) return true;
+        // Readers wait for room before they read. By now a session has moved on, or deliveries have been counted.
+        if (isOfReader) share.charge(heapBytes);
+        if (isOfReader || share.tryReserve(heapBytes)) chargedBytes = heapBytes;
+        return isCharged() || isSmall || request.api() == Api.PRODUCE;
     }
 
     private void lacksMemory() {
@@ -103,7 +107,7 @@ final class PendingResponse implements Responder {
 
     private void release() {
         if (!isCharged()) return;
-        if (hasRecords) all.memory().share().release(chargedBytes);
+        if (isOfReader) all.memory().share().release(chargedBytes);
         else all.memory().share().unreserve(chargedBytes);
         chargedBytes = 0;
     }

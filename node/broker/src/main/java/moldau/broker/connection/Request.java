@@ -201,6 +201,15 @@ public final class Request implements Requester {
         return byFollower || listener().controller();
     }
 
+    /// Postpones a consumer's fetch while readers have no memory for a response about so many partitions.
+    ///
+    /// @return whether the request will be handled again later, in which case the handler must do nothing now
+    public boolean waitsToFetch(int partitions) {
+        if (isOfCluster() || !client.isReading() || !client.memory().lacksRoomToFetch(partitions)) return false;
+        client.memory().whenReaderRoom(client.postpone());
+        return true;
+    }
+
     /// The loop that read the request, where the answer must be given. The connection stays there until then.
     @Override
     public Loop loop() {

@@ -18,12 +18,17 @@ final class ResponseMemory {
     /// A response of this size is sent even if the share is used up, so that heartbeats and commits always pass.
     static final int GRANTED_BYTES_MAX = 8 << 10;
     private static final long RETRY_MS = 20;
+    /// What a partition without records takes of a fetch response, in a buffer that grows by doubling.
+    private static final int PARTITION_BYTES = 84;
+    /// Fetches are charged only when they are answered, so only a few may start at a time.
+    private static final int READERS_PER_RETRY = 16;
 
     private final Loop loop;
     private final Clock clock;
     private final MemoryShare share;
     private final Buffers.Budget pool;
     private final ArrayDeque<Task> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Task> waitingReaders = new ArrayDeque<>();
     private boolean willRetry;
 
     ResponseMemory(Loop loop, Clock clock) {
@@ -49,11 +54,25 @@ final class ResponseMemory {
         retryLater();
     }
 
+    /// Whether a fetch response for so many partitions would be large, and fit neither the pool nor the readers' half.
+    boolean lacksRoomToFetch(int partitions) {
+        int bytes = (int) Math.min((long) partitions * PARTITION_BYTES, Integer.MAX_VALUE);
+        return bytes > GRANTED_BYTES_MAX && share.readerRoomBytes() == 0 && pool.isTight(bytes);
+    }
+
+    /// As [#whenRoom], for room in the readers' half.
+    void whenReaderRoom(Task task) {
+        waitingReaders.add(task);
+        retryLater();
+    }
+
     private void retryLater() {
-        if (willRetry || waiting.isEmpty()) return;
+        if (willRetry || waiting.isEmpty() && waitingReaders.isEmpty()) return;
         willRetry = true;
         loop.at(clock.nanosIn(RETRY_MS), () -> {
             for (int left = waiting.size(); left > 0 && share.canReserve(); left--) waiting.remove().run();
+            int readers = Math.min(waitingReaders.size(), READERS_PER_RETRY);
+            for (; readers > 0 && share.readerRoomBytes() > 0; readers--) waitingReaders.remove().run();
             willRetry = false;
             retryLater();
         });

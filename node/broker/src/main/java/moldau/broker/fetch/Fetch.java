@@ -72,8 +72,10 @@ public final class Fetch {
         int follower = follower(body);
         request.byFollower(follower >= 0);
         FetchSessions mine = sessions[home.loop().index()];
+        int count = count(body);
+        if (request.waitsToFetch(Math.max(count, mine.partitionCount(body.sessionId(), body.sessionEpoch())))) return;
         Found found = mine.find(body.sessionId(), body.sessionEpoch(), byId, follower >= 0,
-                count(body), home.clock().nowMs());
+                count, home.clock().nowMs());
         countSessions(home);
         switch (found) {
             case Found.Refused no ->

@@ -71,6 +71,12 @@ final class FetchSessions {
         return new Found.Continued(session);
     }
 
+    /// The partitions of the session that a request would continue; 0 if there is none.
+    int partitionCount(int id, int epoch) {
+        FetchSession session = epoch > INITIAL_EPOCH ? sessions.get(id) : null;
+        return session == null ? 0 : session.partitions.size();
+    }
+
     /// @param session null for none
     /// @return whether it was here
     boolean remove(FetchSession session) {

@@ -52,6 +52,7 @@ class ResponseMemoryTest {
             public void handle(Request request, Responder responder) {
                 handled++;
                 request.byFollower(request.clientId().equals("follower"));
+                if (request.api() == Api.FETCH && request.waitsToFetch(request.correlationId() / 42)) return;
                 byte[] bytes = new byte[request.correlationId()];
                 Responder.Body body = request.api() != Api.SHARE_FETCH ? (out, _) -> out.raw(bytes)
                         : (out, _) -> out.records(ByteBuffer.wrap(bytes), false);
@@ -212,6 +213,26 @@ class ResponseMemoryTest {
         assertEquals(3 * LARGE + FRAMING, producer.heard);
         worker.reads(true);
         universe.run(5 * SECOND);
+        assertNothingIsCharged();
+    }
+
+    @Test
+    void consumersOfManyPartitionsWaitAndLeaveGroupsTheirHalf() {
+        List<Client> slow = Stream.generate(() -> new Client(false).ask(Api.FETCH, "", LARGE, 1)).limit(20).toList();
+
+        Client member = new Client(true).ask(Api.JOIN_GROUP, "", LARGE, 1);
+        Client narrow = new Client(true).ask(Api.FETCH, "", SMALL, 1);
+        Client wide = new Client(true).ask(Api.FETCH, "", LARGE, 1);
+        universe.run(SECOND);
+
+        assertEquals(LARGE + FRAMING, member.heard);
+        assertEquals(SMALL + FRAMING, narrow.heard);
+        assertEquals(0, wide.heard);
+        slow.forEach(each -> each.reads(true));
+        universe.run(10 * SECOND);
+        assertEquals(LARGE + FRAMING, wide.heard);
+        slow.forEach(each -> assertEquals(LARGE + FRAMING, each.heard));
+        assertEquals(List.of(), refusals);
         assertNothingIsCharged();
     }
 
