@@ -6,10 +6,10 @@ import java.util.List;
 ///
 /// @param responses see [MemoryBudget#responseBytes]
 /// @param sessions see [MemoryBudget#sessionBytes]
-public record MemoryShares(MemoryShare responses, MemoryShare sessions) {
+public record MemoryShares(MemoryShare responses, MemoryShare sessions, UnpackLock unpackLock) {
     public static MemoryShares of(MemoryBudget budget) {
         return new MemoryShares(new MemoryShare("responses", budget.responseBytes()),
-                new MemoryShare("sessions", budget.sessionBytes()));
+                new MemoryShare("sessions", budget.sessionBytes()), new UnpackLock());
     }
 
     /// All that is charged to the node now: these shares, and its pooled buffers.

@@ -37,7 +37,14 @@ final class BatchCleaner implements AutoCloseable {
     /// @return the bytes of what stays, perhaps the batch itself where it lies; null for nothing
     /// @throws moldau.base.fault.Malformed if its records cannot be read
     ByteBuffer clean(Batch batch, KeyOffsets newest, boolean discard, boolean keepEmpty) {
-        if (batch.isControl()) return control(batch, discard, keepEmpty);
+        try {
+            return batch.isControl() ? control(batch, discard, keepEmpty) : data(batch, newest, discard, keepEmpty);
+        } finally {
+            records.release();
+        }
+    }
+
+    private ByteBuffer data(Batch batch, KeyOffsets newest, boolean discard, boolean keepEmpty) {
         if (discard) return keepEmpty ? bareHeader(batch) : null;
         int kept = 0;
         int tombstones = 0;

@@ -35,12 +35,16 @@ public final class BatchSieve implements AutoCloseable {
     /// @return false if there was no room for all its keys
     public boolean note(Batch batch) {
         if (transactions.mayDiscard(batch) || batch.isControl()) return true;
-        for (records.over(batch, limits.unpackedBytesMax()); records.nextKey(); ) {
-            if (!records.hasKey()) continue;
-            if (newest.isFull()) return false;
-            newest.put(records.key(), records.offset());
+        try {
+            for (records.over(batch, limits.unpackedBytesMax()); records.nextKey(); ) {
+                if (!records.hasKey()) continue;
+                if (newest.isFull()) return false;
+                newest.put(records.key(), records.offset());
+            }
+            return true;
+        } finally {
+            records.release();
         }
-        return true;
     }
 
     /// @param keepEmpty its header stays even if no record does

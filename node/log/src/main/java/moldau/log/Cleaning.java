@@ -247,16 +247,20 @@ public final class Cleaning {
 
     /// @return false if there is no room for them
     private boolean noteKeys(Batch batch) {
-        records.over(batch, limits.unpackedBytesMax());
-        if (newest.count() + (long) records.count() > limits.keysMax()) {
-            upTo = records.baseOffset();
-            return false;
+        try {
+            records.over(batch, limits.unpackedBytesMax());
+            if (newest.count() + (long) records.count() > limits.keysMax()) {
+                upTo = records.baseOffset();
+                return false;
+            }
+            while (records.nextKey()) {
+                boolean counts = records.hasKey() && records.offset() < upTo;
+                if (counts) newest.put(records.key(), records.offset());
+            }
+            return true;
+        } finally {
+            records.release();
         }
-        while (records.nextKey()) {
-            boolean counts = records.hasKey() && records.offset() < upTo;
-            if (counts) newest.put(records.key(), records.offset());
-        }
-        return true;
     }
 
     private void beginRewriting() {

@@ -26,6 +26,8 @@ public record Found(long offset, long timestampMs, int leaderEpoch) {
         } catch (TooLargeToUnpack _) {
             // A consumer that starts at the beginning of the batch misses none of its records.
             return new Found(Math.max(batch.baseOffset(), fromOffset), batch.maxTimestamp(), batch.leaderEpoch());
+        } finally {
+            records.release();
         }
     }
 }

@@ -137,6 +137,8 @@ public final class TimeSearch {
             return batch.maxTimestamp();
         } catch (Malformed _) {
             return -1;
+        } finally {
+            records.release();
         }
     }
 

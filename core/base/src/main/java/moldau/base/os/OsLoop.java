@@ -247,12 +247,17 @@ final class OsLoop implements Loop {
 
     private void run() {
         try {
-            while (!stopping) turn();
+            memoryShares.unpackLock().join();
+            while (!stopping) {
+                turn();
+                memoryShares.unpackLock().releaseAll();
+            }
         } catch (ClosedSelectorException stopped) {
             // The world was closed.
         } catch (Throwable e) {
             bug(e);
         } finally {
+            memoryShares.unpackLock().releaseAll();
             end();
         }
     }

@@ -10,6 +10,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 import moldau.base.Loop;
+import moldau.base.UnpackLock;
 import moldau.base.Work;
 
 /// A pool of daemon threads, started as they are needed and gone after a while without work.
@@ -21,6 +22,7 @@ final class OsWork implements Work {
 
     private final IntSupplier threadsMax;
     private final String name;
+    private final UnpackLock unpackLock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition filled = lock.newCondition();
     private final ArrayDeque<Item> ready = new ArrayDeque<>();
@@ -32,11 +34,12 @@ final class OsWork implements Work {
 
     private record Item(Object lane, Job job, Loop answerOn, Done done) {}
 
-    OsWork(String name, int threadsMax) {
-        this(name, () -> threadsMax);
+    OsWork(String name, int threadsMax, UnpackLock unpackLock) {
+        this(name, () -> threadsMax, unpackLock);
     }
 
-    OsWork(String name, IntSupplier threadsMax) {
+    OsWork(String name, IntSupplier threadsMax, UnpackLock unpackLock) {
+        this.unpackLock = unpackLock;
         this.name = name;
         this.threadsMax = threadsMax;
     }
@@ -70,6 +73,7 @@ final class OsWork implements Work {
     }
 
     private void serve() {
+        unpackLock.join();
         Item item = null;
         while ((item = next(item)) != null) {
             try {
@@ -81,7 +85,7 @@ final class OsWork implements Work {
         }
     }
 
-    private static RuntimeException failureOf(Job job) {
+    private RuntimeException failureOf(Job job) {
         try {
             job.run();
             return null;
@@ -89,6 +93,8 @@ final class OsWork implements Work {
             return e;
         } catch (Error e) {
             return new IllegalStateException("a job failed", e);
+        } finally {
+            unpackLock.releaseAll();
         }
     }
 

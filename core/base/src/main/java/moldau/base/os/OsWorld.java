@@ -18,6 +18,7 @@ import moldau.base.MemoryBudget;
 import moldau.base.Network;
 import moldau.base.OpenFiles;
 import moldau.base.Random;
+import moldau.base.UnpackLock;
 import moldau.base.Witness;
 import moldau.base.Work;
 import moldau.base.World;
@@ -103,8 +104,8 @@ public class OsWorld implements World, AutoCloseable {
         this.name = options.name();
         this.memory = options.memory();
         this.bugs = options.bugs();
-        this.work = new OsWork(options.name(), options.workers());
         this.loops = new OsLoops(options, clock);
+        this.work = new OsWork(options.name(), options.workers(), unpackLock());
         this.network = new OsNetwork(work);
     }
 
@@ -160,9 +161,13 @@ public class OsWorld implements World, AutoCloseable {
 
     @Override
     public Work workApart(String purpose, IntSupplier threadsMax) {
-        var pool = new OsWork(name + "-" + purpose, threadsMax);
+        var pool = new OsWork(name + "-" + purpose, threadsMax, unpackLock());
         apart.add(pool);
         return pool;
+    }
+
+    private UnpackLock unpackLock() {
+        return loops.data(0).memoryShares().unpackLock();
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.concurrent.CompletableFuture;
 import moldau.base.Stage;
+import moldau.base.UnpackLock;
 import moldau.base.WorkContract;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,7 +19,7 @@ final class OsWorkTest extends WorkContract {
     @Test
     @Timeout(60)
     void aThreadWithoutAJobHasEndedOnceThePoolIsStopped() throws Exception {
-        var work = new OsWork("ending", 1);
+        var work = new OsWork("ending", 1, new UnpackLock());
         var ran = new CompletableFuture<Thread>();
         work.run(null, () -> ran.complete(Thread.currentThread()), null, null);
         Thread thread = ran.get();

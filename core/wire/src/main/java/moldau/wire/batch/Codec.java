@@ -93,15 +93,14 @@ public enum Codec {
     }
 
     /// @param magic of the batch: magic 0 has a quirk in lz4
-    /// @param pieceBytesMax as in [Records#Records(int)]
-    Unpack unpack(int magic, int pieceBytesMax) {
+    Unpack unpack(int magic, PieceLimit limit) {
         try {
             return switch (this) {
                 case NONE -> throw new AssertionError("nothing to unpack");
                 case GZIP -> new GzipUnpack();
-                case SNAPPY -> new SnappyUnpack(pieceBytesMax);
+                case SNAPPY -> new SnappyUnpack(limit);
                 case LZ4 -> new Lz4Unpack(magic == 0);
-                case ZSTD -> new ZstdUnpack(pieceBytesMax);
+                case ZSTD -> new ZstdUnpack(limit);
             };
         } catch (LinkageError e) {
             throw missing(e);

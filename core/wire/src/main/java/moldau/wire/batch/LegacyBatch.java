@@ -16,19 +16,19 @@ final class LegacyBatch {
     private static final int COPIES = 4;
     private static final int MESSAGE_OBJECT_BYTES = 192;
 
-    private final int pieceBytesMax;
+    private final PieceLimit limit;
     private final RecordBytes bytes;
     private final List<Record> found = new ArrayList<>();
 
-    private LegacyBatch(int pieceBytesMax) {
-        this.pieceBytesMax = pieceBytesMax;
-        this.bytes = new RecordBytes(pieceBytesMax);
+    private LegacyBatch(PieceLimit limit) {
+        this.limit = limit;
+        this.bytes = new RecordBytes(limit);
     }
 
     /// @param records lends its codecs
     /// @return a heap buffer of its own, holding one uncompressed batch
     static ByteBuffer upgrade(Batch batch, Records records, long unpackedBytesMax) {
-        LegacyBatch legacy = new LegacyBatch(records.pieceBytesMax());
+        LegacyBatch legacy = new LegacyBatch(records.limit());
         Codec codec = batch.codec();
         boolean appendTime = batch.isAppendTime();
         legacy.bytes.plain(batch.buffer(), batch.position(), batch.size());
@@ -59,7 +59,7 @@ final class LegacyBatch {
         while (!bytes.atEnd()) {
             message(magic);
             long heldBytes = COPIES * bytes.consumed() + (long) found.size() * MESSAGE_OBJECT_BYTES;
-            if (heldBytes > pieceBytesMax) throw new TooLargeToUnpack("a message set", heldBytes, pieceBytesMax);
+            limit.admit("a message set", heldBytes);
         }
         if (magic == 1) {
             makeAbsolute(batch.baseOffset());

@@ -14,7 +14,7 @@ final class RecordBytes {
     /// A window that grew beyond this is not kept for the next block.
     static final int WINDOW_KEPT_MAX = 1024 * 1024;
 
-    private final int pieceBytesMax;
+    private final PieceLimit limit;
     private ByteBuffer kept;
     private ByteBuffer window;
     private int position;
@@ -29,9 +29,9 @@ final class RecordBytes {
         void take(ByteBuffer from, int position, int size);
     }
 
-    /// @param pieceBytesMax the window does not grow beyond it
-    RecordBytes(int pieceBytesMax) {
-        this.pieceBytesMax = pieceBytesMax;
+    /// @param limit the window does not grow beyond it
+    RecordBytes(PieceLimit limit) {
+        this.limit = limit;
     }
 
     /// Reads `size` bytes at `at` as they are.
@@ -54,6 +54,12 @@ final class RecordBytes {
         before = 0;
         unpack = opened;
         this.unpackedMax = unpackedMax;
+    }
+
+    /// Lets go of the window and of the codec. Nothing can be read until the next block begins.
+    void forget() {
+        kept = null;
+        plain(ByteBuffer.allocate(0), 0, 0);
     }
 
     /// Where the bytes of the last [#require] lie.
@@ -160,9 +166,7 @@ final class RecordBytes {
         if (unpack == null || count > unpackedMax - consumed()) {
             throw new Malformed("record of " + count + " bytes goes beyond its batch");
         }
-        if (count > pieceBytesMax) {
-            throw new TooLargeToUnpack("a decompressed record", count, pieceBytesMax);
-        }
+        limit.admit("a decompressed record", count);
         if (position > 0) {
             window.put(0, window, position, end - position);
             before += position;

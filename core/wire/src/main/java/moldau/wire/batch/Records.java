@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import moldau.base.fault.Malformed;
 
 /// Walks the records of one batch, unpacking as it goes. Reusable; one thread.
@@ -45,11 +46,10 @@ public final class Records implements AutoCloseable {
     private static final int NOT_READ = -1;
     private static final int VARINT_SIZE_MAX = 5;
 
-    private final int pieceBytesMax;
+    private final PieceLimit limit;
     private final RecordBytes bytes;
     private final Unpack[] unpacks = new Unpack[Codec.values().length];
     private Unpack legacyLz4;
-    private Batch upgraded;
 
     private long baseOffset;
     private long baseTimestamp;
@@ -80,17 +80,29 @@ public final class Records implements AutoCloseable {
     /// @param pieceBytesMax the most that is unpacked in one piece: a record, a block or window of a codec, the headers
     ///     of a record, or a message set from before Kafka 0.11. Beyond it, [TooLargeToUnpack] is thrown.
     public Records(int pieceBytesMax) {
-        this.pieceBytesMax = pieceBytesMax;
-        this.bytes = new RecordBytes(pieceBytesMax);
+        this(new PieceLimit(pieceBytesMax));
+    }
+
+    private Records(PieceLimit limit) {
+        this.limit = limit;
+        this.bytes = new RecordBytes(limit);
     }
 
     /// For a node, which must outlive whatever clients have sent: it unpacks an eighth of its heap at most.
+    ///
+    /// Only one thread of the node at a time holds a large piece. The others wait until it calls [#release], [#over]
+    /// or [#close], so it must do that before it blocks or turns to other work.
     public static Records withinHeap() {
-        return new Records((int) Math.min(Runtime.getRuntime().maxMemory() / 8, Integer.MAX_VALUE));
+        int bytesMax = (int) Math.min(Runtime.getRuntime().maxMemory() / 8, Integer.MAX_VALUE);
+        return new Records(new PieceLimit(bytesMax, Math.max(RecordBytes.WINDOW_KEPT_MAX, bytesMax / 32)));
     }
 
     public int pieceBytesMax() {
-        return pieceBytesMax;
+        return limit.bytesMax();
+    }
+
+    PieceLimit limit() {
+        return limit;
     }
 
     /// Bytes of heap that codecs hold now for whole blocks. A block of snappy may be a whole batch.
@@ -111,10 +123,12 @@ public final class Records implements AutoCloseable {
     /// @return this
     /// @throws Malformed if the codec is unknown or its data broken
     public Records over(Batch batch, long unpackedBytesMax) {
-        if (batch.isLegacy()) {
-            upgraded = new Batch().wrap(LegacyBatch.upgrade(batch, this, unpackedBytesMax));
-            return over(upgraded, unpackedBytesMax);
-        }
+        release();
+        return begin(batch.isLegacy() ? new Batch().wrap(LegacyBatch.upgrade(batch, this, unpackedBytesMax)) : batch,
+                unpackedBytesMax);
+    }
+
+    private Records begin(Batch batch, long unpackedBytesMax) {
         baseOffset = batch.baseOffset();
         baseTimestamp = batch.baseTimestamp();
         appendTime = batch.isAppendTime() ? batch.maxTimestamp() : Batch.NO_TIMESTAMP;
@@ -140,12 +154,12 @@ public final class Records implements AutoCloseable {
 
     Unpack unpack(Codec codec, int magic) {
         if (codec == Codec.LZ4 && magic == 0) {
-            legacyLz4 = legacyLz4 == null ? codec.unpack(0, pieceBytesMax) : legacyLz4;
+            legacyLz4 = legacyLz4 == null ? codec.unpack(0, limit) : legacyLz4;
             return legacyLz4;
         }
         int id = codec.id();
         if (unpacks[id] == null) {
-            unpacks[id] = codec.unpack(magic, pieceBytesMax);
+            unpacks[id] = codec.unpack(magic, limit);
         }
         return unpacks[id];
     }
@@ -184,6 +198,17 @@ public final class Records implements AutoCloseable {
             return false;
         }
         parse(length());
+        seen++;
+        return true;
+    }
+
+    /// As [#pass], and shows the key piece by piece. Each piece is borrowed for the call.
+    public boolean pass(Consumer<ByteBuffer> keyPieces) {
+        if (seen == count) return pass();
+        long end = parseStart(length());
+        bytes.pass(Math.max(keySize, 0), (from, position, part) -> keyPieces.accept(from.slice(position, part)));
+        valueSize = size(end, -1, "value");
+        parseRest(end);
         seen++;
         return true;
     }
@@ -390,7 +415,7 @@ public final class Records implements AutoCloseable {
 
     /// Whether [#headers] stays within the limit.
     public boolean headersFit() {
-        return headerCount <= pieceBytesMax / HEADER_OBJECT_BYTES;
+        return headerCount <= pieceBytesMax() / HEADER_OBJECT_BYTES;
     }
 
     /// The headers, owning their bytes.
@@ -400,10 +425,11 @@ public final class Records implements AutoCloseable {
         }
         if (!headersFit()) {
             throw new TooLargeToUnpack("a record with " + headerCount + " headers",
-                (long) headerCount * HEADER_OBJECT_BYTES, pieceBytesMax);
+                (long) headerCount * HEADER_OBJECT_BYTES, pieceBytesMax());
         }
+        limit.admit("the headers of a record", (long) headerCount * HEADER_OBJECT_BYTES);
         List<Header> headers = new ArrayList<>(headerCount);
-        RecordBytes at = new RecordBytes(pieceBytesMax);
+        RecordBytes at = new RecordBytes(limit);
         at.plain(bytes.window(), headersPosition, bytes.position() - headersPosition);
         for (int i = 0; i < headerCount; i++) {
             String key = new String(copy(at, at.varint()), StandardCharsets.UTF_8);
@@ -443,6 +469,11 @@ public final class Records implements AutoCloseable {
         return all;
     }
 
+    /// Ends the walk over a batch. If that has needed a large piece, frees it and lets other threads have one.
+    public void release() {
+        if (limit.isLocked()) close();
+    }
+
     @Override
     public void close() {
         for (int id = 0; id < unpacks.length; id++) {
@@ -450,6 +481,10 @@ public final class Records implements AutoCloseable {
                 unpacks[id].close();
                 unpacks[id] = null;
             }
+        }
+        if (limit.isLocked()) {
+            bytes.forget();
+            limit.unlock();
         }
     }
 }

@@ -13,14 +13,14 @@ final class SnappyUnpack implements Unpack {
     /// The densest element copies 64 bytes and takes 3.
     private static final int RATIO_MAX = 22;
 
-    private final int pieceBytesMax;
+    private final PieceLimit limit;
     private ByteBuffer block;
     private boolean framed;
     private byte[] packed = new byte[0];
     private ByteBuffer unpacked = ByteBuffer.allocate(0);
 
-    SnappyUnpack(int pieceBytesMax) {
-        this.pieceBytesMax = pieceBytesMax;
+    SnappyUnpack(PieceLimit limit) {
+        this.limit = limit;
         SnappyPack.load();
     }
 
@@ -122,9 +122,7 @@ final class SnappyUnpack implements Unpack {
                 throw new Malformed("snappy block of " + size + " bytes claims " + length);
             }
             // A raw block may refer to any earlier byte of itself, so it cannot be unpacked through a window.
-            if (length > pieceBytesMax) {
-                throw new TooLargeToUnpack("a snappy block", length, pieceBytesMax);
-            }
+            limit.admit("a snappy block", length);
             if (unpacked.capacity() < length) {
                 unpacked = ByteBuffer.allocate(length);
             }

@@ -82,6 +82,8 @@ public final class Validation implements AutoCloseable {
             return rejected(Errors.MESSAGE_TOO_LARGE, e.getMessage());
         } catch (Malformed e) {
             return rejected(Errors.INVALID_RECORD, e.getMessage());
+        } finally {
+            records.release();
         }
     }
 

@@ -14,14 +14,14 @@ final class ZstdUnpack implements Unpack {
     private static final int SINGLE_SEGMENT = 0x20;
 
     private final ZstdDecompressCtx context = new ZstdDecompressCtx();
-    private final int pieceBytesMax;
+    private final PieceLimit limit;
     private ByteBuffer block;
     private boolean inFrame;
     private long windowBytes;
     private long frameBytes;
 
-    ZstdUnpack(int pieceBytesMax) {
-        this.pieceBytesMax = pieceBytesMax;
+    ZstdUnpack(PieceLimit limit) {
+        this.limit = limit;
     }
 
     @Override
@@ -63,9 +63,7 @@ final class ZstdUnpack implements Unpack {
             }
         }
         frameBytes += into.position() - before;
-        if (Math.min(frameBytes, windowBytes) > pieceBytesMax) {
-            throw new TooLargeToUnpack("the window of a zstd frame", frameBytes, pieceBytesMax);
-        }
+        limit.admit("the window of a zstd frame", Math.min(frameBytes, windowBytes));
         return true;
     }
 

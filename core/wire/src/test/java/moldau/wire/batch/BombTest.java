@@ -162,7 +162,7 @@ class BombTest {
 
     /// @return the number of unpacked bytes
     private static int unpack(Codec codec, byte[] block, int pieceBytesMax) {
-        try (Unpack unpack = codec.unpack(2, pieceBytesMax)) {
+        try (Unpack unpack = codec.unpack(2, new PieceLimit(pieceBytesMax))) {
             unpack.open(ByteBuffer.wrap(block), 0, block.length);
             ByteBuffer window = ByteBuffer.allocate(RecordBytes.WINDOW_SIZE);
             int size = 0;
@@ -184,7 +184,7 @@ class BombTest {
     @Test
     void aSnappyBlockCannotClaimMoreThanItsBytesCouldHold() {
         byte[] huge = {(byte) 0xff, (byte) 0xff, (byte) 0xff, (byte) 0xff, 0x07, 0, 0};
-        Unpack unpack = Codec.SNAPPY.unpack(2, Integer.MAX_VALUE);
+        Unpack unpack = Codec.SNAPPY.unpack(2, new PieceLimit(Integer.MAX_VALUE));
         unpack.open(ByteBuffer.wrap(huge), 0, huge.length);
 
         assertThrows(Malformed.class, () -> unpack.read(ByteBuffer.allocate(100)));

@@ -118,6 +118,8 @@ final class SchemaGate {
             return new Validated.Rejected(Errors.MESSAGE_TOO_LARGE, e.getMessage(), List.of());
         } catch (Malformed e) {
             return new Validated.Rejected(Errors.INVALID_RECORD, e.getMessage(), List.of());
+        } finally {
+            if (records != null) records.release();
         }
         return errors.isEmpty() ? null : new Validated.Rejected(Errors.INVALID_RECORD, "record "
                 + errors.getFirst().index() + " of the batch: " + errors.getFirst().message(), errors);

@@ -28,33 +28,40 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
         return new RecordTraits.Source() {
             private RecordTraits current;
             private boolean isAtEnd;
+            private long keyHash;
 
             @Override
             public RecordTraits from(long offset) {
                 while (!isAtEnd && (current == null || current.offset() < offset)) {
                     boolean fits = records.nextSize() <= records.pieceBytesMax();
-                    isAtEnd = !(fits ? records.next() : records.pass());
-                    current = isAtEnd || records.offset() < offset ? null : traitsOf(records, fits);
+                    keyHash = HASH_BASIS;
+                    isAtEnd = !(fits ? records.next() : records.pass(piece -> keyHash = hash(keyHash, piece)));
+                    current = isAtEnd || records.offset() < offset ? null : traitsOf(records, fits, keyHash);
                 }
                 return current;
             }
         };
     }
 
-    /// @param isWhole false for a record that is too large to unpack, which is delivered as if it had no key or headers
-    private RecordTraits traitsOf(Records at, boolean isWhole) {
+    /// @param isWhole false for a record that is too large to unpack, which is delivered as if it had no headers
+    /// @param passedHash of the key of such a record
+    private RecordTraits traitsOf(Records at, boolean isWhole, long passedHash) {
         long notBeforeMs = notBeforeMs(at, isWhole);
         // A record does not age while it waits for its time. One without a timestamp has no age.
         long bornMs = Math.max(at.timestamp(), notBeforeMs);
         boolean isExpired = scheduling.ttlMs() >= 0 && bornMs >= 0 && wallMs - bornMs > scheduling.ttlMs();
-        long key = scheduling.isOrderedByKey() && isWhole && at.hasKey() ? hash(at.key()) : RecordTraits.NO_KEY;
+        long key = RecordTraits.NO_KEY;
+        if (scheduling.isOrderedByKey() && at.hasKey()) {
+            long hash = isWhole ? hash(HASH_BASIS, at.key()) : passedHash;
+            key = hash == RecordTraits.NO_KEY ? HASH_BASIS : hash;
+        }
         return new RecordTraits(at.offset(), key, notBeforeMs - wallMs, isExpired);
     }
 
-    private static long hash(ByteBuffer key) {
-        long hash = HASH_BASIS;
+    private static long hash(long before, ByteBuffer key) {
+        long hash = before;
         while (key.hasRemaining()) hash = (hash ^ key.get() & 0xff) * HASH_PRIME;
-        return hash == RecordTraits.NO_KEY ? HASH_BASIS : hash;
+        return hash;
     }
 
     /// Of several headers of that name the last counts, as with Kafka's `lastHeader`.

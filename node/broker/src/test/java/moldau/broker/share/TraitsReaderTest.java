@@ -2,10 +2,19 @@ package moldau.broker.share;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
+import moldau.state.share.RecordTraits;
+import moldau.state.share.Scheduling;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.BatchBuilder;
+import moldau.wire.batch.Codec;
+import moldau.wire.batch.Compression;
+import moldau.wire.batch.Head;
+import moldau.wire.batch.Records;
 import org.junit.jupiter.api.Test;
 
 class TraitsReaderTest {
@@ -18,6 +27,24 @@ class TraitsReaderTest {
             assertEquals(OptionalLong.of(NEW_YEAR_MS), TraitsReader.time(UTF_8.encode(each)), each);
         }
         assertEquals(OptionalLong.of(NEW_YEAR_MS), TraitsReader.time(ByteBuffer.allocate(8).putLong(0, NEW_YEAR_MS)));
+    }
+
+    @Test
+    void aRecordThatIsTooLargeToUnpackKeepsItsKey() {
+        var reader = new TraitsReader(new Scheduling(0, 0, "", true, -1), NEW_YEAR_MS, _ -> {});
+        String key = "spans two windows".repeat(4_000);
+        try (var builder = new BatchBuilder().begin(); var records = new Records(100_000)) {
+            builder.append(1, UTF_8.encode(key), ByteBuffer.allocate(200_000), List.of());
+            builder.append(1, UTF_8.encode(key), null, List.of());
+            builder.append(1, null, ByteBuffer.allocate(200_000), List.of());
+            ByteBuffer batch = builder.build(Head.DEFAULT.withCompression(Compression.of(Codec.GZIP)));
+            RecordTraits.Source traits = reader.of(records.over(new Batch().wrap(batch)));
+
+            long ofLarge = traits.from(0).key();
+            assertNotEquals(RecordTraits.NO_KEY, ofLarge);
+            assertEquals(ofLarge, traits.from(1).key());
+            assertEquals(RecordTraits.NO_KEY, traits.from(2).key());
+        }
     }
 
     @Test
