@@ -12,14 +12,19 @@ import moldau.state.cluster.ClusterFold;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.OwnSettings;
 import moldau.wire.record.MetadataRecord;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Feeds committed metadata to this broker: folds records into images, tells every shard what
 /// changed, and knows how far all of them have come. On the metadata loop.
 public final class ClusterFeed {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterFeed.class);
+
     private final Loop loop;
     private final Shards shards;
     private final AssignedPartitions[] assigned;
-    private final ClusterFold fold = new ClusterFold(ClusterImage.EMPTY);
+    private final ClusterFold fold = new ClusterFold(ClusterImage.EMPTY).onPassedOver(partition -> LOG.warn(
+            "A stored reassignment of {} cannot be applied and is ignored. Check the replicas", partition));
     private final ElectionMeters elections = new ElectionMeters();
     private final int[] appliedBy;
     /// Of each shard the changes it was not told of yet, in order.

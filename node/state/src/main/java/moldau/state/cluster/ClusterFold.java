@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import moldau.base.fault.Malformed;
 import moldau.wire.Uuid;
 import moldau.wire.record.*;
@@ -24,7 +25,7 @@ import moldau.wire.record.*;
 /// writes them, but are published only when it ends; an abort takes them back.
 ///
 /// A record that contradicts the ones before it throws `Malformed`: the log is damaged, or we are
-/// wrong, and going on would make both worse.
+/// wrong, and going on would make both worse. See [#onPassedOver] for the one exception.
 public final class ClusterFold {
     private static final int PARTITIONS_PER_TOPIC_MAX = 10_000_000;
 
@@ -32,6 +33,8 @@ public final class ClusterFold {
     private ClusterImage published;
     private ClusterImage beforeTransaction;
     private boolean inTransaction;
+    private boolean isTrial;
+    private Consumer<String> passedOver = _ -> { };
 
     private final Map<Uuid, OpenTopic> open = new LinkedHashMap<>();
     private final Set<String> openNames = new HashSet<>();
@@ -43,6 +46,22 @@ public final class ClusterFold {
     public ClusterFold(ClusterImage from) {
         image = from;
         published = from;
+    }
+
+    /// For records that are not written yet. It passes over none.
+    static ClusterFold trial(ClusterImage from) {
+        var fold = new ClusterFold(from);
+        fold.isTrial = true;
+        return fold;
+    }
+
+    /// A stored change of replicas that lacks their directories is passed over. No node can have applied it, so all
+    /// nodes still agree.
+    ///
+    /// @param listener hears the name of the partition
+    public ClusterFold onPassedOver(Consumer<String> listener) {
+        passedOver = listener;
+        return this;
     }
 
     /// The state after all records so far, those of an unfinished transaction included.
@@ -158,6 +177,10 @@ public final class ClusterFold {
     private void changePartition(PartitionChangeRecord record) {
         OpenTopic topic = open(record.topicId());
         PartitionImage partition = topic.get(record.partitionId());
+        if (!isTrial && PartitionRecords.lacksDirectories(partition, record)) {
+            passedOver.accept(topic.name + "-" + record.partitionId());
+            return;
+        }
         topic.set(record.partitionId(), PartitionRecords.changed(partition, record, shared));
     }
 

@@ -133,7 +133,7 @@ public final class Controller implements Machine<MetadataRecord> {
     /// @throws moldau.base.fault.Malformed if a record contradicts the image or the records before it
     public void tryOut(List<MetadataRecord> records) {
         if (records.isEmpty()) return;
-        var trial = new ClusterFold(fold.image());
+        var trial = ClusterFold.trial(fold.image());
         records.forEach(trial::apply);
         trial.image();
     }

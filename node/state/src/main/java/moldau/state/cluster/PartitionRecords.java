@@ -50,6 +50,14 @@ final class PartitionRecords {
                 was.partitionEpoch() + 1);
     }
 
+    /// Whether the record changes the number of replicas and leaves their directories as they are. Release 0.4.0 wrote
+    /// one for a reassignment that named a partition twice.
+    static boolean lacksDirectories(PartitionImage was, PartitionChangeRecord record) {
+        if (record.replicas() == null || record.directories() != null) return false;
+        int replicas = record.replicas().size();
+        return Directories.orMigrating(was.directories(), replicas).size() != replicas;
+    }
+
     static PartitionImage withoutElr(PartitionImage was) {
         return new PartitionImage(was.replicas(), was.directories(), was.isr(), was.removing(),
                 was.adding(), Ids.NONE, Ids.NONE, was.leader(), was.leaderRecoveryState(),

@@ -70,6 +70,13 @@ class PartitionAdminTest {
         var records = new ArrayList<MetadataRecord>();
         changes.forEach(each -> records.addAll(stage.controller.alterPartitionReassignments(each).records()));
         assertThrows(Malformed.class, () -> stage.controller.tryOut(records));
+        var replay = new ClusterFold(stage.controller.image());
+        var passedOver = new ArrayList<String>();
+        replay.onPassedOver(passedOver::add);
+        records.forEach(replay::apply);
+        assertEquals(List.of("a-0"), passedOver, "a log that already has these records");
+        assertEquals(Ids.of(1, 2, 3, 4), replay.image().topic("a").partition(0).replicas());
+        assertEquals(Ids.of(3, 2, 1), replay.image().topic("a").partition(1).replicas());
         var response = stage.ask(it -> it.alterPartitionReassignments(request));
 
         assertEquals(List.of(Errors.INVALID_REQUEST, Errors.INVALID_REQUEST, Errors.NONE),
