@@ -74,7 +74,7 @@ public final class Containment {
 
     /// Reports the bugs of connections to other nodes. Whoever calls it closes the connection.
     public Guard ofLinks() {
-        return bug -> report(Part.REQUEST, "response of another node", bug);
+        return bug -> report(Part.REQUEST, "exchange with another node", bug);
     }
 
     /// Returns whether the bug is to be logged.

@@ -73,7 +73,8 @@ public final class Link {
     /// @param loop where everything happens
     /// @param clientId what we call ourselves
     /// @param answerMs how long an answer may take
-    /// @param bugs hears of a bug in parsing a response, which then costs only the connection; null to let it escape
+    /// @param bugs hears of a bug in writing a request or parsing a response, which then costs only the connection;
+    ///     null to let it escape
     public record Way(Network network, Loop loop, Clock clock, String clientId, int answerMs, Guard bugs) {
         public Way(Network network, Loop loop, Clock clock, String clientId, int answerMs) {
             this(network, loop, clock, clientId, answerMs, null);
@@ -290,6 +291,12 @@ public final class Link {
                 else correspondence.tell(out, api, version, asked.request);
             } catch (Inexpressible e) {
                 asked.reply.unanswered(new Silence(Silence.Cause.UNSUPPORTED, e.getMessage()));
+                return;
+            } catch (RuntimeException | Error bug) {
+                if (way.bugs() == null) throw bug;
+                way.bugs().failed(bug);
+                waiting.addFirst(asked);
+                fail(Silence.unreachable("an internal error in writing a request to " + to));
                 return;
             }
             if (isAnswered) {

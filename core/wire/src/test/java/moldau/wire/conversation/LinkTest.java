@@ -1,12 +1,14 @@
 package moldau.wire.conversation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +20,8 @@ import moldau.wire.WireWriter;
 import moldau.wire.message.Api;
 import moldau.wire.message.ApiVersionsRequest;
 import moldau.wire.message.ApiVersionsResponse;
+import moldau.wire.message.MetadataRequest;
+import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 import org.junit.jupiter.api.Test;
 
@@ -77,23 +81,33 @@ class LinkTest {
 
     @Test
     void aBugInParsingIsReportedAndLeavesTheRequestUnanswered() throws Exception {
+        var planted = new Planted("in a response");
+        var faulty = new Plain() {
+            @Override
+            public void received(int bytes) {
+                throw planted;
+            }
+        };
+        assertEquals(planted, bugOfUnanswered(Link.HELLO, faulty));
+    }
+
+    @Test
+    void aBugInWritingIsReportedAndLeavesTheRequestUnanswered() throws Exception {
+        var unwritable = MetadataRequest.DEFAULT.withTopics(Collections.singletonList(null));
+        assertInstanceOf(NullPointerException.class, bugOfUnanswered(unwritable, new Plain()));
+    }
+
+    private static Throwable bugOfUnanswered(Request request, Manner manner) throws Exception {
         try (var node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 var world = new OsWorld(OsWorld.Options.standard().withLoops(1))) {
             Thread.ofVirtual().start(() -> serve(node));
-            var planted = new Planted("in a response");
             var reported = new CompletableFuture<Throwable>();
             var silence = new CompletableFuture<Silence>();
             var way = new Link.Way(world.network(), world.loops().data(0), world.clock(), "test", 10_000,
                     reported::complete);
-            var faulty = new Plain() {
-                @Override
-                public void received(int bytes) {
-                    throw planted;
-                }
-            };
 
-            way.loop().post(() -> new Link(way, faulty, new Endpoint("127.0.0.1", node.getLocalPort()))
-                    .ask(Link.HELLO, new Link.Reply() {
+            way.loop().post(() -> new Link(way, manner, new Endpoint("127.0.0.1", node.getLocalPort()))
+                    .ask(request, new Link.Reply() {
                         @Override
                         public void answered(Response response, int version) {
                             silence.completeExceptionally(new AssertionError(response));
@@ -106,7 +120,7 @@ class LinkTest {
                     }));
 
             assertEquals(Silence.Cause.UNREACHABLE, silence.get(20, TimeUnit.SECONDS).cause());
-            assertEquals(planted, reported.getNow(null));
+            return reported.getNow(null);
         }
     }
 
@@ -122,7 +136,7 @@ class LinkTest {
                 boolean isKnown = version <= OLDER_MAX;
                 var its = ApiVersionsResponse.ApiVersion.DEFAULT
                         .withApiKey(Api.API_VERSIONS.key()).withMaxVersion(OLDER_MAX);
-                var answer = ApiVersionsResponse.DEFAULT.withApiKeys(List.of(its))
+                var answer = ApiVersionsResponse.DEFAULT.withApiKeys(List.of(its, its.withApiKey(Api.METADATA.key())))
                         .withErrorCode(isKnown ? Errors.NONE : Errors.UNSUPPORTED_VERSION);
                 var out = new WireWriter().begin();
                 int begun = out.beginFrame();

@@ -52,10 +52,11 @@ public final class AlterConfigs implements Handler {
             responder.send(IncrementalAlterConfigsResponse.DEFAULT.withResponses(results)::write);
             return;
         }
-        controller.ask(request.asker(), body.withResources(others), request.version(), request.loop(), answer -> {
+        var question = body.withResources(others);
+        controller.ask(request.asker(), question, request.version(), request.loop(), request.callback(answer -> {
             results.addAll(((IncrementalAlterConfigsResponse) answer).responses());
             responder.send(IncrementalAlterConfigsResponse.DEFAULT.withResponses(results)::write);
-        });
+        }));
     }
 
     private boolean isOurs(IncrementalAlterConfigsRequest.Resource resource) {

@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import moldau.base.Clock;
 import moldau.base.Endpoint;
+import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.fault.Malformed;
 import moldau.broker.connection.Asker;
@@ -33,6 +34,7 @@ public final class LeaderChannel implements ControllerChannel {
 
     private final Loop loop;
     private final Clock clock;
+    private final Guard bugs;
     private final LocalChannel here;
     private final Supplier<Endpoint> leader;
     private final Peers alive;
@@ -78,6 +80,7 @@ public final class LeaderChannel implements ControllerChannel {
     public LeaderChannel(Link.Way way, LocalChannel here, Supplier<Endpoint> leader) {
         this.loop = way.loop();
         this.clock = way.clock();
+        this.bugs = way.bugs();
         this.here = here;
         this.leader = leader;
         this.alive = new Peers(way);
@@ -118,8 +121,16 @@ public final class LeaderChannel implements ControllerChannel {
             return;
         }
         asked.at = at;
-        Request message = asked.isForwarded()
-                ? Envelopes.seal(asked.asker, asked.question, asked.version) : asked.question;
+        Request message;
+        try {
+            message = asked.isForwarded() ? Envelopes.seal(asked.asker, asked.question, asked.version) : asked.question;
+        } catch (RuntimeException | Error bug) {
+            // This writes what a client has sent, on a loop where the request's own guard is absent.
+            if (bugs == null) throw bug;
+            bugs.failed(bug);
+            done(asked, Unanswered.any(asked.question, Errors.UNKNOWN_SERVER_ERROR));
+            return;
+        }
         Peers peers = asked.question instanceof BrokerHeartbeatRequest ? alive
                 : message instanceof CreateTopicsRequest ? creating
                 : asked.question.api().forwarded() ? forwarding : own;

@@ -463,7 +463,6 @@ final class QuorumDriver {
     }
 
     private void deleteLater(Removal removal) {
-        loop.at(world.clock().nanosIn(removal.delayMs()),
-                () -> world.work().run(removal, removal::run, loop, _ -> { }));
+        Removals.schedule(world, removal);
     }
 }

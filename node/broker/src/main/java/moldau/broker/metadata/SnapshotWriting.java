@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import moldau.base.Disk;
-import moldau.base.Loop;
 import moldau.base.Path;
 import moldau.base.World;
 import moldau.base.fault.DiskFault;
@@ -108,14 +107,8 @@ final class SnapshotWriting {
         List<Path> gone = shelf.prune(rules, log.sizeBytes(), wallMs);
         if (gone.isEmpty()) return;
         log.raiseStart(Math.min(shelf.oldest().offset(), log.highWatermark()));
-        remove(new Removal(disk, gone, 0));
+        Removals.schedule(world, new Removal(disk, gone, 0));
         Removal segments = log.removeOld(wallMs);
-        if (segments != null) remove(segments);
-    }
-
-    private void remove(Removal removal) {
-        Loop loop = world.loops().controller();
-        loop.at(world.clock().nanosIn(removal.delayMs()),
-                () -> world.work().run(removal, removal::run, loop, _ -> { }));
+        if (segments != null) Removals.schedule(world, segments);
     }
 }

@@ -68,12 +68,12 @@ final class SourceCluster implements BrokerCalls {
     /// @throws IllegalArgumentException if the mirror's security settings cannot be used
     SourceCluster(World world, Loop loop, MirrorDefinition definition, Guard bugs) {
         this.definition = definition;
-        this.way = new Link.Way(network(world, definition.client()), loop, world.clock(),
+        this.way = new Link.Way(network(world, definition.client(), bugs), loop, world.clock(),
                 "moldau-mirror-" + definition.name(), ANSWER_MS, bugs);
         this.peers = new Peers(way);
     }
 
-    private static Network network(World world, Map<String, String> client) {
+    private static Network network(World world, Map<String, String> client, Guard bugs) {
         String protocol = client.getOrDefault("security.protocol", "PLAINTEXT").toUpperCase(Locale.ROOT);
         if (!List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL").contains(protocol)) {
             throw new IllegalArgumentException("security.protocol is not valid");
@@ -82,7 +82,7 @@ final class SourceCluster implements BrokerCalls {
         Network network = world.network();
         if (protocol.endsWith("SSL")) {
             TlsIdentity identity = TlsIdentity.read(settings, world::file, TlsIdentity.ClientCertificate.NONE);
-            network = new TlsNetwork(network, world.clock(), world.work(), identity, (_, _) -> {});
+            network = new TlsNetwork(network, world.clock(), world.work(), identity, new Handshakes(bugs));
         }
         if (!protocol.startsWith("SASL")) return network;
         // Without this check, the broker would present the credentials of its own JAAS file to the source.
@@ -90,6 +90,18 @@ final class SourceCluster implements BrokerCalls {
             throw new IllegalArgumentException("sasl.jaas.config is missing");
         }
         return new SaslNetwork(network, world, Credentials.of(world, settings));
+    }
+
+    private record Handshakes(Guard bugs) implements TlsNetwork.Failed {
+        /// Only a listener hears of this. A mirror gets the reason when its connection is closed.
+        @Override
+        public void handshakeFailed(Endpoint peer, String why) {}
+
+        @Override
+        public boolean containsBug(Throwable bug) {
+            bugs.failed(bug);
+            return true;
+        }
     }
 
     /// Whether these connections still serve a mirror that has changed.

@@ -109,7 +109,7 @@ public final class Shard {
         this.containment = containment;
     }
 
-    /// For a job whose files the next start deletes if the disk fails now. A bug in it is reported all the same.
+    /// For a job that the next start makes up for if the disk fails now. A bug in it is reported all the same.
     public Work.Done reportingBugs(String job) {
         return failure -> {
             if (failure == null || failure instanceof DiskFault) return;

@@ -86,13 +86,18 @@ public final class LogCloser {
             List<Flush> some = all.subList(i, Math.min(all.size(), i + FLUSHES_PER_JOB));
             Work.Job job = together ? () -> some.forEach(Flush::prepare) : () -> Flush.runAll(some);
             shard.work().run(null, job, shard.loop(), failure -> {
-                failed[0] |= failure != null;
+                failed[0] |= hasFailed(failure);
                 if (--missing[0] > 0) return;
                 if (!together) flushed.done(failed[0]);
                 else shard.work().run(null, disk::syncAll, shard.loop(),
-                        broken -> flushed.done(failed[0] || broken != null));
+                        broken -> flushed.done(hasFailed(broken) || failed[0]));
             });
         }
+    }
+
+    private boolean hasFailed(RuntimeException failure) {
+        shard.reportingBugs("closing of logs").done(failure);
+        return failure != null;
     }
 
     private static void dirty(List<Closed> closed, LogDir directory) {
