@@ -123,7 +123,8 @@ final class WildSettings {
         underWay++;
         client.start(() -> client.ask(through < 0 ? cluster.controller() : cluster.endpoint(through), request, VERSION,
                 response -> {
-                    underWay--;
+                    // As with a command, the next request needs a new connection, which a setting may forbid.
+                    if (--underWay == 0) client.hangUp();
                     var result = response instanceof IncrementalAlterConfigsResponse it ? it.responses().getFirst()
                             : null;
                     cluster.says("settings of " + resource + ": " + changes + ", answered " + result);

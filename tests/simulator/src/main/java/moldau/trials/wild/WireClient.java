@@ -1,7 +1,9 @@
 package moldau.trials.wild;
 
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -83,6 +85,13 @@ final class WireClient {
             if (type.isInstance(response) && isGood.test(type.cast(response))) then.accept(type.cast(response));
             else later(RETRY_MS, () -> insist(at, request, version, type, isGood, then));
         });
+    }
+
+    /// Closes the connections on which nothing is under way.
+    void hangUp() {
+        List<Line> lines = idle.values().stream().sorted(Comparator.comparing(each -> each.at.toString())).toList();
+        idle.clear();
+        lines.forEach(each -> each.connection.close());
     }
 
     /// Sends a request on a connection of its own, which stays open and is never read.
