@@ -15,6 +15,7 @@ import moldau.base.sim.Universe;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
+import moldau.broker.config.SettingsRefused;
 import moldau.broker.metadata.Directories;
 import moldau.broker.metadata.Format;
 import moldau.broker.metadata.MetaProperties;
@@ -191,6 +192,11 @@ final class Machine implements Resident {
             reached.saw("a node could not start");
             giveUp(world);
             return;
+        } catch (SettingsRefused refused) {
+            if (disguise == Disguise.NONE) throw refused;
+            reached.saw("a node refused its file");
+            giveUp(world);
+            return;
         }
         node.broken().thenAccept(_ -> universe.after(0, () -> giveUp(world)));
         node.ready().whenComplete((_, failure) -> {
@@ -208,7 +214,7 @@ final class Machine implements Resident {
         return read(changed);
     }
 
-    /// Whether a node would start if these settings of its file were changed.
+    /// Whether a node would read its file if these settings were changed. It may still refuse to start with them.
     boolean accepts(Map<String, String> changes) {
         var changed = new TreeMap<>(texts.getFirst());
         changed.putAll(changes);

@@ -49,7 +49,7 @@ class FocusTest {
 
     @Test
     void noSettingOrClientHaltsANode() {
-        assertHolds(Focus.WILD, 0, "a wild setting was taken", "a faulty client was refused",
+        assertHolds(Focus.WILD, 12, "a wild setting was taken", "a faulty client was refused",
                 "fault " + FaultKind.CROWD.code());
     }
 

@@ -16,6 +16,7 @@ import moldau.base.sim.Weather;
 import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.config.SettingsRefused;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.broker.metadata.Directories;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A node either refuses a value in its file with a message, or starts with it. The shape `wild` draws such values for
-/// nodes at work; this tries the ends of each number on an idle one, so that none is left to chance.
+/// nodes at work; this tries all words and the ends of each number on an idle one, so that none is left to chance.
 @Tag("long")
 class FileSettingsTest {
     private static final LogDir DIRECTORY = new LogDir("/data");
@@ -37,7 +38,7 @@ class FileSettingsTest {
             "controller.quorum.voters", "1@n1:9093", "log.dirs", DIRECTORY.path());
 
     @Test
-    void noNumberThatAFileMayHaveHaltsTheNodeOrKeepsItBusy() {
+    void noValueThatAFileMayHaveHaltsTheNodeOrKeepsItBusy() {
         LogProvider.install();
         LogLevels.ofProcess().silence();
         var failures = new TreeMap<String, String>();
@@ -51,6 +52,8 @@ class FileSettingsTest {
                     if (!(NodeSettings.read(file) instanceof NodeSettings.Read.Good good)) continue;
                     run(good.node());
                     started++;
+                } catch (SettingsRefused expected) {
+                    // Its message names the setting.
                 } catch (RuntimeException | Error failure) {
                     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
                     failures.put(setting.key() + '=' + value, cause + " at " + cause.getStackTrace()[0]);
@@ -63,8 +66,9 @@ class FileSettingsTest {
     }
 
     private static List<String> ends(Setting<?> setting) {
-        if (!SettingValues.isNumber(setting)) return List.of();
+        if (!SettingValues.isBounded(setting)) return List.of();
         List<String> all = SettingValues.notable(setting);
+        if (!SettingValues.isNumber(setting)) return all;
         return Stream.of(all.getFirst(), "-1", "0", all.getLast()).filter(all::contains).distinct().toList();
     }
 
