@@ -44,6 +44,7 @@ public final class WireReader {
     private int limit;
     private int elementsMax = Integer.MAX_VALUE;
     private long elements;
+    private boolean isForStoring;
     /// Where strings of direct buffers are copied to on their way to the heap.
     private byte[] scratch = NO_BYTES;
 
@@ -65,6 +66,12 @@ public final class WireReader {
     /// Limits the elements of all arrays together, because a message of a few megabytes may have millions.
     public WireReader elementsMax(int count) {
         elementsMax = count;
+        return this;
+    }
+
+    /// Refuses strings that could not be written again. This is for what a node takes from clients and may store.
+    public WireReader forStoring() {
+        isForStoring = true;
         return this;
     }
 
@@ -212,7 +219,7 @@ public final class WireReader {
     /// could be neither stored nor listed.
     private String text(int bytes) {
         String text = textAt(advance(bytes), bytes);
-        if (bytes > STRING_BYTES_MAX / 3 && WireWriter.utf8Size(text) > STRING_BYTES_MAX) {
+        if (bytes > STRING_BYTES_MAX / 3 && isForStoring && WireWriter.utf8Size(text) > STRING_BYTES_MAX) {
             throw new Malformed("string of " + bytes + " bytes that is not UTF-8");
         }
         return text;

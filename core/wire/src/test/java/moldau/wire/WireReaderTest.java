@@ -146,9 +146,9 @@ class WireReaderTest {
 
     @Test
     void aStringThatCouldNotBeWrittenAgainIsRefused() {
-        assertEquals(10_922, over("2aaa" + "ff".repeat(10_922)).string(false).length());
-        assertEquals(32_767, over("7fff" + "61".repeat(32_767)).string(false).length());
+        assertEquals(10_922, over("2aaa" + "ff".repeat(10_922)).forStoring().string(false).length());
+        assertEquals(32_767, over("7fff" + "61".repeat(32_767)).forStoring().string(false).length());
         assertEquals("string of 10923 bytes that is not UTF-8",
-                refusal(() -> over("2aab" + "ff".repeat(10_923)).stringOrNull(false)));
+                refusal(() -> over("2aab" + "ff".repeat(10_923)).forStoring().stringOrNull(false)));
     }
 }

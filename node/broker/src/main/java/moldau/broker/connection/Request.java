@@ -179,7 +179,7 @@ public final class Request implements Requester {
 
     /// A reader of the body. What brokers tell a controller grows with the cluster, so only clients are limited.
     public WireReader reader() {
-        var reader = new WireReader(body);
+        var reader = new WireReader(body).forStoring();
         return listener().controller() ? reader : reader.elementsMax(client.first().limits().elementsMax());
     }
 

@@ -19,7 +19,7 @@ final class RequestHeaders {
     private RequestHeaders() {}
 
     static Request read(ClientConnection from, ByteBuffer frame, long nowNanos) {
-        var in = new WireReader(frame);
+        var in = new WireReader(frame).forStoring();
         short key = in.int16();
         short version = in.int16();
         int correlationId = in.int32();

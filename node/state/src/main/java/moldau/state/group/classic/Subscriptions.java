@@ -40,7 +40,7 @@ public final class Subscriptions {
     ///
     /// @throws Malformed if that is not what it says
     public static void read(byte[] metadata, Set<String> topics) {
-        var in = new WireReader(ByteBuffer.wrap(metadata));
+        var in = new WireReader(ByteBuffer.wrap(metadata)).forStoring();
         int version = in.int16();
         if (version < 0) throw new Malformed("subscription of version " + version);
         for (int left = in.count(false, STRING_BYTES_MIN); left > 0; left--) {

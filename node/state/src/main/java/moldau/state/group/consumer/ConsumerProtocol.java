@@ -28,7 +28,7 @@ public final class ConsumerProtocol {
 
     /// @throws Malformed if that is not what it is
     public static ConsumerProtocolSubscription subscription(byte[] bytes) {
-        var in = new WireReader(ByteBuffer.wrap(bytes));
+        var in = new WireReader(ByteBuffer.wrap(bytes)).forStoring();
         return ConsumerProtocolSubscription.read(in, version(in));
     }
 
@@ -36,7 +36,7 @@ public final class ConsumerProtocol {
     /// @throws Malformed if that is not what it is
     public static ConsumerProtocolAssignment assignment(byte[] bytes) {
         if (bytes.length == 0) return ConsumerProtocolAssignment.DEFAULT;
-        var in = new WireReader(ByteBuffer.wrap(bytes));
+        var in = new WireReader(ByteBuffer.wrap(bytes)).forStoring();
         return ConsumerProtocolAssignment.read(in, version(in));
     }
 
