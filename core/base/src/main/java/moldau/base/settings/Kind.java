@@ -41,7 +41,7 @@ public enum Kind {
                 case INT -> Integer.parseInt(trimmed);
                 case SHORT -> Short.parseShort(trimmed);
                 case LONG -> Long.parseLong(trimmed);
-                case DOUBLE -> parseDouble(trimmed);
+                case DOUBLE -> Double.parseDouble(trimmed);
                 case LIST -> parseList(trimmed);
                 case PASSWORD -> new Secret(trimmed);
             };
@@ -69,13 +69,6 @@ public enum Kind {
             case "false" -> false;
             default -> throw new BadText("Expected value to be either true or false");
         };
-    }
-
-    /// NaN would pass every limit, because it is neither less nor greater than any number.
-    private static Double parseDouble(String text) {
-        double number = Double.parseDouble(text);
-        if (Double.isNaN(number)) throw new NumberFormatException(text);
-        return number;
     }
 
     private static List<String> parseList(String text) {

@@ -63,6 +63,15 @@ public interface Limit {
         }
     }
 
+    /// The numbers of another limit, without NaN. NaN passes every range, because it is neither less nor greater than
+    /// any number, and Apache Kafka's clients accept it for that reason.
+    record NotNaN(Limit other) implements Limit {
+        @Override
+        public String complaint(Object value) {
+            return ((Double) value).isNaN() ? "It must be a number" : other.complaint(value);
+        }
+    }
+
     /// One of some words.
     record OneOf(List<String> words) implements Limit {
         @Override

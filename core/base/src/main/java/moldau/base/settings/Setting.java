@@ -105,6 +105,11 @@ public record Setting<T>(String key, Kind kind, T preset, Limit limit, Traits tr
         return limit(new Limit.DoubleRange(min, max));
     }
 
+    /// Adds to the limit that was given before.
+    public Setting<T> notNaN() {
+        return limit(new Limit.NotNaN(limit));
+    }
+
     public Setting<T> oneOf(String... words) {
         return limit(new Limit.OneOf(List.of(words)));
     }

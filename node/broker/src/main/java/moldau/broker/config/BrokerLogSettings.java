@@ -46,13 +46,13 @@ public final class BrokerLogSettings {
             TABLE.add(ofBoolean("log.cleaner.enable", true)
                     .note("Whether compaction runs at all."));
     public static final Setting<Double> LOG_CLEANER_IO_BUFFER_LOAD_FACTOR =
-            TABLE.add(ofDouble("log.cleaner.io.buffer.load.factor", 0.9).clusterWide()
+            TABLE.add(ofDouble("log.cleaner.io.buffer.load.factor", 0.9).notNaN().clusterWide()
                     .note("How full a cleaner's table of keys may get."));
     public static final Setting<Integer> LOG_CLEANER_IO_BUFFER_SIZE =
             TABLE.add(ofInt("log.cleaner.io.buffer.size", 524_288).atLeast(0).clusterWide()
                     .note("Memory for all cleaners' read and write buffers."));
     public static final Setting<Double> LOG_CLEANER_IO_MAX_BYTES_PER_SECOND =
-            TABLE.add(ofDouble("log.cleaner.io.max.bytes.per.second", Double.MAX_VALUE)
+            TABLE.add(ofDouble("log.cleaner.io.max.bytes.per.second", Double.MAX_VALUE).notNaN()
                     .clusterWide()
                     .note("Bytes per second all cleaners together may read and write."));
     public static final Setting<Long> LOG_CLEANER_MAX_COMPACTION_LAG_MS =
@@ -60,7 +60,7 @@ public final class BrokerLogSettings {
                     .clusterWide()
                     .note("A record is compacted at the latest after this time."));
     public static final Setting<Double> LOG_CLEANER_MIN_CLEANABLE_RATIO =
-            TABLE.add(ofDouble("log.cleaner.min.cleanable.ratio", 0.5).between(0.0, 1.0)
+            TABLE.add(ofDouble("log.cleaner.min.cleanable.ratio", 0.5).between(0.0, 1.0).notNaN()
                     .clusterWide()
                     .note("Share of not yet compacted bytes at which a log is compacted."));
     public static final Setting<Long> LOG_CLEANER_MIN_COMPACTION_LAG_MS =

@@ -84,7 +84,7 @@ public final class TieringSettings {
                     .internal()
                     .note("First pause before failed tiering work is repeated."));
     public static final Setting<Double> REMOTE_LOG_MANAGER_TASK_RETRY_JITTER =
-            TABLE.add(ofDouble("remote.log.manager.task.retry.jitter", 0.2).between(0.0, 0.5).low()
+            TABLE.add(ofDouble("remote.log.manager.task.retry.jitter", 0.2).between(0.0, 0.5).notNaN().low()
                     .internal()
                     .note("Random part of the pause before failed tiering work is repeated."));
     public static final Setting<Integer> REMOTE_LOG_MANAGER_THREAD_POOL_SIZE =

@@ -62,7 +62,7 @@ public final class TopicSettings {
             TABLE.add(ofLong("file.delete.delay.ms", 60_000).atLeast(0)
                     .note("How long a deleted file stays on disk under another name."));
     public static final Setting<Double> MIN_CLEANABLE_DIRTY_RATIO =
-            TABLE.add(ofDouble("min.cleanable.dirty.ratio", 0.5).between(0.0, 1.0)
+            TABLE.add(ofDouble("min.cleanable.dirty.ratio", 0.5).between(0.0, 1.0).notNaN()
                     .note("Share of not yet compacted bytes at which a log is compacted."));
     public static final Setting<List<String>> CLEANUP_POLICY =
             TABLE.add(ofList("cleanup.policy", "delete").items("compact", "delete")
@@ -123,9 +123,6 @@ public final class TopicSettings {
     public static final Setting<Boolean> REMOTE_LOG_COPY_DISABLE =
             TABLE.add(ofBoolean("remote.log.copy.disable", false)
                     .note("Whether a tiered topic stops copying to remote storage."));
-    public static final Setting<Boolean> REMOTE_LOG_DELETE_ON_DISABLE =
-            TABLE.add(ofBoolean("remote.log.delete.on.disable", false)
-                    .note("Whether remote data is deleted when tiering is turned off."));
     public static final Setting<Integer> INTERNAL_SEGMENT_BYTES =
             TABLE.add(ofInt("internal.segment.bytes").atLeast(1).internal()
                     .note("A segment size that may be below 1 MiB, for tests."));
@@ -140,6 +137,9 @@ public final class TopicSettings {
             TABLE.add(ofLong("remote.copy.lag.bytes", -1).atLeast(-1)
                     .note("A closed segment that waits for its age is copied earlier once this many bytes follow it;"
                             + " -1 means as `local.retention.bytes`."));
+    public static final Setting<Boolean> REMOTE_LOG_DELETE_ON_DISABLE =
+            TABLE.add(ofBoolean("remote.log.delete.on.disable", false)
+                    .note("Whether remote data is deleted when tiering is turned off."));
     public static final Setting<Long> REMOTE_COPY_LAG_MS =
             TABLE.add(ofLong("remote.copy.lag.ms", 0).atLeast(-1)
                     .note("How old a closed segment is when it is copied to remote storage;"

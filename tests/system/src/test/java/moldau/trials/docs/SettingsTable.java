@@ -61,6 +61,7 @@ record SettingsTable(String prefix, IgnoredSettings ignored, Function<Setting<?>
             case Limit.Range(long min, long max) -> ", " + min + " to " + max;
             case Limit.RangeOr(long min, long max, long other) -> ", " + min + " to " + max + " or " + other;
             case Limit.DoubleRange(double min, double max) -> ", " + min + " to " + max;
+            case Limit.NotNaN(Limit other) -> allowed(other);
             case Limit.OneOf(List<String> words) -> choices(words);
             case Limit.OneOfIgnoringCase(List<String> words) -> choices(words);
             case Limit.Items(List<String> words, _) -> choices(words);
