@@ -35,6 +35,13 @@ final class SimOutgoing {
         return items.stream().filter(ByteBuffer.class::isInstance).map(ByteBuffer.class::cast);
     }
 
+    /// The size of the pooled buffers that wait here, however full they are.
+    long pooledBytes() {
+        long sum = 0;
+        for (Object item : items) if (item instanceof Buffers.Lease lease) sum += lease.bytes().capacity();
+        return sum;
+    }
+
     /// The next bytes, at most `max`.
     byte[] take(int max) {
         ByteBuffer taken = ByteBuffer.allocate((int) Math.min(max, bytes));

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import moldau.base.Clock;
 import moldau.base.Disk;
 import moldau.base.LogDir;
@@ -120,6 +121,13 @@ public final class SimWorld implements World {
     public List<List<ByteBuffer>> unsentBuffers() {
         return universe().fabric().open().stream().filter(each -> each.world() == this)
                 .map(each -> each.outgoing().buffers().toList()).toList();
+    }
+
+    /// The size of the pooled buffers that it has yet to send to the hosts with these names.
+    public long unsentPooledBytes(Predicate<String> hosts) {
+        return universe().fabric().open().stream()
+                .filter(each -> each.world() == this && hosts.test(each.peer().host()))
+                .mapToLong(each -> each.outgoing().pooledBytes()).sum();
     }
 
     public List<MemoryUse> memoryInUse() {

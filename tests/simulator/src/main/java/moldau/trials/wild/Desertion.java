@@ -32,6 +32,8 @@ final class Desertion {
     /// A leap fences brokers and moves coordinators, which then begin their timeouts anew. So it takes several.
     private static final int LEAPS_MAX = 8;
     private static final int LEAP_EVERY_MS = 3000;
+    /// Longer than a node waits for a client that neither reads nor sends.
+    private static final long PATIENCE_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final int ASK_EVERY_MS = 250;
     private static final int LARGE_GROUP_ONE_IN = 8;
     /// Each offset's record repeats the id, so a few dozen of them fill a batch.
@@ -59,7 +61,7 @@ final class Desertion {
         var expiry = new IncrementalAlterConfigsRequest.Config("producer.id.expiration.ms", (byte) 0, "" + DAY_MS);
         var request = IncrementalAlterConfigsRequest.DEFAULT.withResources(
                 List.of(new IncrementalAlterConfigsRequest.Resource(ConfigResource.BROKER, "", List.of(expiry))));
-        Task transactions = () -> leapUntilNone(OFFSETS_KEPT_DAYS + 1, transactions(), 0, () -> left = "");
+        Task transactions = () -> leapUntilNone(OFFSETS_KEPT_DAYS + 1, transactions(), 0, this::awaitMemory);
         Task groups = () -> leapUntilNone(OFFSETS_KEPT_DAYS + 1, groups(), 0, transactions);
         client.start(() -> client.insist(cluster::controller, request, 1, IncrementalAlterConfigsResponse.class,
                 response -> response.responses().getFirst().errorCode() == Errors.NONE,
@@ -127,6 +129,21 @@ final class Desertion {
             }
             cluster.universe().after(ASK_EVERY_MS * 1_000_000L,
                     () -> client.start(() -> leapUntilNone(days, question, times + 1, then)));
+        });
+    }
+
+    private void awaitMemory() {
+        left = "";
+        leapWhileCharged(LEAPS_MAX);
+    }
+
+    /// A node learns of a client that lost power only by a timeout, and that may have begun with the latest leap: the
+    /// leap ends a long fetch, whose response then waits to be read.
+    private void leapWhileCharged(int leapsLeft) {
+        if (leapsLeft == 0) return;
+        cluster.universe().after(LEAP_EVERY_MS * 1_000_000L, () -> {
+            if (!memory.whatIsLeft().isEmpty()) cluster.universe().leap(PATIENCE_NANOS);
+            leapWhileCharged(leapsLeft - 1);
         });
     }
 

@@ -2,10 +2,12 @@ package moldau.trials.wild;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.IntStream;
 import moldau.base.MemoryBudget;
 import moldau.base.MemoryShare;
 import moldau.base.MemoryShares;
 import moldau.base.MemoryUse;
+import moldau.base.sim.SimWorld;
 
 /// A node stays within its memory (I86), and gets back what its clients held when they are gone (I87). What it forgets
 /// to charge shows in no budget, so its heap is also measured from outside.
@@ -19,9 +21,11 @@ final class MemoryLedger {
     private static final long FREE_FETCH_BYTES = 1 << 10;
 
     private final WildCluster cluster;
+    private final List<String> nodeHosts;
 
     MemoryLedger(WildCluster cluster) {
         this.cluster = cluster;
+        this.nodeHosts = IntStream.rangeClosed(1, cluster.brokers()).mapToObj(id -> "n" + id).toList();
     }
 
     /// Checks what the nodes have charged.
@@ -29,13 +33,20 @@ final class MemoryLedger {
         for (WildCluster.Running each : cluster.running()) {
             for (MemoryUse use : each.world().memoryInUse()) {
                 if (use.usedBytes() > use.limitBytes() / 4) cluster.reached("the share of " + use.share() + " filled");
-                // No request here is larger than an eighth of this share, so only readers could fill it.
-                boolean shutsProducersOut = use.share().equals(CONNECTIONS)
-                        && use.usedBytes() > use.limitBytes() / 8 * 7;
-                if (use.isWithinLimit() && !shutsProducersOut) continue;
+                if (use.isWithinLimit()) continue;
                 cluster.check(false, "I86", each.world().host() + " has charged too much: " + use);
             }
+            checkRoomForRequests(each.world());
         }
+    }
+
+    /// Requests may fill the share of connections, but responses to clients get only a quarter of it. The bound is
+    /// half, because a faulty client may pass for a broker, whose responses are not held to that quarter.
+    private void checkRoomForRequests(SimWorld node) {
+        long unread = node.unsentPooledBytes(host -> !nodeHosts.contains(host));
+        if (unread <= LIMIT.connectionBytes() / 2) return;
+        cluster.check(false, "I86", node.host() + " has " + unread + " bytes of pooled buffers waiting for readers, "
+                + "which leaves too little for requests: " + node.memoryInUse());
     }
 
     /// Walks over the heap of each node, which takes some milliseconds.
