@@ -45,7 +45,8 @@ benchmarks() { find_lib && train && ./moldau race --quick --out "$RESULT"; }
 
 step lint '.ci/run lint' . "$no_manual"
 step verify '.ci/run verify' "${code[@]}" .ci dist
-step long '.ci/run long' "${code[@]}" "${ci[@]}"
+for name in long mixed libraries; do step $name ".ci/run $name" "${code[@]}" "${ci[@]}"; done
+step services '.ci/run services' "${code[@]}" .ci dist
 step browser '.ci/run browser' "${product[@]}" "${ci[@]}" tests/system
 step connect '.ci/run connect' "${product[@]}" "${ci[@]}" tests/system dist/connect
 step java-17 '.ci/run java-17' "${build[@]}" "${ci[@]}" core libraries node/{log,replication,state,broker} tests/apache

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("long")
+@Tag("libraries")
 class MoldauClusterTest {
     @Test
     void theLeaderIsKilledAndThenAllAndNothingIsLost() throws Exception {

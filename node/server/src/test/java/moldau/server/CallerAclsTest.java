@@ -51,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// a broker whose console requires none. Callers use other loopback addresses: ACLs allow 127.0.0.2 and no other.
 @Tag("long")
 @Timeout(120)
+@Tag("services")
 class CallerAclsTest {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final String ALLOWED = "127.0.0.2";

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// broker does, and then the controller stops.
 @Tag("long")
 @Timeout(180)
+@Tag("services")
 class ConsoleDuringOutageTest {
     @TempDir
     Path directory;

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// What the console says of a share group and of a tiered topic.
 @Tag("long")
 @Timeout(180)
+@Tag("services")
 class ConsoleFiguresTest {
     private static final int RECORD_BYTES = 600_000;
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `moldau server start --listen` and `--join`: each node a process in a folder of its own, as on
 /// machines of their own.
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("services")
 class JoiningTest {
     @TempDir
     Path folder;

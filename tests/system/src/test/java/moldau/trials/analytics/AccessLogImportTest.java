@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// the benchmark: the processes get the launcher's JVM options, and Chromium opens the page of a year.
 @Tag("long")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Tag("services")
 class AccessLogImportTest {
     private static final int LINES = Integer.getInteger("analytics.lines", 27_000);
     private static final boolean IS_BENCHMARK = System.getProperty("analytics.lines") != null;

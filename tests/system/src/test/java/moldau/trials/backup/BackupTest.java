@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What backups do with damage, time, open transactions and each other. Each test has its own topic and location.
 @Tag("long")
+@Tag("services")
 class BackupTest {
     @TempDir
     static Path shared;

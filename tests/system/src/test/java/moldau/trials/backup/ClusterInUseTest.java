@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Backups and restores beside other jobs and live topics touch only what they were asked to, and say what they lack.
 @Tag("long")
+@Tag("services")
 class ClusterInUseTest {
     @TempDir
     static Path shared;

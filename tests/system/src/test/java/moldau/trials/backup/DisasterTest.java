@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A cluster is backed up twice under load, erased, and restored into a new one.
 @Tag("long")
+@Tag("services")
 class DisasterTest {
     private static final List<String> TOPICS =
             List.of("orders", "payments", "prices", "archive", "emptied", "_schemas");

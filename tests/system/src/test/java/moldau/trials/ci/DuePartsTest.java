@@ -23,13 +23,14 @@ class DuePartsTest {
     @Test
     void changesOfTheBrokerRunEachPartInTurn() throws Exception {
         var parts = new ArrayList<String>();
-        for (int i = 0; i < 5; i++) {
+        for (int i = 0; i < 8; i++) {
             clone.write("node/broker/src/main/java/moldau/broker/Node.java", "version " + i);
             clone.commit("");
             parts.addAll(due("its turn"));
             assertEquals(List.of(), due("has changed"));
         }
-        assertEquals(List.of("browser", "chart", "connect", "java-17", "packages"), parts.stream().sorted().toList());
+        assertEquals(List.of("browser", "chart", "connect", "java-17", "libraries", "mixed", "packages", "services"),
+                parts.stream().sorted().toList());
     }
 
     @Test
@@ -41,19 +42,19 @@ class DuePartsTest {
         clone.commit("");
         clone.write("libraries/client/src/main/java/moldau/client/Admin.java", "changed");
         clone.commit("");
-        assertEquals(List.of("java-17", "chart"), due("has changed"));
+        assertEquals(List.of("java-17", "chart", "libraries"), due("has changed"));
 
         clone.run(0, ".ci/due-parts --passed");
         clone.write("services/console/src/main/resources/home.js", "changed");
         clone.commit("");
-        assertEquals(List.of("browser"), due("has changed"));
+        assertEquals(List.of("browser", "services"), due("has changed"));
     }
 
     @Test
     void everyPartIsDueAfterAChangeOfTheBuildAndWithoutHistory() throws Exception {
-        assertEquals(5, due("pom.xml has changed").size());
+        assertEquals(8, due("pom.xml has changed").size());
         clone.run(0, "rm -rf .git");
-        assertEquals(5, due("no history").size());
+        assertEquals(8, due("no history").size());
     }
 
     private List<String> due(String reason) throws Exception {

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Parallel consumers in groups on a node. Each topic has a group of its name, and the values of each key count from 0.
 @Timeout(180)
+@Tag("libraries")
 class ParallelGroupTest {
     /// Less than the default, which a consumer has to find out.
     private static final int METADATA_MAX = 1000;

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 /// operator reassigns. All of the simulator's invariants must hold, and the balancer must come to rest without leaving
 /// a throttle. `-Dbalance.seeds=N` runs more seeds, and `-Dbalance.from=N` begins with seed N.
 @Tag("long")
+@Tag("services")
 class SimulatedBalancerTest {
     private static final BalancePolicy POLICY = BalancePolicy.of(Map.of(BalancePolicy.MODE, "act",
             BalancePolicy.LOST_BROKER_MS, "1000", BalancePolicy.DELAY_MS, "1000",

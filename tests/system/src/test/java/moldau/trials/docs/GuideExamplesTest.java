@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The examples of the guides work when a reader pastes them from one page.
 @Tag("long")
 @Tag("manual")
+@Tag("services")
 class GuideExamplesTest {
     @TempDir
     Path home;

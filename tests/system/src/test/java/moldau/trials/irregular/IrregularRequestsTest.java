@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 ///
 /// `-Dirregular.all=true` varies every field in every version. `-Dirregular.only=REGEX` chooses samples by name.
 @Tag("long")
+@Tag("mixed")
 class IrregularRequestsTest {
     /// A broker may be a moment behind its controller or coordinator. A real difference shows every time.
     private static final int ATTEMPTS = 3;

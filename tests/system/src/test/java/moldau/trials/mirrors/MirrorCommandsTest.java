@@ -55,6 +55,7 @@ import org.slf4j.LoggerFactory;
 
 /// `moldau mirror` between two nodes of Moldau in this process.
 @Tag("long")
+@Tag("services")
 class MirrorCommandsTest {
     private static final String PASSWORD = "never-shown-secret";
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);

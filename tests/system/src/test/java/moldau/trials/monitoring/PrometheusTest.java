@@ -33,6 +33,7 @@ import tools.jackson.core.json.JsonFactory;
 @Tag("long")
 @Timeout(180)
 @Tag("manual")
+@Tag("services")
 class PrometheusTest {
     private static final Pattern NAME = Pattern.compile("(kafka|moldau|process|jvm)_\\w+");
     private static final String PARTITION = "{topic=\"clicks\",partition=\"0\"}";

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Apache Kafka's own command-line tools, each in its process, against our node.
 @Tag("long")
+@Tag("mixed")
 class ApacheToolsTest {
     private static final String TOPICS = "org.apache.kafka.tools.TopicCommand";
     private static final String PRODUCER = "org.apache.kafka.tools.ConsoleProducer";

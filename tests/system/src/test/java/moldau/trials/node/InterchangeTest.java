@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// One data directory, used by our node and by Apache Kafka in turns: everything stays, and groups of
 /// either protocol read on where they were.
 @Tag("long")
+@Tag("mixed")
 class InterchangeTest {
     /// By protocol, one with a hash below zero and one above: they find their partition by it.
     private static final Map<String, List<String>> GROUPS = Map.of(

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// The registry clients of others, and a browser, on a node's registry. Each is skipped where `.ci/run` has not
 /// installed it.
 @Tag("long")
+@Tag("services")
 class RegistryClientsTest {
     @TempDir
     static Path home;

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `moldau broker drain`, `moldau balance` and `moldau broker remove` on real nodes.
+@Tag("services")
 class BrokerRemovalTest {
     @TempDir
     Path dir;

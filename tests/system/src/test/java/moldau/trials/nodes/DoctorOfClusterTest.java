@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The mistakes that `moldau doctor` can find only in a cluster of several brokers.
 @Tag("long")
+@Tag("services")
 class DoctorOfClusterTest {
     @TempDir
     Path dir;

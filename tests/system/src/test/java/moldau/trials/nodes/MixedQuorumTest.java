@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// to ours and back.
 @Timeout(value = 600, unit = TimeUnit.SECONDS)
 @Tag("long")
+@Tag("mixed")
 class MixedQuorumTest {
     @TempDir
     Path dir;

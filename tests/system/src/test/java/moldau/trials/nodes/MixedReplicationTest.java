@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Our brokers and Apache Kafka's copy from each other, under a controller of either.
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Tag("long")
+@Tag("mixed")
 class MixedReplicationTest {
     @TempDir
     Path dir;

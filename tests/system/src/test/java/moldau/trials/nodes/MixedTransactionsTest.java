@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Transactions over partitions that our brokers and Apache Kafka's lead, coordinated by either.
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
 @Tag("long")
+@Tag("mixed")
 class MixedTransactionsTest {
     private static final int PRODUCERS = 6;
     private static final int PARTITIONS = 3;

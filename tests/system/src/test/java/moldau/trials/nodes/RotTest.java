@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Bytes of a log turn on the disk of a broker that is up (I11): it finds out, alone or because of whoever
 /// reads, and has again what the other replicas have.
 @Tag("long")
+@Tag("mixed")
 class RotTest {
     private static final int BATCHES = 300;
 

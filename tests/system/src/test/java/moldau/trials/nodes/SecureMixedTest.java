@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// passwords under TLS.
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
 @Tag("long")
+@Tag("mixed")
 class SecureMixedTest {
     private static final String JAAS = "org.apache.kafka.common.security.";
 

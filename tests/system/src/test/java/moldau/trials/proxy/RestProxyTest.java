@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The routes of the REST proxy, on a node without authentication.
 @Timeout(180)
+@Tag("services")
 class RestProxyTest {
     private static final String V2_JSON = "Content-Type: application/vnd.kafka.json.v2+json";
     private static final String SHOP = "https://shop.example.com";

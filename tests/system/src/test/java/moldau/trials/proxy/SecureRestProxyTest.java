@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The REST proxy of a node with TLS, passwords, ACLs and a small heap.
 @Tag("long")
 @Timeout(240)
+@Tag("services")
 class SecureRestProxyTest {
     private static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final String ALLOWED = "127.0.0.2";

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The console of a node that is reached by TLS and a password only: who looks at it has their own rights there,
 /// and who watches over the node needs none.
 @Timeout(180)
+@Tag("services")
 class ConsoleLogInTest {
     private static final String PASSWORD = "of \"admin\"";
     private static final String MODULE = "org.apache.kafka.common.security.plain.PlainLoginModule required ";

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `moldau server invite`, and `moldau --secure --join` on other machines.
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
+@Tag("services")
 class SecureJoinTest {
     private static final Pattern ADDRESS = Pattern.compile("--secure --join (\\S+)");
     /// Where in a token its end stands, its secret and by what the cluster is known.

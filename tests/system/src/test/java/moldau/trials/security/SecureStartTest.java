@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `moldau --secure`, as somebody types it who has nothing yet.
 @Tag("long")
+@Tag("services")
 class SecureStartTest {
     private static final Pattern PASSWORD = Pattern.compile("user +admin, password (\\S+)");
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Processes that end in the middle: whoever comes after them goes on, and nothing is lost.
 @Tag("long")
+@Tag("libraries")
 class CrashTest {
     private static final int KEYS = 50;
 

@@ -43,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// State on disk goes to new instances as snapshots, and instances that are closed hand their tasks over.
 @Tag("long")
+@Tag("libraries")
 class MovingStateTest {
     private static final String CHANGELOG = "moving-counts-changelog";
     private static final int KEYS = 2_000;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// This version takes over from the released one, and runs beside it. `-Dmoldau.released=DIRECTORY` names the
 /// directory that has the released jars: `lib` of an installation.
 @Tag("long")
+@Tag("libraries")
 class ReleasedStateTest {
     private static final int KEYS = 500;
 

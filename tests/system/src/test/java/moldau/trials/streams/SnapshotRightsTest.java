@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The brokers' ACLs decide who gets the snapshot of a store.
 @Tag("long")
+@Tag("libraries")
 class SnapshotRightsTest {
     private static final TaskId TASK = new TaskId(0, 0);
     private static final TopicPartition CHANGELOG = new TopicPartition("app-rows-changelog", 0);

@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// An instance checks the state that it finds, and restores what is not right without anybody's help.
+@Tag("libraries")
 class TrustedStateTest {
     private static final int ROWS = 2_000;
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The loads of `moldau race` are compiled only when it runs, against Apache's libraries and against ours.
 @Tag("long")
+@Tag("mixed")
 class RaceTest {
     @Test
     void aLineIsRacedOnBothLibrariesAndNothingButItsResultsStays(@TempDir Path dir) throws Exception {

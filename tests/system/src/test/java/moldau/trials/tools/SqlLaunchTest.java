@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// How the launcher gives `moldau sql` DuckDB's native library. The queries name no topic, and so need no node.
 @Tag("long")
 @Timeout(180)
+@Tag("services")
 class SqlLaunchTest {
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
     private static final Path BUILT = ROOT.resolve("tools/cli/target/dist/lib");

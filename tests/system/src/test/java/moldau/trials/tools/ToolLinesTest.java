@@ -16,6 +16,7 @@ import moldau.trials.tools.Scenario.Step;
 import moldau.wire.Errors;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tools under Kafka's names say what Apache's say, and end with the same code. Each side has a node of
 /// its own, on which the same commands were run, so the nodes are in the same state; what must differ
 /// (addresses, ids, times, speeds) is made equal before the lines are compared.
+@Tag("long")
+@Tag("mixed")
 class ToolLinesTest {
     /// Of something that may have taken no time at all.
     private static final String RATE = "(?:-?\\d+\\.\\d{4}|NaN|Infinity)";

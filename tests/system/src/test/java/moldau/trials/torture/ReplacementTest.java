@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
         disabledReason = "it takes minutes, and runs with -Ptorture")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("long")
+@Tag("mixed")
 class ReplacementTest {
     private static final int PARTITIONS = 3;
     private static final int BETWEEN = 300;

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// replication factors.
 @Tag("long")
 @Timeout(120)
+@Tag("services")
 class DoctorCommandTest {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final Map<String, Integer> PORTS = new HashMap<>();

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A log changes between the moment when a query notes its offsets and the moment when it reads them.
 @Tag("long")
 @Timeout(120)
+@Tag("services")
 class SliceReaderTest {
     private static final TopicPartition LOG = new TopicPartition("log", 0);
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The real jars of libraries that programs add to a Kafka client, on our jars.
 @Tag("long")
+@Tag("libraries")
 class ThirdPartyLibrariesTest {
     private static final String ALL = ".*";
     /// The files that are checked, by the start of the jar's name.

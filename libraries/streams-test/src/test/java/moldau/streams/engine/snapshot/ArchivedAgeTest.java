@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// A store that comes out of `moldau.snapshot.dir` is as old as its snapshot until it has caught up.
 @Tag("long")
+@Tag("libraries")
 class ArchivedAgeTest {
     private static final int ROWS = 500;
     private static final String CHANGELOG = "app-rows-changelog";

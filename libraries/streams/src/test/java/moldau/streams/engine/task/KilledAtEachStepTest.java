@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `kill-images.c` for the kills. It tries every 97th step; `-Dstreams.kill.stride=1` tries all.
 @Tag("long")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it preloads a library with LD_PRELOAD")
+@Tag("libraries")
 class KilledAtEachStepTest {
     private static final int STRIDE = Integer.getInteger("streams.kill.stride", 97);
 

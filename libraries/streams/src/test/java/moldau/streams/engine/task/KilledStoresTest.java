@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Random programs on the four kinds of stores on disk, killed at every step of a commit and of a restore. A kill is a
 /// copy of the files as the system has them at that moment; one in the middle of a write has some of its bytes in each
 /// database. Whoever goes on from there has what a new task makes of the whole changelog. More: `-Dstreams.kills=N`.
+@Tag("libraries")
 class KilledStoresTest {
     private static final int KILLS = Integer.getInteger("streams.kills", 12);
     private static final int KILLS_PER_PROGRAM = 6;
