@@ -2,7 +2,9 @@ package moldau.state.cluster;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import moldau.state.Decision;
 import moldau.wire.Errors;
 import moldau.wire.message.AlterPartitionReassignmentsRequest;
@@ -35,19 +37,22 @@ final class Reassignments {
     Decision<MetadataRecord, AlterPartitionReassignmentsResponse> alter(
             AlterPartitionReassignmentsRequest request) {
         // Each change is made for the partition as it is, so a second one would not fit the first.
-        var counts = new HashMap<Named, Integer>();
+        var targets = new HashMap<Named, Set<List<Integer>>>();
         for (var topic : request.topics()) {
             for (var asked : topic.partitions()) {
-                counts.merge(new Named(topic.name(), asked.partitionIndex()), 1, Integer::sum);
+                targets.computeIfAbsent(new Named(topic.name(), asked.partitionIndex()), _ -> new HashSet<>())
+                        .add(asked.replicas());
             }
         }
+        var decided = new HashMap<Named, Problem>();
         var topics = new ArrayList<AlterPartitionReassignmentsResponse.Topic>();
         for (var topic : request.topics()) {
             var partitions = new ArrayList<AlterPartitionReassignmentsResponse.Partition>();
             for (var asked : topic.partitions()) {
-                Problem problem = counts.get(new Named(topic.name(), asked.partitionIndex())) > 1
-                        ? new Problem(Errors.INVALID_REQUEST, "The request names this partition twice.")
-                        : alter(topic.name(), asked, request.allowReplicationFactorChange());
+                Problem problem = decided.computeIfAbsent(new Named(topic.name(), asked.partitionIndex()),
+                        named -> targets.get(named).size() > 1
+                                ? new Problem(Errors.INVALID_REQUEST, "The request gives this partition two targets.")
+                                : alter(topic.name(), asked, request.allowReplicationFactorChange()));
                 partitions.add(AlterPartitionReassignmentsResponse.Partition.DEFAULT
                         .withPartitionIndex(asked.partitionIndex())
                         .withErrorCode(problem.code())
