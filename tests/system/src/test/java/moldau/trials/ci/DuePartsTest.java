@@ -52,7 +52,7 @@ class DuePartsTest {
 
     @Test
     void everyPartIsDueAfterAChangeOfTheBuildAndWithoutHistory() throws Exception {
-        assertEquals(8, due("pom.xml has changed").size());
+        assertEquals(8, due("has changed").size());
         clone.run(0, "rm -rf .git");
         assertEquals(8, due("no history").size());
     }
