@@ -50,7 +50,8 @@ archives() {
   start "${node[@]}"
   has_the_tours_data
   stop
-  over_earlier_data /srv/data/logs "${node[@]}"
+  # With a file, this script takes no settings from variables.
+  over_earlier_data /srv/data/logs "${node[@]}" --override controller.quorum.voters=1@localhost:9093
   rm -r "$ROOT/srv/moldau"
   [ -e "$ROOT/srv/data/logs/meta.properties" ] || fail "the data went with the archive"
 }
