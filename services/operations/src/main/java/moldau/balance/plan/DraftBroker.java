@@ -72,7 +72,7 @@ final class DraftBroker {
     }
 
     /// The disk for a new replica of this size, or -1. Of the disks with room to spare, it is the one with the fewest
-    /// replicas. If no disk has room to spare, it is the emptiest one.
+    /// replicas. If no disk has room to spare, it is on the emptiest file system.
     int diskFor(long bytes) {
         int best = -1;
         for (int i = 0; i < disks.length; i++) if (isUsable(i) && (best < 0 || isBetter(i, best, bytes))) best = i;
@@ -80,6 +80,7 @@ final class DraftBroker {
     }
 
     private boolean isBetter(int disk, int other, long bytes) {
+        if (fileSystems[disk] == fileSystems[other]) return held[disk] < held[other];
         boolean isRoomy = hasRoomBesideKept(disk, bytes, diskComfort);
         if (isRoomy != hasRoomBesideKept(other, bytes, diskComfort)) return isRoomy;
         return isRoomy ? held[disk] < held[other] : peakUse(disk, bytes) < peakUse(other, bytes);

@@ -318,6 +318,18 @@ class PlannerTest {
     }
 
     @Test
+    void directoriesOnOneFileSystemTakeTurnsHoweverFullItIs() {
+        for (int usedPercent : List.of(10, 76)) {
+            Layouts cluster = Layouts.ofBrokers(2).disks(2, disk("/a", usedPercent), disk("/b", usedPercent))
+                    .add("t", 4, GB, 1);
+            Planner check = cluster.command();
+
+            assertEquals(List.of("/a", "/b"), cluster.command().balance().plan().moves().stream()
+                    .filter(check::admit).map(each -> check.directories(each).get(2)).toList());
+        }
+    }
+
+    @Test
     void aDiskJustAboveItsLimitDoesNotPushAnotherToIt() {
         Layouts cluster = Layouts.ofBrokers(2).disks(1, disk("/data", 83)).disks(2, disk("/data", 68))
                 .add("t", 1, 10 * GB, 1);
