@@ -72,6 +72,9 @@ final class PartitionLog<R> implements RecordLog<R> {
         format.writeKey(record, key);
         value.begin();
         boolean there = format.writeValue(record, value);
+        // A record that cannot be read would fail every later load of the partition, on every replica. Here it is
+        // only a bug that has written nothing.
+        format.read(key.contiguous(), there ? value.contiguous() : null);
         builder.append(nowMs, key.contiguous(), there ? value.contiguous() : null, List.of());
     }
 

@@ -107,6 +107,19 @@ final class ReplayTest {
         }
     }
 
+    @Test
+    void aMemberWithNegativeTimeoutsDoesNotKeepTheGroupsFromLoading() {
+        stage.stableGroup(1);
+        var stored = (GroupRecord.Classic) stage.log.records.getLast();
+        var member = stored.value().members().getFirst().withRebalanceTimeout(-2).withSessionTimeout(Integer.MIN_VALUE);
+        replay(new GroupRecord.Classic(stored.key(), stored.value().withMembers(List.of(member))));
+
+        var loaded = ((GroupRecord.Classic) stage.log.records.getLast()).value().members().getFirst();
+        assertEquals(member.memberId(), loaded.memberId());
+        assertEquals(List.of(0, 0), List.of(loaded.sessionTimeout(), loaded.rebalanceTimeout()));
+        assertEquals("Stable", stage.state());
+    }
+
     /// The bytes are from a log of Apache Kafka 4.3.1.
     @Test
     void aCommitHasTheBytesThatKafkaWrites() {

@@ -123,12 +123,19 @@ public final class GroupRecords {
         if (classic.supportedProtocols().isEmpty()) {
             throw new Malformed("a classic member without a protocol");
         }
-        if (classic.sessionTimeoutMs() < 0) {
-            throw new Malformed("a member with a session timeout of " + classic.sessionTimeoutMs());
-        }
-        // Nobody checks what a client says here; no wait at all is the shortest.
-        if (value.rebalanceTimeoutMs() < -1) return value.withRebalanceTimeoutMs(0);
-        return value;
+        return value.withRebalanceTimeoutMs(rebalanceTimeout(value.rebalanceTimeoutMs()))
+                .withClassicMemberMetadata(classic.withSessionTimeoutMs(sessionTimeout(classic.sessionTimeoutMs())));
+    }
+
+    /// A coordinator, Apache Kafka's too, stores the timeouts that a client has sent. Refusing a negative one here
+    /// would shut out every group of the partition, so it counts as no wait at all.
+    private static int sessionTimeout(int storedMs) {
+        return Math.max(0, storedMs);
+    }
+
+    /// As [#sessionTimeout], but -1 stands for a record that has no such timeout.
+    private static int rebalanceTimeout(int storedMs) {
+        return storedMs < -1 ? 0 : storedMs;
     }
 
     private static OffsetCommitValue offset(ByteBuffer value) {
@@ -157,13 +164,12 @@ public final class GroupRecords {
                 throw new Malformed("a group in which " + Printable.escape(each.memberId())
                         + " is twice");
             }
-            if (each.sessionTimeout() < 0 || each.rebalanceTimeout() < -1) {
-                throw new Malformed("a member with a timeout of " + each.sessionTimeout() + ", "
-                        + each.rebalanceTimeout());
-            }
         }
         if (!ids.contains(value.leader())) throw new Malformed("a group led by nobody in it");
-        return value;
+        return value.withMembers(value.members().stream()
+                .map(each -> each.withSessionTimeout(sessionTimeout(each.sessionTimeout()))
+                        .withRebalanceTimeout(rebalanceTimeout(each.rebalanceTimeout())))
+                .toList());
     }
 
     private static int version(WireReader in, int max) {
