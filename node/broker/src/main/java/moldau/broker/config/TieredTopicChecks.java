@@ -1,5 +1,6 @@
 package moldau.broker.config;
 
+import java.util.List;
 import java.util.Map;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
@@ -27,10 +28,16 @@ final class TieredTopicChecks {
             return "A compacted topic can use remote storage only with " + TopicSettings.MOLDAU_REMOTE_COMPACT.key()
                     + "=true, because Apache Kafka cannot serve such a topic.";
         }
-        String time = limits(topic, TopicSettings.RETENTION_MS, TopicSettings.LOCAL_RETENTION_MS,
-                TopicSettings.REMOTE_COPY_LAG_MS);
-        return !time.isEmpty() ? time : limits(topic, TopicSettings.RETENTION_BYTES,
-                TopicSettings.LOCAL_RETENTION_BYTES, TopicSettings.REMOTE_COPY_LAG_BYTES);
+        return "";
+    }
+
+    /// Adds a sentence for each of the topic's limits that contradicts another.
+    static void addConflicts(Settings topic, List<String> to) {
+        if (!topic.get(TopicSettings.REMOTE_STORAGE_ENABLE)) return;
+        limits(topic, TopicSettings.RETENTION_MS, TopicSettings.LOCAL_RETENTION_MS, TopicSettings.REMOTE_COPY_LAG_MS,
+                to);
+        limits(topic, TopicSettings.RETENTION_BYTES, TopicSettings.LOCAL_RETENTION_BYTES,
+                TopicSettings.REMOTE_COPY_LAG_BYTES, to);
     }
 
     private static boolean isCompacted(Settings topic) {
@@ -49,23 +56,23 @@ final class TieredTopicChecks {
                         + readOnly;
     }
 
-    private static String limits(Settings topic, Setting<Long> total, Setting<Long> local, Setting<Long> lag) {
+    private static void limits(
+            Settings topic, Setting<Long> total, Setting<Long> local, Setting<Long> lag, List<String> to) {
         long all = topic.get(total);
         long here = local(topic, total, local);
         if (topic.get(TopicSettings.REMOTE_LOG_COPY_DISABLE) && here != all) {
-            return "With " + TopicSettings.REMOTE_LOG_COPY_DISABLE.key() + ", new records exist only on the local"
+            to.add("With " + TopicSettings.REMOTE_LOG_COPY_DISABLE.key() + ", new records exist only on the local"
                     + " disk, so " + local.key() + " (" + here + ") must be -2 or equal to " + total.key() + " (" + all
-                    + ").";
+                    + ").");
         }
         if (all >= 0 && (here < 0 || here > all)) {
-            return local.key() + " (" + here + ") must not be greater than " + total.key() + " (" + all
-                    + "): local retention cannot exceed total retention.";
+            to.add(local.key() + " (" + here + ") must not be greater than " + total.key() + " (" + all
+                    + "): local retention cannot exceed total retention.");
         }
         if (here >= 0 && topic.get(lag) > here) {
-            return lag.key() + " (" + topic.get(lag) + ") must not be greater than " + local.key() + " (" + here
-                    + "): segments would be uploaded only after they are due for deletion.";
+            to.add(lag.key() + " (" + topic.get(lag) + ") must not be greater than " + local.key() + " (" + here
+                    + "): segments would be uploaded only after they are due for deletion.");
         }
-        return "";
     }
 
     /// What is kept locally, with -2 resolved.

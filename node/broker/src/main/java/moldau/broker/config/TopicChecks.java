@@ -1,5 +1,7 @@
 package moldau.broker.config;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
@@ -12,14 +14,15 @@ final class TopicChecks {
 
     /// @param after all the topic would set itself; a null value is refused
     static Problem check(ConfigLayers layers, String name, Map<String, String> before, Map<String, String> after) {
-        String complaint = complaint(layers, after);
+        String complaint = complaint(after);
         if (complaint.isEmpty()) {
             complaint = TieredTopicChecks.complaint(layers, name, before, TopicConfigs.effective(layers, after));
         }
+        if (complaint.isEmpty()) complaint = newConflict(layers, before, after);
         return complaint.isEmpty() ? Problem.NONE : new Problem(Errors.INVALID_CONFIG, complaint);
     }
 
-    private static String complaint(ConfigLayers layers, Map<String, String> after) {
+    private static String complaint(Map<String, String> after) {
         for (Map.Entry<String, String> set : after.entrySet()) {
             if (set.getValue() == null) {
                 // Apache Kafka's integration tests match on this text.
@@ -36,18 +39,27 @@ final class TopicChecks {
                 return bad.complaint();
             }
         }
-        return conflict(layers, after);
+        return "";
+    }
+
+    /// A change of the brokers' defaults can bring a topic's own values into conflict. That must not block changes of
+    /// its other settings, such as the throttles of a reassignment.
+    private static String newConflict(ConfigLayers layers, Map<String, String> before, Map<String, String> after) {
+        List<String> conflicts = conflicts(TopicConfigs.effective(layers, after));
+        if (!before.isEmpty()) conflicts.removeAll(conflicts(TopicConfigs.effective(layers, before)));
+        return conflicts.isEmpty() ? "" : conflicts.getFirst();
     }
 
     /// Values that are fine each but not together.
-    private static String conflict(ConfigLayers layers, Map<String, String> after) {
-        Settings topic = TopicConfigs.effective(layers, after);
+    private static List<String> conflicts(Settings topic) {
+        var conflicts = new ArrayList<String>();
         long lagMin = topic.get(TopicSettings.MIN_COMPACTION_LAG_MS);
         long lagMax = topic.get(TopicSettings.MAX_COMPACTION_LAG_MS);
         if (lagMin > lagMax) {
-            return "min.compaction.lag.ms (" + lagMin + ") must not be greater than max.compaction.lag.ms ("
-                    + lagMax + ").";
+            conflicts.add("min.compaction.lag.ms (" + lagMin + ") must not be greater than max.compaction.lag.ms ("
+                    + lagMax + ").");
         }
-        return "";
+        TieredTopicChecks.addConflicts(topic, conflicts);
+        return conflicts;
     }
 }

@@ -63,6 +63,17 @@ class NodeConfigRulesTest {
     }
 
     @Test
+    void aConflictThatATopicHasAlreadyBlocksNoOtherChange() {
+        var before = Map.of("min.compaction.lag.ms", "100", "max.compaction.lag.ms", "10");
+        var after = new HashMap<>(before);
+        after.put("leader.replication.throttled.replicas", "*");
+        assertEquals(Problem.NONE, rules.check(ClusterImage.EMPTY, TOPIC, before, after));
+
+        after.put("min.compaction.lag.ms", "200");
+        assertFalse(rules.check(ClusterImage.EMPTY, TOPIC, before, after).isNone());
+    }
+
+    @Test
     void whatATopicMaySet() {
         accepted(TOPIC, "cleanup.policy", "compact,compact");
         accepted(TOPIC, "cleanup.policy", "");
