@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import moldau.base.Endpoint;
+import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.client.config.AdminSettings;
 import moldau.client.config.IgnoredClientSettings;
@@ -69,16 +70,26 @@ public final class Admin implements AutoCloseable {
     /// @param settings see [AdminSettings]
     /// @throws IllegalArgumentException if settings are invalid; the message names all of them
     public static Admin open(Map<String, String> settings) {
+        return open(null, settings);
+    }
+
+    /// As [#open(Map)]. A client of brokers runs in `lent` unless that is null.
+    public static Admin open(World lent, Map<String, String> settings) {
         Settings checked = Settings.parse(AdminSettings.TABLE, settings).orThrow();
         IgnoredClientSettings.warn(IgnoredClientSettings.ADMIN, checked);
         int timeoutMs = checked.get(AdminSettings.DEFAULT_API_TIMEOUT_MS);
         List<String> controllers = checked.get(AdminSettings.BOOTSTRAP_CONTROLLERS);
-        if (controllers == null || controllers.isEmpty()) return new Admin(Links.of(checked, timeoutMs));
+        if (controllers == null || controllers.isEmpty()) return new Admin(Links.of(lent, checked, timeoutMs));
         if (settings.containsKey("bootstrap.servers")) {
             throw new IllegalArgumentException(
                     "bootstrap.servers and bootstrap.controllers cannot both be set");
         }
         return new Admin(Links.toControllers(checked, controllers, timeoutMs));
+    }
+
+    /// Opens another admin client, which shares this one's world if that was lent.
+    public Admin openAnother(Map<String, String> settings) {
+        return open(links.lentWorld(), settings);
     }
 
     /// Returns the client's connections, for requests that have no method here.

@@ -15,6 +15,7 @@ import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Network;
 import moldau.base.Random;
+import moldau.base.SteppedWorld;
 import moldau.base.World;
 import moldau.base.os.LibraryWorld;
 import moldau.base.os.OsWorld;
@@ -146,6 +147,11 @@ public final class Links implements AutoCloseable {
 
     public List<Endpoint> bootstrap() {
         return bootstrap;
+    }
+
+    /// The world that was lent to the client, or null if it has its own.
+    public World lentWorld() {
+        return own == null ? world : null;
     }
 
     /// Whether controllers are at the other end, and no brokers.
@@ -388,10 +394,17 @@ public final class Links implements AutoCloseable {
         return pause(null);
     }
 
-    private static boolean pause(Unreachable last) {
-        if (last != null && last.getMessage().startsWith("nobody listens")) return false;
+    private boolean pause(Unreachable last) {
+        return (last == null || !last.getMessage().startsWith("nobody listens")) && sleep(RETRY_MS);
+    }
+
+    /// Waits by the clock of the client's world.
+    ///
+    /// @return false if interrupted
+    public boolean sleep(long ms) {
         try {
-            Thread.sleep(RETRY_MS);
+            if (world instanceof SteppedWorld stepped) stepped.runUntil(() -> false, ms);
+            else Thread.sleep(ms);
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -404,7 +417,10 @@ public final class Links implements AutoCloseable {
     /// @throws Unreachable if none comes before `deadlineMs`
     public <A> A await(CompletableFuture<A> answer, long deadlineMs) {
         try {
-            return answer.get(Math.max(1, deadlineMs - nowMs()), TimeUnit.MILLISECONDS);
+            long leftMs = Math.max(1, deadlineMs - nowMs());
+            if (!(world instanceof SteppedWorld stepped)) return answer.get(leftMs, TimeUnit.MILLISECONDS);
+            stepped.runUntil(answer::isDone, leftMs);
+            return answer.get(0, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             failure.check();
             throw new Unreachable("no answer within " + timeoutMs + " ms");

@@ -4,6 +4,7 @@ import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.base.World;
 import moldau.cli.local.ClientFile;
 import moldau.client.Admin;
 import moldau.client.Consumer;
@@ -27,6 +28,8 @@ public final class ClusterClients implements AutoCloseable {
 
     private final Map<String, String> settings;
     private Admin admin;
+    /// Null for this machine.
+    private World world;
     /// Null if a cluster that is not there is not waited for.
     private ClusterStart start;
 
@@ -62,6 +65,12 @@ public final class ClusterClients implements AutoCloseable {
         return this;
     }
 
+    /// Lets the admin client run in a world that is lent, unless that is null.
+    ClusterClients in(World lent) {
+        world = lent;
+        return this;
+    }
+
     /// Where it was to be found, as given.
     public String address() {
         return settings.getOrDefault(BROKERS, settings.get(CONTROLLERS));
@@ -75,7 +84,7 @@ public final class ClusterClients implements AutoCloseable {
     /// Closed with the cluster.
     public Admin admin() {
         if (admin == null) {
-            admin = Admin.open(settings);
+            admin = Admin.open(world, settings);
             if (start != null) start.await(admin.links());
         }
         return admin;

@@ -67,6 +67,11 @@ public final class Session {
         return run(() -> new ClusterClients(brokers, settings), null, work);
     }
 
+    /// The same in the terminal's world.
+    public static int run(Terminal terminal, String brokers, Map<String, String> settings, Work work) {
+        return run(() -> new ClusterClients(brokers, settings).in(terminal.world()), null, work);
+    }
+
     private static int run(Supplier<ClusterClients> opening, String topic, Work work) {
         try (ClusterClients cluster = opening.get()) {
             try {
@@ -107,7 +112,8 @@ public final class Session {
     private static ClusterClients open(Terminal terminal, Arguments given) {
         Map<String, String> settings = settings(terminal, given);
         String brokers = settings.remove("bootstrap.servers");
-        return new ClusterClients(brokers.isEmpty() ? withPorts(NodeFolders.addressHere()) : brokers, settings);
+        return new ClusterClients(brokers.isEmpty() ? withPorts(NodeFolders.addressHere()) : brokers, settings)
+                .in(terminal.world());
     }
 
     /// The setting that an option stands for, into `chosen` if the option was given. It beats a file, which others

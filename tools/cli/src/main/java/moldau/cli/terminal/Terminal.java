@@ -9,15 +9,23 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import moldau.base.World;
 
 /// Where a command reads and writes, and what stands there: a person or another program.
 ///
 /// @param out for what was asked for; buffered, so whoever waits calls `flush` first
 /// @param err for errors and for what only a person wants to know
 /// @param environment the process's variables
+/// @param world for the command's admin clients and backup locations, as in a simulation; null for this machine
 public record Terminal(
         InputStream in, PrintStream out, PrintStream err, Map<String, String> environment,
-        boolean inIsPerson, boolean outIsPerson, boolean errIsPerson) {
+        boolean inIsPerson, boolean outIsPerson, boolean errIsPerson, World world) {
+
+    /// On this machine.
+    public Terminal(InputStream in, PrintStream out, PrintStream err, Map<String, String> environment,
+            boolean inIsPerson, boolean outIsPerson, boolean errIsPerson) {
+        this(in, out, err, environment, inIsPerson, outIsPerson, errIsPerson, null);
+    }
 
     /// Of this process. The launcher asked the shell what is a terminal (`moldau.tty` has a letter
     /// of `ioe` for each that is): asking the JDK loads a line editor.
@@ -36,7 +44,7 @@ public record Terminal(
     }
 
     public Terminal withEnvironment(Map<String, String> variables) {
-        return new Terminal(in, out, err, variables, inIsPerson, outIsPerson, errIsPerson);
+        return new Terminal(in, out, err, variables, inIsPerson, outIsPerson, errIsPerson, world);
     }
 
     /// Whether errors may be coloured: a person reads them and `NO_COLOR` is not set (no-color.org).
