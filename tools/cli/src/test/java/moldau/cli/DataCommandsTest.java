@@ -399,6 +399,24 @@ class DataCommandsTest {
         }
     }
 
+    @Test
+    void keysAndValuesAreReadAsTheUserSays() {
+        String uuid = "00000000-0100-4000-8000-0000000000ff";
+        fill("binary", "fffffffffffffffe " + uuid.replace("-", "") + "\n01020304 7b7d\n616263 00\n",
+                "-f", "%k{hex} %v{hex}\\n");
+
+        assertEquals("-2 " + uuid + "\n16909060 {}\n",
+                read("binary", "--key-as", "integer", "--value-as", "uuid", "-n", "2", "-f", "%k %v\\n"));
+        assertEquals("0x7b7d\n", read("binary", "--key-as", "integer", "--value-as", "bytes", "--where", "key > 0"));
+        assertEquals("_key\n0xfffffffffffffffe\n0x01020304\nabc\n",
+                sql("select _key from \"binary\" order by _offset"));
+        Said said = say("", "sql", "select sum(b._key) s, max(b._value) v, max(o._key) o from \"binary\" b, orders o"
+                + " where o.id = 1", "--key-as", "binary=integer", "--value-as", "binary=uuid", "-o", "csv");
+        assertEquals("s,v,o\n16909058," + uuid + ",\"1\"\n", said.out(), said.err());
+        assertTrue(said.err().contains("--value-as says: 3"), said.err());
+        assertEquals(Exit.USAGE, say("", "consume", "binary", "--key-as", "long").exit());
+    }
+
     private static HttpServer registryThatAnswers(int status) throws IOException {
         HttpServer registry = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         registry.createContext("/", exchange -> {

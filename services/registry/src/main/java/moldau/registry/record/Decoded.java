@@ -5,7 +5,7 @@ import moldau.registry.rule.RegistryError;
 /// What became of a key or a value that was no plain text.
 public sealed interface Decoded {
     /// @param text JSON, or the string that a schema of one string stands for
-    /// @param format `AVRO`, `JSON`, `PROTOBUF`, `CBOR` or `MSGPACK`
+    /// @param format `AVRO`, `JSON`, `PROTOBUF`, `CBOR`, `MSGPACK`, or the name of the [ReadAs] that was chosen
     /// @param id of its schema; 0 for none, and if the record names a GUID
     /// @param isStructure whether it is an object or a list
     /// @param searched what conditions look at: the text without the names of the branches of Avro's unions
@@ -16,6 +16,7 @@ public sealed interface Decoded {
     }
 
     /// It names a schema that there is not, or does not fit the one that it names. Such may be any bytes.
+    /// Or it is not what the reader has chosen to read it as.
     record Undecodable(String why) implements Decoded {}
 
     /// The registry does not answer, or does not tell this user.

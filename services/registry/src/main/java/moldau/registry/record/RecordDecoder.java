@@ -24,7 +24,8 @@ import moldau.registry.store.SubjectNames;
 import moldau.wire.batch.SchemaMark;
 
 /// Keys and values as JSON: those that name a schema by what the registry has, and CBOR and MessagePack by
-/// themselves. The registry is asked when a first record names a schema. For one thread.
+/// themselves, unless [#readAs] says otherwise. The registry is asked when a first record names a schema.
+/// For one thread.
 public final class RecordDecoder {
     private static final int SCHEMAS_MAX = 200;
     /// What was not to be had is asked for again after this.
@@ -52,6 +53,8 @@ public final class RecordDecoder {
     /// Of a registry that is away: it is not waited for once for each id. Null if it answered.
     private Found silence;
     private ParsedSchema lastSchema;
+    private ReadAs keyAs = ReadAs.AUTO;
+    private ReadAs valueAs = ReadAs.AUTO;
 
     public RecordDecoder(RegistryClient registry) {
         this(registry, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED);
@@ -64,14 +67,30 @@ public final class RecordDecoder {
         this.registry = registry;
     }
 
+    /// Chooses how keys and values are read from now on; null is [ReadAs#AUTO]. With any other choice, what does not
+    /// fit it is [Decoded.Undecodable].
+    public RecordDecoder readAs(ReadAs key, ReadAs value) {
+        keyAs = key == null ? ReadAs.AUTO : key;
+        valueAs = value == null ? ReadAs.AUTO : value;
+        return this;
+    }
+
+    public ReadAs keyAs() {
+        return keyAs;
+    }
+
+    public ReadAs valueAs() {
+        return valueAs;
+    }
+
     /// @return null if there is nothing to decode
     public Decoded key(Received record) {
-        return decode(record, record.key(), SchemaMark.KEY);
+        return decode(record, record.key(), SchemaMark.KEY, keyAs);
     }
 
     /// @return null if there is nothing to decode
     public Decoded value(Received record) {
-        return decode(record, record.value(), SchemaMark.VALUE);
+        return decode(record, record.value(), SchemaMark.VALUE, valueAs);
     }
 
     /// The decoded record, for reading its fields.
@@ -104,13 +123,15 @@ public final class RecordDecoder {
         return decoded instanceof Decoded.Text it ? text.apply(it).getBytes(StandardCharsets.UTF_8) : otherwise;
     }
 
-    private Decoded decode(Received record, byte[] bytes, SchemaMark part) {
+    private Decoded decode(Received record, byte[] bytes, SchemaMark part, ReadAs choice) {
+        lastSchema = null;
         if (bytes == null) return null;
+        if (!choice.followsSchemas()) return choice.read(bytes, meter);
         ByteBuffer payload = ByteBuffer.wrap(bytes);
         ByteBuffer header = part.inHeader(record.headers());
         UUID guid = header == null ? null : SchemaMark.guid(header);
         int id = guid != null ? SchemaMark.NONE : part.read(header == null ? payload : header, record.headers());
-        if (guid == null && id == SchemaMark.NONE) return PackedJson.recognize(bytes, meter);
+        if (guid == null && id == SchemaMark.NONE) return choice.read(bytes, meter);
         // The rest of the header is the beginning of the payload: the indexes of a Protobuf message.
         if (header != null && header.hasRemaining()) {
             payload = ByteBuffer.allocate(header.remaining() + bytes.length).put(header).put(bytes).flip();

@@ -40,12 +40,20 @@ final class BatchRows implements AutoCloseable {
         return seen < count;
     }
 
-    /// Adds the rows of the next records that belong to the slice, until the list has `rowsMax`.
-    void fill(List<Object[]> rows, int rowsMax) {
-        while (seen < count && rows.size() < rowsMax) {
+    /// Adds the rows of the next records that belong to the slice, until the list has `rowsMax`, or the texts of
+    /// the new rows have `bytesMax`.
+    ///
+    /// @return the size of those texts
+    long fill(List<Object[]> rows, int rowsMax, long bytesMax) {
+        long bytes = 0;
+        while (seen < count && rows.size() < rowsMax && bytes < bytesMax) {
+            int before = rows.size();
             seen++;
             if (!isPlain || !plain.next() || !addPlain(rows)) addInFull(rows);
+            if (rows.size() == before) continue;
+            for (Object cell : rows.get(before)) if (cell instanceof byte[] text) bytes += text.length;
         }
+        return bytes;
     }
 
     private boolean addPlain(List<Object[]> rows) {

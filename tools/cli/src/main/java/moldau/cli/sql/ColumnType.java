@@ -2,6 +2,7 @@ package moldau.cli.sql;
 
 import java.time.Instant;
 import java.util.Locale;
+import moldau.registry.record.ReadAs;
 import org.duckdb.DuckDBColumnType;
 
 /// The type of a column. Times, decimals and JSON travel as numbers and texts, and the table's view converts them.
@@ -18,6 +19,7 @@ enum ColumnType {
     DATE(DuckDBColumnType.BIGINT, "make_timestamp(%s)::date"),
     TIME(DuckDBColumnType.BIGINT, "make_timestamptz(%s)"),
     JSON(DuckDBColumnType.VARCHAR, "%s::json"),
+    UUID(DuckDBColumnType.VARCHAR, "%s::uuid"),
     TEXT(DuckDBColumnType.VARCHAR, "%s");
 
     final DuckDBColumnType carrier;
@@ -26,6 +28,18 @@ enum ColumnType {
     ColumnType(DuckDBColumnType carrier, String conversion) {
         this.carrier = carrier;
         this.conversion = conversion;
+    }
+
+    /// The type of keys or values that are read in this way.
+    ///
+    /// @param choice null if the user has made none
+    static ColumnType of(ReadAs choice) {
+        return switch (choice) {
+            case INTEGER -> INTEGER;
+            case UUID -> UUID;
+            case JSON -> JSON;
+            case null, default -> TEXT;
+        };
     }
 
     static long micros(Instant time) {

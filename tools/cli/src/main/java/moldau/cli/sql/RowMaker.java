@@ -1,10 +1,8 @@
 package moldau.cli.sql;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Supplier;
@@ -16,7 +14,9 @@ import moldau.client.Shape;
 import moldau.client.TopicPartition;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.json.PlainJson;
+import moldau.registry.record.ByteText;
 import moldau.registry.record.Decoded;
+import moldau.registry.record.ReadAs;
 import moldau.registry.record.RecordDecoder;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Header;
@@ -33,6 +33,7 @@ final class RowMaker {
     private final RecordDecoder decoder;
     private final Supplier<ParsedSchema> latest;
     private long unstructured;
+    private long misfits;
     private boolean isDeniedSchemas;
     private ParsedSchema lastSchema;
     private DeclaredNumbers numbersOfLastSchema;
@@ -44,9 +45,11 @@ final class RowMaker {
             Supplier<ParsedSchema> latest) {
         this.latest = latest;
         this.own = wanted.stream().map(Column::own).toArray(Own[]::new);
-        this.wantsFields = fields.wantsAny();
-        this.needsOnlyFields =
-                Arrays.stream(own).noneMatch(each -> each == Own.KEY || each == Own.VALUE || each == Own.HEADERS);
+        ReadAs valueAs = decoder.valueAs();
+        boolean mayBeJson = valueAs == ReadAs.AUTO || valueAs == ReadAs.JSON;
+        this.wantsFields = fields.wantsAny() && (mayBeJson || valueAs == ReadAs.SCHEMA);
+        this.needsOnlyFields = (mayBeJson || !wantsFields)
+                && Arrays.stream(own).noneMatch(each -> each == Own.KEY || each == Own.VALUE || each == Own.HEADERS);
         this.fields = fields;
         this.timesMs = timesMs;
         this.decoder = decoder;
@@ -80,8 +83,9 @@ final class RowMaker {
         for (int i = 0; i < cells.length; i++) {
             if (own[i] == null) continue;
             cells[i] = switch (own[i]) {
-                case KEY -> utf8(text(decoder.key(Shape.RECEIVED.of(partition, batch, at)), at.key()));
-                case VALUE -> utf8(text(decoder.value(Shape.RECEIVED.of(partition, batch, at)), at.value()));
+                case KEY -> whole(decoder.keyAs(), decoder.key(Shape.RECEIVED.of(partition, batch, at)), at.key());
+                case VALUE ->
+                        whole(decoder.valueAs(), decoder.value(Shape.RECEIVED.of(partition, batch, at)), at.value());
                 case HEADERS -> utf8(headers(at.headers()));
                 default -> place(own[i], partition, at.offset(), at.timestamp());
             };
@@ -92,6 +96,11 @@ final class RowMaker {
     /// How many of the records had a value without fields, where fields were wanted.
     long unstructured() {
         return unstructured;
+    }
+
+    /// How many keys and values were not what the user has chosen to read them as.
+    long misfits() {
+        return misfits;
     }
 
     /// Whether numbers that look as if they named a schema were left as bytes, because the registry is off limits.
@@ -115,17 +124,19 @@ final class RowMaker {
         byte[] bytes = window.hasArray() ? window.array() : at.valueBytes();
         int from = window.hasArray() ? window.arrayOffset() + at.valuePosition() : 0;
         // A header may name the schema of a value that happens to begin like JSON.
-        if (length == 0 || bytes[from] != '{' || at.headerCount() > 0) {
+        boolean mayBeEncoded = length == 0 || bytes[from] != '{' || at.headerCount() > 0;
+        if (decoder.valueAs() == ReadAs.SCHEMA || decoder.valueAs() == ReadAs.AUTO && mayBeEncoded) {
             Received record = Shape.RECEIVED.of(partition, batch, at);
             if (answered(decoder.value(record), length) instanceof Decoded.Text decoded) {
                 return readDecoded(decoded, cells);
             }
+            if (decoder.valueAs() == ReadAs.SCHEMA) return false;
         }
         return fields.read(bytes, from, length, DeclaredNumbers.NONE, cells);
     }
 
     private boolean readDecoded(Decoded.Text decoded, Object[] cells) {
-        boolean hasSchema = !decoded.format().equals("CBOR") && !decoded.format().equals("MSGPACK");
+        boolean hasSchema = decoder.lastSchema() != null;
         if (hasSchema && decoder.lastSchema() != lastSchema) {
             ParsedSchema reader = decoded.format().equals("AVRO") ? latest.get() : null;
             lastSchema = decoder.lastSchema();
@@ -155,27 +166,22 @@ final class RowMaker {
         return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
     }
 
-    private String text(Decoded decoded, ByteBuffer bytes) {
+    /// The cell of a whole key or value.
+    private Object whole(ReadAs choice, Decoded decoded, ByteBuffer bytes) {
         if (bytes == null) return null;
-        return answered(decoded, bytes.remaining()) instanceof Decoded.Text text ? text.searched() : text(bytes);
+        if (answered(decoded, bytes.remaining()) instanceof Decoded.Text text) {
+            return choice == ReadAs.INTEGER ? Long.valueOf(text.text()) : utf8(text.searched());
+        }
+        if (choice == ReadAs.AUTO) return utf8(text(bytes));
+        misfits++;
+        return null;
     }
 
-    /// Bytes that are not UTF-8 are written in hexadecimal, so that different keys stay different. So are those that
-    /// begin with a zero, as binary numbers do.
     private static String text(ByteBuffer bytes) {
         if (bytes == null) return null;
-        if (bytes.hasRemaining() && bytes.get(bytes.position()) == 0) return hex(bytes);
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(bytes.duplicate()).toString();
-        } catch (CharacterCodingException e) {
-            return hex(bytes);
-        }
-    }
-
-    private static String hex(ByteBuffer bytes) {
         var copy = new byte[bytes.remaining()];
         bytes.get(bytes.position(), copy);
-        return "0x" + HexFormat.of().formatHex(copy);
+        return ByteText.shown(copy);
     }
 
     private static String headers(List<Header> headers) {

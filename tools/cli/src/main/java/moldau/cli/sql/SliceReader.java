@@ -16,6 +16,9 @@ import moldau.wire.batch.Batch;
 final class SliceReader implements AutoCloseable {
     /// The number of rows that DuckDB takes at once.
     static final int ROWS_MAX = 2048;
+    /// Rows are handed over early once their texts are this large, because the size of a compressed batch says little
+    /// about that of its values.
+    private static final int TEXT_BYTES_MAX = 2 << 20;
     /// Enough to make a poll cheap, also if each record is a batch.
     private static final int BATCHES_MAX = 256;
     private static final Duration POLL = Duration.ofMillis(20);
@@ -49,8 +52,8 @@ final class SliceReader implements AutoCloseable {
     List<Object[]> next() {
         // Lists that were kept would end up side by side, and the threads would contend for the collector's card table.
         var rows = new ArrayList<Object[]>(ROWS_MAX);
-        while (rows.size() < ROWS_MAX) {
-            if (current.hasMore()) current.fill(rows, ROWS_MAX);
+        for (long room = TEXT_BYTES_MAX; rows.size() < ROWS_MAX && room > 0; ) {
+            if (current.hasMore()) room -= current.fill(rows, ROWS_MAX, room);
             else if (!batches.isEmpty()) current.begin(slice, batches.remove());
             else if (!rows.isEmpty() || !fetch()) break;
         }
@@ -117,6 +120,10 @@ final class SliceReader implements AutoCloseable {
 
     long records() {
         return current.records();
+    }
+
+    long misfits() {
+        return maker.misfits();
     }
 
     boolean isDeniedSchemas() {

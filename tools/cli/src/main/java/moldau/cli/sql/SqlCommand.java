@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import moldau.cli.options.Arguments;
+import moldau.cli.session.ReadAsOptions;
 import moldau.cli.session.RegistryOption;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
@@ -19,13 +20,13 @@ public final class SqlCommand {
     private SqlCommand() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Arguments given = Session.read(terminal, RegistryOption.addTo(Session.grammar(
+        Arguments given = Session.read(terminal, RegistryOption.addTo(ReadAsOptions.addTo(Session.grammar(
                         "moldau sql QUERY [-o table|csv|json|parquet] [--file path]")
                 .choice("-o,--output", "table|csv|json|parquet",
                         "the format of the result (default: by the extension of --file, else table)")
                 .value("--file", "path", "write the result to this file")
                 .value("--memory", "MB", "what DuckDB may use before it spills to temporary files (default: 512)")
-                .flag("--stats", "say how many records were read")), words);
+                .flag("--stats", "say how many records were read"))), words);
         if (given == null) return Exit.OK;
         if (given.words().size() != 1) throw given.grammar().misused("give one query, in quotes");
         Path file = given.has("--file") ? Path.of(given.get("--file", "")).toAbsolutePath() : null;
@@ -37,9 +38,10 @@ public final class SqlCommand {
             throw given.grammar().misused("Parquet is not text: name a file with --file");
         }
         int memoryMb = given.integer("--memory", MEMORY_MB, MEMORY_MB_MIN);
+        ReadAsOptions choices = ReadAsOptions.of(given);
         requireDuckDb();
         return Session.run(terminal, given, null, cluster -> {
-            var source = new TopicSource(cluster, () -> RegistryOption.open(terminal, given, cluster));
+            var source = new TopicSource(cluster, () -> RegistryOption.open(terminal, given, cluster), choices);
             try (var database = new LockedDatabase(memoryMb)) {
                 var query = new TopicQuery(database, source, given.words().getFirst());
                 query.run();

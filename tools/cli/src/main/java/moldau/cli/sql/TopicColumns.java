@@ -54,6 +54,16 @@ final class TopicColumns {
     private final Map<String, Integer> scales = new HashMap<>();
     private boolean hasWidened;
     private boolean isCut;
+    private final Map<Own, ColumnType> chosen;
+
+    TopicColumns() {
+        this(Own.KEY.type, Own.VALUE.type);
+    }
+
+    /// @param key the type of the column of whole keys; so is `value`
+    TopicColumns(ColumnType key, ColumnType value) {
+        chosen = Map.of(Own.KEY, key, Own.VALUE, value);
+    }
 
     /// Called by any thread.
     synchronized void widen(String field, ColumnType seen) {
@@ -117,7 +127,7 @@ final class TopicColumns {
     synchronized List<Column> fix() {
         hasWidened = false;
         var columns = new ArrayList<Column>();
-        for (Own each : Own.values()) columns.add(new Column(each.column, each.type, each));
+        for (Own each : Own.values()) columns.add(new Column(each.column, chosen.getOrDefault(each, each.type), each));
         fields.forEach((name, type) -> columns.add(new Column(name, type, null, scales.getOrDefault(name, 0))));
         return columns;
     }

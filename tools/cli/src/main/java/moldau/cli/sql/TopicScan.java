@@ -124,6 +124,10 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
         return readers.stream().mapToLong(SliceReader::unstructured).sum();
     }
 
+    long misfits() {
+        return readers.stream().mapToLong(SliceReader::misfits).sum();
+    }
+
     boolean isDeniedSchemas() {
         return readers.stream().anyMatch(SliceReader::isDeniedSchemas);
     }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import moldau.cli.session.ClusterClients;
+import moldau.cli.session.ReadAsOptions;
 import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
@@ -35,10 +36,12 @@ final class TopicSource {
 
     private final ClusterClients cluster;
     private final Supplier<RegistryClient> registry;
+    private final ReadAsOptions choices;
 
-    TopicSource(ClusterClients cluster, Supplier<RegistryClient> registry) {
+    TopicSource(ClusterClients cluster, Supplier<RegistryClient> registry, ReadAsOptions choices) {
         this.cluster = cluster;
         this.registry = registry;
+        this.choices = choices;
         cluster.prefer("max.partition.fetch.bytes", Integer.toString(2 << 20));
         cluster.prefer("fetch.max.bytes", Integer.toString(4 << 20));
         // A reader that has come to the end of a partition moves to the next without waiting for more records.
@@ -95,7 +98,12 @@ final class TopicSource {
     }
 
     /// For one thread.
-    RecordDecoder decoder() {
-        return new RecordDecoder(registry());
+    RecordDecoder decoder(String topic) {
+        return new RecordDecoder(registry()).readAs(choices.key(topic), choices.value(topic));
+    }
+
+    /// The columns that the topic has before any of its records is read.
+    TopicColumns columns(String topic) {
+        return new TopicColumns(ColumnType.of(choices.key(topic)), ColumnType.of(choices.value(topic)));
     }
 }

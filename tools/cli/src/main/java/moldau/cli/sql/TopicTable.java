@@ -24,7 +24,7 @@ final class TopicTable {
     private static final int SAMPLE_PARTITIONS = 8;
 
     final String topic;
-    final TopicColumns columns = new TopicColumns();
+    final TopicColumns columns;
     private final TopicSource source;
     private final ScanBounds bounds;
     private final List<Slice> slices;
@@ -37,6 +37,7 @@ final class TopicTable {
         this.source = source;
         this.topic = topic;
         this.bounds = bounds;
+        this.columns = source.columns(topic);
         this.latest = source.latestSchema(topic);
         TopicSource.Extent whole = source.whole(topic);
         this.slices = source.within(whole.decided(), bounds);
@@ -63,7 +64,7 @@ final class TopicTable {
     private void learn(Collection<Slice> sample) {
         List<Column> known = columns.fix().stream().filter(each -> each.own() == null).toList();
         var fields = new FieldReader(columns, known, known.stream().map(Column::name).collect(Collectors.toSet()));
-        var maker = new RowMaker(known, fields, new ScanBounds.Range(), source.decoder(), latest);
+        var maker = new RowMaker(known, fields, new ScanBounds.Range(), source.decoder(topic), latest);
         try (var reader = new SliceReader(source, maker, new ArrayDeque<>(sample))) {
             while (!reader.next().isEmpty()) {
                 // The fields are noted while the rows are made.
@@ -80,7 +81,7 @@ final class TopicTable {
                 all.stream().filter(each -> each.own() == null).map(Column::name).collect(Collectors.toSet());
         Set<String> expected = query.all().anyMatch(each -> each.is("STAR")) ? fields : null;
         var scan = new TopicScan(source, all, slices, wanted -> new RowMaker(wanted,
-                new FieldReader(columns, wanted, expected), bounds.timesMs, source.decoder(), latest));
+                new FieldReader(columns, wanted, expected), bounds.timesMs, source.decoder(topic), latest));
         try (var builder = DuckDBFunctions.tableFunction()) {
             builder.withName(function).withProjectionPushdown().withFunction(scan).register(database.connection());
         }
@@ -123,6 +124,10 @@ final class TopicTable {
         }
         if (scan.isDeniedSchemas()) {
             remarks.add("keys or values of 8 or 16 bytes are not decoded, because you may not read schemas");
+        }
+        if (scan.misfits() > 0) {
+            remarks.add("keys or values that are NULL, because they are not what --key-as or --value-as says: "
+                    + scan.misfits());
         }
         return remarks;
     }

@@ -5,14 +5,17 @@ import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
+import moldau.cli.session.ReadAsOptions;
 import moldau.cli.session.RegistryOption;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Received;
 import moldau.registry.record.Decoded;
+import moldau.registry.record.ReadAs;
 import moldau.registry.record.RecordDecoder;
 import moldau.registry.record.Where;
 
-/// `--decode` and `--where` of `moldau consume`. A search sees records decoded; they are printed so only if asked.
+/// `--decode`, `--key-as`, `--value-as` and `--where` of `moldau consume`. A search sees records decoded; they are
+/// printed so only if asked.
 final class Decoding {
     /// A topic of other bytes would have one for each record.
     private static final int WARNINGS_MAX = 10;
@@ -23,9 +26,11 @@ final class Decoding {
     private final PrintStream err;
     private final boolean decodes;
     private final boolean isForColumns;
+    private final boolean isSearch;
     /// Null where nothing is asked for.
     private final RecordDecoder decoder;
     private final Where wanted;
+    private final ReadAsOptions choices;
     private int warnings;
     private boolean hasExplained;
 
@@ -33,7 +38,9 @@ final class Decoding {
         err = terminal.err();
         isForColumns = given.all("--output").contains("csv");
         decodes = given.has("--decode") || isForColumns;
-        boolean isAsked = decodes || given.has("--where");
+        choices = ReadAsOptions.of(given);
+        isSearch = given.has("--where");
+        boolean isAsked = decodes || isSearch || !choices.equals(ReadAsOptions.NONE);
         decoder = isAsked ? new RecordDecoder(RegistryOption.open(terminal, given, cluster)) : null;
         try {
             wanted = isAsked ? Where.parse(given.get("--where", "")) : null;
@@ -43,15 +50,16 @@ final class Decoding {
     }
 
     static Grammar addTo(Grammar grammar) {
-        return RegistryOption.addTo(grammar
+        return RegistryOption.addTo(ReadAsOptions.addTo(grammar
                 .flag("--decode", "print Avro, Protobuf and JSON Schema records (using the registry), CBOR and"
                         + " MessagePack as JSON")
                 .value("--where", "condition",
-                        "print only records that match, such as 'total > 100 and key = \"a\"'"));
+                        "print only records that match, such as 'total > 100 and key = \"a\"'")));
     }
 
     static void check(Arguments given) {
-        boolean mayDecode = given.has("--where") || given.all("--output").contains("csv");
+        boolean mayDecode = given.has("--where") || given.all("--output").contains("csv")
+                || !ReadAsOptions.of(given).equals(ReadAsOptions.NONE);
         if (!mayDecode) given.require(RegistryOption.NAME, "--decode");
         // What a worker passes over no other would get.
         given.exclude("--where", "--share");
@@ -60,12 +68,18 @@ final class Decoding {
     /// @return null if it is not wanted
     Printed apply(Received record) {
         if (decoder == null) return new Printed(record, false, false);
-        Decoded key = checked(decoder.key(record), record, "key");
-        Decoded value = checked(decoder.value(record), record, "value");
+        ReadAs keyAs = choices.key(record.topic());
+        ReadAs valueAs = choices.value(record.topic());
+        decoder.readAs(keyAs, valueAs);
+        boolean printsKey = decodes || keyAs != null;
+        boolean printsValue = decodes || valueAs != null;
+        Decoded key = printsKey || isSearch ? checked(decoder.key(record), record, "key") : null;
+        Decoded value = printsValue || isSearch ? checked(decoder.value(record), record, "value") : null;
         Received searchable = RecordDecoder.searchable(record, key, value);
         if (!wanted.test(searchable)) return null;
         if (isForColumns) return new Printed(searchable, isJson(key), isJson(value));
-        if (!decodes) return new Printed(record, false, false);
+        if (!printsKey) key = null;
+        if (!printsValue) value = null;
         return new Printed(RecordDecoder.readable(record, key, value), isJson(key), isJson(value));
     }
 

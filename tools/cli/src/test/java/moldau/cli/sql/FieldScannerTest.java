@@ -110,7 +110,8 @@ class FieldScannerTest {
             case DATE -> "\"2026-03-0" + (1 + random.nextInt(9)) + '"';
             case TIME -> "\"2026-03-01T12:00:0" + random.nextInt(10) + ".25+01:00\"";
             case JSON -> "[" + value(pick(COLUMNS).type()) + ",{\"n\":" + value(ColumnType.REAL) + "},{},[]]";
-            case TEXT -> '"' + pick(List.of("", "DE", "n/a", "a,b}", "é€😀\u0800\ud7ff\udbff\udfff", "a\\nb")) + '"';
+            case TEXT, UUID ->
+                    '"' + pick(List.of("", "DE", "n/a", "a,b}", "é€😀\u0800\ud7ff\udbff\udfff", "a\\nb")) + '"';
         };
     }
 

@@ -9,12 +9,14 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import moldau.cli.session.ClusterClients;
+import moldau.cli.session.ReadAsOptions;
 import moldau.cli.sql.TopicSource.Slice;
 import moldau.cli.terminal.Failure;
 import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.registry.record.RecordDecoder;
 import moldau.server.Server;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,8 +32,8 @@ class SliceReaderTest {
 
     private static SliceReader reader(ClusterClients cluster, long from, long to) {
         var fields = new FieldReader(new TopicColumns(), List.of(), null);
-        return new SliceReader(new TopicSource(cluster, null),
-                new RowMaker(List.of(), fields, new ScanBounds.Range(), null, null),
+        return new SliceReader(new TopicSource(cluster, null, ReadAsOptions.NONE),
+                new RowMaker(List.of(), fields, new ScanBounds.Range(), new RecordDecoder(null), null),
                 new ArrayDeque<>(List.of(new Slice(LOG, from, to))));
     }
 
