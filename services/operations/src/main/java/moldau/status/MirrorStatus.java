@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -29,8 +30,9 @@ import moldau.wire.mirror.TopicMirror;
 /// @param topics the topics that are mirrored now
 /// @param partitions those whose leader has answered, by topic and number
 /// @param unknown the partitions whose leader has not
+/// @param registry the address from which schemas are imported, without its credentials; null if none is known
 public record MirrorStatus(MirrorDefinition definition, List<String> topics, List<MirrorProgress> partitions,
-        List<TopicPartition> unknown, List<MirrorReport.Note> notes) {
+        List<TopicPartition> unknown, List<MirrorReport.Note> notes, String registry) {
     private static final int TOPICS_AT_ONCE = 500;
     private static final int ANSWER_MS = 3_000;
 
@@ -105,8 +107,10 @@ public record MirrorStatus(MirrorDefinition definition, List<String> topics, Lis
                 else known.put(name, progress);
             }
         }
+        String registry = reports.values().stream().map(each -> each.registries().get(mirror.name()))
+                .filter(Objects::nonNull).findFirst().orElse(null);
         return new MirrorStatus(mirror, topics.stream().map(MetadataResponse.Topic::name).toList(),
-                List.copyOf(known.values()), List.copyOf(unknown), List.copyOf(notes));
+                List.copyOf(known.values()), List.copyOf(unknown), List.copyOf(notes), registry);
     }
 
     /// Moves a mirror to another phase.

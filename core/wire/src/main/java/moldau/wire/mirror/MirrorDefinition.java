@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -16,14 +17,16 @@ import moldau.wire.batch.ConditionalBatch;
 /// @param source where the other cluster is first contacted
 /// @param topics a regular expression for whole topic names
 /// @param copies what follows beside the topics: some of [#EXTRAS]
+/// @param namesCopies whether the operator has asked for them, and they are not only the default
 /// @param bytesPerSecond the limit for each broker; 0 for none
 /// @param isFailback whether topics that the source once mirrored from this cluster are continued
 /// @param stillMs how long the source must stand still before a promotion
 /// @param version rises by one with each change of `phase`, so that the controller can refuse a late request
 /// @param client the security settings for the source. Brokers never return their values.
 public record MirrorDefinition(
-        String name, List<Endpoint> source, String topics, List<String> copies, long bytesPerSecond,
-        boolean isFailback, long stillMs, int version, MirrorPhase phase, Map<String, String> client) {
+        String name, List<Endpoint> source, String topics, List<String> copies, boolean namesCopies,
+        long bytesPerSecond, boolean isFailback, long stillMs, int version, MirrorPhase phase,
+        Map<String, String> client) {
     public static final String PREFIX = "moldau.mirror.";
     public static final String SOURCE = "source";
     public static final String TOPICS = "topics";
@@ -63,7 +66,8 @@ public record MirrorDefinition(
 
     /// Stands in for the mirror of topics that are made writable without it. No real mirror has its version.
     public static MirrorDefinition standIn(String name) {
-        return new MirrorDefinition(name, List.of(), "", List.of(), 0, false, 0, 0, MirrorPhase.PROMOTED, Map.of());
+        return new MirrorDefinition(
+                name, List.of(), "", List.of(), false, 0, false, 0, 0, MirrorPhase.PROMOTED, Map.of());
     }
 
     /// Whether a topic belongs to a cluster and not to its users, so that no mirror copies it.
@@ -130,7 +134,7 @@ public record MirrorDefinition(
             throw new IllegalArgumentException("a mirror can copy " + String.join(", ", EXTRAS) + ", not " + copies);
         }
         return new MirrorDefinition(name, endpoints(fields.getOrDefault(SOURCE, "")),
-                fields.getOrDefault(TOPICS, ".*"), copies, number(fields, THROTTLE, 0),
+                fields.getOrDefault(TOPICS, ".*"), copies, fields.containsKey(COPIES), number(fields, THROTTLE, 0),
                 "true".equals(fields.get(FAILBACK)), number(fields, STILL_MS, STILL_MS_DEFAULT),
                 Integer.parseInt(state[0]), phase(state[1]), client);
     }
@@ -167,6 +171,12 @@ public record MirrorDefinition(
     /// @return null if schemas are not imported over HTTP
     public String registry() {
         return client.get(REGISTRY.substring(CLIENT.length()));
+    }
+
+    /// Returns the [#registry] without its user, password and query; empty if there is none that can be shown.
+    public Optional<String> registryAddress() {
+        return Optional.ofNullable(registry()).map(url -> url.strip().replaceFirst("//[^/]*@", "//"))
+                .filter(url -> !url.isEmpty() && !url.contains("@")).map(url -> url.replaceFirst("(?s)[?#].*", ""));
     }
 
     public boolean acceptsLeftOut() {

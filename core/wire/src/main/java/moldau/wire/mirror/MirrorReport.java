@@ -3,6 +3,8 @@ package moldau.wire.mirror;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import moldau.base.fault.Malformed;
 import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
@@ -12,7 +14,8 @@ import moldau.wire.message.DescribeConfigsResponse;
 ///
 /// @param partitions the mirrored partitions that the broker leads
 /// @param notes from the mirrors that the broker manages
-public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
+/// @param registries the address from which each mirror imports schemas, without its credentials
+public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes, Map<String, String> registries) {
     public static final String KEY = "moldau.mirrors";
     public static final MirrorReport EMPTY = new MirrorReport(List.of(), List.of());
 
@@ -20,6 +23,7 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
     private static final String NOTE = KEY + ".note";
     /// Release 0.4.0 passes over rows with another name, but fails on a note of a kind that it does not know.
     private static final String LEFT_OUT_NOTE = KEY + ".left.out";
+    private static final String REGISTRY = KEY + ".registry.";
     private static final byte BROKER = 4;
     private static final int TEXT_MAX = 4_000;
 
@@ -46,6 +50,10 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
 
     public record Note(String mirror, Kind kind, String text) {}
 
+    public MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
+        this(partitions, notes, Map.of());
+    }
+
     public static DescribeConfigsRequest request(int broker) {
         return DescribeConfigsRequest.DEFAULT.withResources(
                 List.of(new DescribeConfigsRequest.Resource(BROKER, Integer.toString(broker), List.of(KEY))));
@@ -58,6 +66,7 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
             rows.add(row(each.kind == Kind.LEFT_OUT ? LEFT_OUT_NOTE : NOTE,
                     each.mirror + ' ' + each.kind.name() + ' ' + each.text));
         }
+        registries.forEach((mirror, address) -> rows.add(row(REGISTRY + mirror, address)));
         return rows;
     }
 
@@ -68,9 +77,10 @@ public record MirrorReport(List<MirrorProgress> partitions, List<Note> notes) {
 
     /// @throws Malformed if a row is not one that [#encode] writes
     public static MirrorReport decode(List<DescribeConfigsResponse.Config> rows) {
-        var report = new MirrorReport(new ArrayList<>(), new ArrayList<>());
+        var report = new MirrorReport(new ArrayList<>(), new ArrayList<>(), new TreeMap<>());
         for (DescribeConfigsResponse.Config each : rows) {
             String text = each.value() == null ? "" : each.value();
+            if (each.name().startsWith(REGISTRY)) report.registries.put(each.name().substring(REGISTRY.length()), text);
             try {
                 if (each.name().equals(PARTITION)) report.partitions.add(MirrorProgress.decode(text));
                 boolean isNote = each.name().equals(NOTE) || each.name().equals(LEFT_OUT_NOTE);

@@ -1,5 +1,7 @@
 package moldau.broker.mirror;
 
+import com.google.re2j.Pattern;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.NavigableSet;
@@ -9,6 +11,8 @@ import moldau.state.cluster.Acl;
 import moldau.wire.acl.AclPermission;
 import moldau.wire.acl.PatternType;
 import moldau.wire.acl.ResourceType;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.TopicMirror;
 
 /// Tells the ACLs that a mirror may change from those that applications of this cluster rely on.
 ///
@@ -17,6 +21,7 @@ import moldau.wire.acl.ResourceType;
 final class AccessScope {
     private static final String EVERYBODY = "User:*";
 
+    private final MirrorDefinition mirror;
     private final NavigableSet<String> mirrored;
     private final NavigableSet<String> writable;
     private final Set<String> mirroredPrincipals = new HashSet<>();
@@ -25,13 +30,39 @@ final class AccessScope {
     /// @param mirrored the topics of the mirror
     /// @param writable the topics that applications use here
     /// @param acls those of both clusters
-    AccessScope(Collection<String> mirrored, Collection<String> writable, Collection<Acl> acls) {
+    private AccessScope(
+            MirrorDefinition mirror, Collection<String> mirrored, Collection<String> writable, Collection<Acl> acls) {
+        this.mirror = mirror;
         this.mirrored = new TreeSet<>(mirrored);
         this.writable = new TreeSet<>(writable);
         for (Acl each : acls) {
             if (covers(each, this.mirrored)) mirroredPrincipals.add(each.principal());
             if (covers(each, this.writable)) localPrincipals.add(each.principal());
         }
+    }
+
+    /// A topic that a failback is about to take over counts as mirrored. Names that begin with `_` are no
+    /// application's.
+    ///
+    /// @param coming the topics that the mirror is about to create
+    static AccessScope of(MirrorDefinition mirror, LocalTopics local, Collection<String> coming, Collection<Acl> acls) {
+        Pattern selected = Pattern.compile(mirror.topics());
+        var mirrored = new ArrayList<>(coming);
+        var writable = new ArrayList<String>();
+        for (String topic : local.names()) {
+            TopicMirror here = local.mirrorOf(topic);
+            if (here == null ? mirror.isFailback() && selected.matches(topic) : here.name().equals(mirror.name())) {
+                if (!MirrorDefinition.isReserved(topic)) mirrored.add(topic);
+            } else if ((here == null || here.isClosing()) && !topic.startsWith("_")) {
+                writable.add(topic);
+            }
+        }
+        return new AccessScope(mirror, mirrored, writable, acls);
+    }
+
+    /// Whether the mirror also copies what does not bear on its topics. In a cluster in use that takes a request.
+    boolean isWholeCluster() {
+        return !isShared() || mirror.namesCopies();
     }
 
     /// Whether any application may use this cluster.
@@ -51,9 +82,10 @@ final class AccessScope {
         return mirroredPrincipals.contains(acl.principal()) || acl.principal().equals(EVERYBODY);
     }
 
-    /// Whether `acl` lets somebody use a topic of the mirror.
-    boolean grantsMirroredTopic(Acl acl) {
-        return acl.permissionType() == AclPermission.ALLOW.code() && covers(acl, mirrored);
+    /// Whether `acl` lets somebody use a topic of the mirror, or gives another right to a user of only such topics.
+    boolean grantsMirrored(Acl acl) {
+        return acl.permissionType() == AclPermission.ALLOW.code() && isNeeded(acl)
+                && (isOnTopics(acl) || !isInUse(acl));
     }
 
     private static boolean isOnTopics(Acl acl) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import moldau.base.Clock;
 import moldau.base.Printable;
 import moldau.broker.mirror.GroupOffsetReader.Committed;
@@ -111,11 +112,14 @@ final class GroupCopier {
         copied.remove(group);
         MirrorFailure.check(at.errorCode(), what);
         assert wanted.values().stream().allMatch(each -> each.leaderEpoch() < 0) : "an epoch in " + wanted;
+        assert wanted.values().stream().allMatch(each -> each.offset() >= 0) : "a negative offset in " + wanted;
         var kept = new HashSet<TopicPartition>();
+        var behind = new HashSet<TopicPartition>();
         Map<TopicPartition, Long> ours = sent.computeIfAbsent(group, _ -> new HashMap<>());
         wanted.forEach((partition, next) -> ours.merge(partition, next.offset(), Math::max));
         BiPredicate<TopicPartition, Committed> stays = (partition, present) -> {
             if (hasMovedOn(mirror, present, wanted.get(partition), ours.get(partition))) kept.add(partition);
+            if (present == null || present.offset() < wanted.get(partition).offset()) behind.add(partition);
             return kept.contains(partition);
         };
         Runnable done = () -> {
@@ -123,8 +127,14 @@ final class GroupCopier {
             if (kept.isEmpty()) copied.put(group, wanted);
             else notes.notCopied("the offsets of group " + Printable.escape(group) + ", which is further here");
         };
+        // Its consumers would repeat records, or skip those of a partition for which they have no offset.
+        Consumer<String> refused = text -> {
+            if (behind.isEmpty()) notes.notCopied(text);
+            else notes.leftOut(text + ", and is behind the source in " + MirrorNotes.some(
+                    behind.stream().map(TopicPartition::toString).sorted().toList()));
+        };
         if (wanted.values().stream().anyMatch(Committed::isShare)) {
-            return ShareStarts.write(target, at.nodeId(), group, wanted, stays, notes).thenAccept(isDone -> {
+            return ShareStarts.write(target, at.nodeId(), group, wanted, stays, refused).thenAccept(isDone -> {
                 if (isDone) done.run();
             });
         }
@@ -144,7 +154,7 @@ final class GroupCopier {
             for (OffsetCommitResponse.Topic topic : answer.topics()) {
                 for (OffsetCommitResponse.Partition row : topic.partitions()) {
                     if (row.errorCode() == Errors.UNKNOWN_MEMBER_ID) {
-                        notes.notCopied("the offsets of group " + Printable.escape(group) + ", which has members here");
+                        refused.accept("the offsets of group " + Printable.escape(group) + ", which has members here");
                         return;
                     }
                     MirrorFailure.check(row.errorCode(), what);

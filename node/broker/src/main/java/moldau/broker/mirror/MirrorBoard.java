@@ -1,9 +1,11 @@
 package moldau.broker.mirror;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -24,6 +26,7 @@ public final class MirrorBoard {
 
     private final Map<Integer, List<MirrorProgress>> byLoop = new ConcurrentSkipListMap<>();
     private volatile List<MirrorReport.Note> notes = List.of();
+    private volatile Map<String, String> registries = Map.of();
     private final Map<String, Allowance> throttles = new HashMap<>();
     private volatile SchemaImporter importer = _ -> CompletableFuture.failedFuture(
             new IllegalStateException("this broker has no schema registry"));
@@ -61,8 +64,14 @@ public final class MirrorBoard {
         notes = all;
     }
 
+    void postRegistries(Collection<MirrorDefinition> mirrors) {
+        var addresses = new TreeMap<String, String>();
+        for (MirrorDefinition each : mirrors) each.registryAddress().ifPresent(it -> addresses.put(each.name(), it));
+        registries = addresses;
+    }
+
     public MirrorReport report() {
-        return new MirrorReport(byLoop.values().stream().flatMap(List::stream).toList(), notes);
+        return new MirrorReport(byLoop.values().stream().flatMap(List::stream).toList(), notes, registries);
     }
 
     public void tell(Readings to) {

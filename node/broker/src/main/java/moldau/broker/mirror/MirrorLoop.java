@@ -97,6 +97,7 @@ public final class MirrorLoop implements Component {
             settings = now;
             unusable.clear();
             parts.board().keepThrottles(mirrors.keySet());
+            if (parts.managesHere()) parts.board().postRegistries(mirrors.values());
             fetchers.entrySet().removeIf(each -> !adopts(each.getValue(), mirrors.get(each.getKey())));
         }
         if (!delta.configs().isEmpty()) led.values().forEach(MirroredPartition::wake);

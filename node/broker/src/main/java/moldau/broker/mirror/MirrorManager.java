@@ -114,6 +114,7 @@ final class MirrorManager {
 
     private CompletableFuture<Void> copyAccess(MirrorDefinition mirror, MirrorNotes said) {
         return CompletableFuture.allOf(access.copy(mirror, source, said), groups.checkRights(mirror, source, said),
+                topics.findHidden(mirror, source, said),
                 mirror.registry() == null ? Steps.done() : board.importSchemas(mirror.registry(), shard.loop()));
     }
 

@@ -12,21 +12,21 @@ import moldau.wire.mirror.MirrorReport;
 
 /// What one step of a manager has to tell the operator. A large cluster could say the same of every partition, so only
 /// the first few notes of each kind are kept.
-final class MirrorNotes {
+public final class MirrorNotes {
     private static final int KEPT_MAX = 20;
 
     private final Map<MirrorReport.Kind, Set<String>> kept = new TreeMap<>();
     private final Map<MirrorReport.Kind, Integer> dropped = new TreeMap<>();
 
-    void problem(String text) {
+    public void problem(String text) {
         add(MirrorReport.Kind.PROBLEM, text);
     }
 
-    void notCopied(String text) {
+    public void notCopied(String text) {
         add(MirrorReport.Kind.NOT_COPIED, text);
     }
 
-    void leftOut(String text) {
+    public void leftOut(String text) {
         add(MirrorReport.Kind.LEFT_OUT, text);
     }
 
@@ -54,7 +54,7 @@ final class MirrorNotes {
         return kept.containsKey(MirrorReport.Kind.PROBLEM) || kept.containsKey(MirrorReport.Kind.WAITING);
     }
 
-    List<MirrorReport.Note> of(String mirror) {
+    public List<MirrorReport.Note> of(String mirror) {
         var all = new ArrayList<MirrorReport.Note>();
         kept.forEach((kind, texts) -> {
             for (String each : texts) all.add(new MirrorReport.Note(mirror, kind, each));
@@ -65,7 +65,7 @@ final class MirrorNotes {
     }
 
     /// Returns the first few of `names`, for a sentence.
-    static String some(Collection<String> names) {
+    public static String some(Collection<String> names) {
         List<String> first = names.stream().limit(KEPT_MAX).map(Printable::escape).toList();
         int more = names.size() - first.size();
         return String.join(", ", first) + (more > 0 ? " and " + more + " more" : "");

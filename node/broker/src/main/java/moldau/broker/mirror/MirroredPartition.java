@@ -254,6 +254,8 @@ final class MirroredPartition {
         partition.shard().writeGathered();
         if (!isCurrent()) return -1;
         if (log.endOffset() > end) agreedEpoch = -1;
+        assert log.endOffset() >= end && log.endOffset() <= next
+                : partition + " ends at " + log.endOffset() + " after the batches from " + end + " to " + next;
         tombstones.appended(records, end, log.endOffset());
         if (outcome instanceof Appended.Invalid invalid) {
             stops("", "The source returned a batch that cannot be appended: " + invalid.reason());

@@ -105,6 +105,8 @@ final class Promotion {
             areGroupsFinal = false;
             return target.advance(mirror, MirrorPhase.PROMOTING).thenRun(() -> finalVersion = mirror.version() + 1);
         }
+        assert now.ends().entrySet().stream().allMatch(each -> progress.get(each.getKey()).end() == each.getValue())
+                : mirror + " is about to end before it has reached " + now.ends();
         if (areGroupsFinal) return target.advance(mirror, MirrorPhase.CLOSING);
         var offsets = new TreeMap<>(now.groups());
         offsets.replaceAll((_, its) -> GroupCopier.withinLogs(its, progress));

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import moldau.base.Printable;
 import moldau.broker.mirror.GroupOffsetReader.Committed;
@@ -56,14 +57,16 @@ final class ShareStarts {
     }
 
     /// @param stays whether the offset that the group has here stays
+    /// @param refused is told if the group cannot get the offsets
     /// @return whether the group needs no second request for these offsets
     static CompletableFuture<Boolean> write(TargetCluster target, int coordinator, String group,
-            Map<TopicPartition, Committed> wanted, BiPredicate<TopicPartition, Committed> stays, MirrorNotes notes) {
+            Map<TopicPartition, Committed> wanted, BiPredicate<TopicPartition, Committed> stays,
+            Consumer<String> refused) {
         return read(target, coordinator, group, _ -> true).thenCompose(present -> {
             var topics = new TreeMap<String, List<AlterShareGroupOffsetsRequest.Partition>>();
             wanted.forEach((partition, next) -> {
                 Committed here = present.get(partition);
-                if (here != null && (here.offset() == next.offset() || stays.test(partition, here))) return;
+                if (here != null && here.offset() == next.offset() || stays.test(partition, here)) return;
                 topics.computeIfAbsent(partition.topic(), _ -> new ArrayList<>())
                         .add(new AlterShareGroupOffsetsRequest.Partition(partition.partition(), next.offset()));
             });
@@ -71,15 +74,15 @@ final class ShareStarts {
             var request = new AlterShareGroupOffsetsRequest(group, topics.entrySet().stream()
                     .map(each -> new AlterShareGroupOffsetsRequest.Topic(each.getKey(), each.getValue())).toList());
             return target.ask(coordinator, request, AlterShareGroupOffsetsResponse.class)
-                    .thenApply(answer -> isDone(group, answer, notes));
+                    .thenApply(answer -> isDone(group, answer, refused));
         });
     }
 
-    private static boolean isDone(String group, AlterShareGroupOffsetsResponse answer, MirrorNotes notes) {
+    private static boolean isDone(String group, AlterShareGroupOffsetsResponse answer, Consumer<String> refused) {
         String offsets = "the offsets of share group " + Printable.escape(group);
         if (answer.errorCode() == Errors.NON_EMPTY_GROUP || answer.errorCode() == Errors.UNSUPPORTED_VERSION) {
-            notes.notCopied(offsets + (answer.errorCode() == Errors.NON_EMPTY_GROUP ? ", which has members here"
-                    : ": share groups are not enabled here"));
+            refused.accept(offsets + (answer.errorCode() == Errors.NON_EMPTY_GROUP ? ", which has members here"
+                    : ", which is not enabled here"));
             return false;
         }
         MirrorFailure.check(answer.errorCode(), "cannot set " + offsets);

@@ -63,6 +63,10 @@ final class SourceCluster implements BrokerCalls {
         boolean isGone() {
             return misses >= MISSES_MAX;
         }
+
+        TopicChoice.Offer offer() {
+            return new TopicChoice.Offer(name, id, isInternal, leaders.size());
+        }
     }
 
     /// @throws IllegalArgumentException if the mirror's security settings cannot be used
@@ -133,6 +137,10 @@ final class SourceCluster implements BrokerCalls {
         return topics.values().stream().filter(each -> each.misses() == 0).toList();
     }
 
+    List<String> topicNames() {
+        return topics().stream().map(Topic::name).toList();
+    }
+
     /// Asks the next broker for metadata.
     ///
     /// @param names null for all topics
@@ -155,10 +163,14 @@ final class SourceCluster implements BrokerCalls {
         return at;
     }
 
-    private CompletableFuture<Void> refresh(Endpoint at, Collection<String> names) {
-        var request = MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false).withTopics(
+    /// @param names null for all topics
+    static MetadataRequest about(Collection<String> names) {
+        return MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false).withTopics(
                 names == null ? null : names.stream().map(MetadataRequest.Topic.DEFAULT::withName).toList());
-        return BrokerCalls.call(peers.at(at), request, Short.MAX_VALUE, MetadataResponse.class)
+    }
+
+    private CompletableFuture<Void> refresh(Endpoint at, Collection<String> names) {
+        return BrokerCalls.call(peers.at(at), about(names), Short.MAX_VALUE, MetadataResponse.class)
                 .thenAccept(answer -> learn(answer, names));
     }
 

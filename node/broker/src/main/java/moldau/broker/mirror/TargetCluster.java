@@ -33,7 +33,7 @@ import moldau.wire.mirror.MirrorReport;
 import moldau.wire.mirror.TopicMirror;
 
 /// This cluster, as the managers of mirrors and the leaders of mirrored partitions use it from one event loop.
-final class TargetCluster implements BrokerCalls {
+final class TargetCluster implements BrokerCalls, LocalTopics {
     private final Brokers.Self self;
     private final Shard shard;
     private final ControllerChannel controller;
@@ -59,9 +59,22 @@ final class TargetCluster implements BrokerCalls {
         return image().config(ConfigResource.topic(topic));
     }
 
-    /// @return null if the topic is not mirrored
-    TopicMirror mirrorOf(String topic) {
-        return TopicMirror.of(settings(topic)::get);
+    @Override
+    public Collection<String> names() {
+        var names = new ArrayList<String>();
+        for (var each : image().topics()) names.add(each.getKey());
+        return names;
+    }
+
+    @Override
+    public Outline outline(String topic) {
+        TopicImage it = image().topic(topic);
+        return it == null ? null : new Outline(it.id().toString(), it.partitionCount(), TopicRelease.highestEpoch(it));
+    }
+
+    @Override
+    public String setting(String topic, String key) {
+        return settings(topic).get(key);
     }
 
     List<TopicImage> topicsOf(String mirror) {

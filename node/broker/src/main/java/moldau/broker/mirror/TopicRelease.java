@@ -82,6 +82,7 @@ final class TopicRelease {
     /// Returns the settings that mark a topic as closing. The controller accepts them however high the epochs are.
     static Map<String, String> closing(int highestEpoch, int partitions) {
         int epoch = Math.min(highestEpoch, TopicMirror.EPOCH_MAX - TopicMirror.EPOCH_GAP) + TopicMirror.EPOCH_GAP;
+        assert epoch > highestEpoch || epoch == TopicMirror.EPOCH_MAX : epoch + " is not above " + highestEpoch;
         return new TreeMap<>(Map.of(TopicMirror.CLOSING, "true", TopicMirror.EPOCH_MIN, "" + epoch,
                 TopicMirror.PROMOTED_AT, epoch + ":" + partitions));
     }

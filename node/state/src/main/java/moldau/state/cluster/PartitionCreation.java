@@ -7,6 +7,7 @@ import moldau.state.Decision;
 import moldau.wire.Errors;
 import moldau.wire.message.CreatePartitionsRequest;
 import moldau.wire.message.CreatePartitionsResponse;
+import moldau.wire.mirror.TopicMirror;
 import moldau.wire.record.MetadataRecord;
 
 /// CreatePartitions: topics grow at their end and never shrink.
@@ -28,7 +29,8 @@ final class PartitionCreation {
             Integer count = counts.remove(topic.name());
             if (count == null) continue;
             Problem problem = count > 1
-                    ? new Problem(Errors.INVALID_REQUEST, "The request names this topic twice.") : grow(topic);
+                    ? new Problem(Errors.INVALID_REQUEST, "The request names this topic twice.")
+                    : grow(topic, request.isMirror());
             results.add(CreatePartitionsResponse.Topic.DEFAULT
                     .withName(topic.name())
                     .withErrorCode(problem.code())
@@ -39,11 +41,16 @@ final class PartitionCreation {
                 ? Decision.answer(response) : Decision.of(records, response);
     }
 
-    private Problem grow(CreatePartitionsRequest.Topic asked) {
+    private Problem grow(CreatePartitionsRequest.Topic asked, boolean isMirror) {
         TopicImage topic = scene.image().topic(asked.name());
         if (topic == null) {
             return new Problem(Errors.UNKNOWN_TOPIC_OR_PARTITION,
                     Errors.message(Errors.UNKNOWN_TOPIC_OR_PARTITION));
+        }
+        TopicMirror mirror = TopicMirror.of(scene.image().config(ConfigResource.topic(asked.name()))::get);
+        if (mirror != null && !isMirror) {
+            return new Problem(Errors.INVALID_PARTITIONS, "Mirror " + mirror.name() + " copies topic " + asked.name()
+                    + " from another cluster. Add the partitions there, and they will follow.");
         }
         int had = topic.partitionCount();
         if (asked.count() == had) {

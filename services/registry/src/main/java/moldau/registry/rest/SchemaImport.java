@@ -3,6 +3,7 @@ package moldau.registry.rest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import moldau.registry.json.JsonFields;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.rule.SubjectSettings;
@@ -18,19 +19,71 @@ import moldau.registry.store.Subjects;
 /// records name them by. It also copies soft deletions and compatibility levels. It blocks, and can be repeated.
 public final class SchemaImport {
     private final RegistryClient source;
-    private final SchemaStore store;
+    private final Destination here;
 
-    private SchemaImport(RegistryClient source, SchemaStore store) {
-        this.source = source;
-        this.store = store;
+    /// Where the changes go.
+    private interface Destination {
+        Subjects known();
+
+        /// @param what the change, for people
+        void change(String what, Function<Subjects, Ruling<?>> decide);
+    }
+
+    private record Stored(SchemaStore store) implements Destination {
+        @Override
+        public Subjects known() {
+            return store.known();
+        }
+
+        @Override
+        public void change(String what, Function<Subjects, Ruling<?>> decide) {
+            store.change(now -> new Ruling<>(decide.apply(now).records(), true));
+        }
+    }
+
+    private static final class Listed implements Destination {
+        private final List<String> changes = new ArrayList<>();
+        private Subjects subjects;
+
+        Listed(Subjects subjects) {
+            this.subjects = subjects;
+        }
+
+        @Override
+        public Subjects known() {
+            return subjects;
+        }
+
+        @Override
+        public void change(String what, Function<Subjects, Ruling<?>> decide) {
+            subjects = subjects.with(decide.apply(subjects).records());
+            changes.add(what);
+        }
+    }
+
+    private SchemaImport(Registry source, Destination here) {
+        this.source = new RegistryClient(source);
+        this.here = here;
     }
 
     /// @throws RegistryError if the source fails, or if an id or a version means another schema here
     public static void run(Registry source, SchemaStore store) {
-        var copy = new SchemaImport(new RegistryClient(source), store);
-        copy.store.current();
-        copy.level(SubjectNames.ALL);
-        for (String subject : copy.source.subjects()) copy.subject(subject);
+        store.current();
+        new SchemaImport(source, new Stored(store)).all();
+    }
+
+    /// Returns what [#run] would import, and changes nothing.
+    ///
+    /// @throws RegistryError as [#run] does
+    public static List<String> missing(Registry source, SchemaStore store) {
+        var listed = new Listed(store.current());
+        new SchemaImport(source, listed).all();
+        return listed.changes;
+    }
+
+    private void all() {
+        level(SubjectNames.ALL);
+        for (String subject : source.subjects()) subject(subject);
     }
 
     private void subject(String subject) {
@@ -40,17 +93,18 @@ public final class SchemaImport {
         // The newest version is read every time, so that one that was registered here is noticed.
         int newest = live.isEmpty() ? all.getLast() : live.getLast();
         SubjectVersion theirNewest = source.version(subject, Integer.toString(newest));
-        SubjectVersion ourNewest = store.known().version(subject, newest);
+        SubjectVersion ourNewest = here.known().version(subject, newest);
         // Release 0.4.0 imported schemas without their GUIDs, so a new or changed version has the others read too.
         boolean readsAll = ourNewest == null || !ourNewest.guid().equals(theirNewest.guid());
         for (int number : all) {
-            SubjectVersion here = store.known().version(subject, number);
-            if (here != null && here.isDeleted() != live.contains(number) && number != newest && !readsAll) continue;
+            SubjectVersion ours = here.known().version(subject, number);
+            if (ours != null && ours.isDeleted() != live.contains(number) && number != newest && !readsAll) continue;
             SubjectVersion theirs = number == newest ? theirNewest : source.version(subject, Integer.toString(number));
             var wanted = new SubjectVersion(subject, number, theirs.id(), theirs.definition(), !live.contains(number),
                     theirs.guid(), SchemaRecord.UNTIMED);
-            if (records(store.known(), wanted).isEmpty()) continue;
-            store.change(now -> new Ruling<>(records(now, wanted), true));
+            if (records(here.known(), wanted).isEmpty()) continue;
+            here.change((wanted.isDeleted() ? "deleted " : "") + "version " + number + " of subject " + subject
+                    + " with schema id " + wanted.id(), now -> new Ruling<>(records(now, wanted), true));
         }
         if (!live.isEmpty()) level(subject);
     }
@@ -83,8 +137,9 @@ public final class SchemaImport {
 
     private void level(String scope) {
         String level = source.level(scope);
-        if (SubjectSettings.level(store.known(), scope).name().equals(level)) return;
-        store.change(now -> SubjectSettings.configure(
+        if (SubjectSettings.level(here.known(), scope).name().equals(level)) return;
+        String of = scope.equals(SubjectNames.ALL) ? "the registry" : "subject " + scope;
+        here.change("compatibility level " + level + " of " + of, now -> SubjectSettings.configure(
                 now, scope, new JsonFields(Map.of(SubjectSettings.WANTED_LEVEL, level))));
     }
 }

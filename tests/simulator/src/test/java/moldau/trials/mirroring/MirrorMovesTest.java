@@ -255,7 +255,10 @@ class MirrorMovesTest {
         awaitNote(Kind.NOT_COPIED, "flush.messages=1 of orders");
         var grow = CreatePartitionsRequest.DEFAULT.withTopics(
                 List.of(new CreatePartitionsRequest.Topic(ORDERS.topic(), 2, null)));
-        east.call(() -> east.site.endpoint(1), grow, 3, CreatePartitionsResponse.class, _ -> true);
+        assertEquals(Errors.INVALID_PARTITIONS, east.call(() -> east.site.endpoint(1), grow, 3,
+                CreatePartitionsResponse.class, _ -> true).results().getFirst().errorCode());
+        // Release 0.4.0 accepted the request from anybody.
+        east.call(() -> east.site.endpoint(1), grow.withIsMirror(true), 3, CreatePartitionsResponse.class, _ -> true);
 
         east.move(MirrorPhase.PROMOTING);
         awaitNote(Kind.LEFT_OUT, "the partition count of orders");

@@ -1,5 +1,8 @@
 package moldau.trials.mirrors;
 
+import static moldau.trials.mirrors.MirrorNodes.AUTHORIZER;
+import static moldau.trials.mirrors.MirrorNodes.register;
+import static moldau.trials.mirrors.MirrorSide.acl;
 import static moldau.trials.mirrors.MirrorSide.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,7 +20,6 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,12 +62,10 @@ class MirrorCommandsTest {
     private static final String PASSWORD = "never-shown-secret";
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final moldau.client.TopicPartition QUEUE = new moldau.client.TopicPartition("orders", 0);
-    private static final Map<String, String> AUTHORIZER = Map.of("super.users", "User:ANONYMOUS;User:mirror",
-            "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
 
     @TempDir
     Path home;
-    private final List<Server> servers = new ArrayList<>();
+    private final MirrorNodes nodes = new MirrorNodes();
     private final Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
     private final StringBuffer logged = new StringBuffer();
     private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
@@ -78,24 +78,11 @@ class MirrorCommandsTest {
     @AfterEach
     void stop() {
         root.detachAppender(appender);
-        servers.reversed().forEach(Server::close);
+        nodes.close();
     }
 
     private Server start(String name, String moreListeners, Map<String, String> more) {
-        var settings = new HashMap<>(Map.of("log.dirs", home.resolve(name).toString(),
-                "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:" + FreePort.next() + moreListeners,
-                "moldau.http.listeners", "http://127.0.0.1:" + FreePort.next(), "moldau.durability", "replicated",
-                "offsets.topic.num.partitions", "2", "transaction.state.log.num.partitions", "1", "moldau.loops", "2"));
-        settings.put("share.coordinator.state.topic.num.partitions", "1");
-        settings.putAll(more);
-        servers.add(Server.startDevelopment(settings));
-        return servers.getLast();
-    }
-
-    private static void write(MirrorSide side, String topic, int count, String value) throws Exception {
-        try (var producer = side.producer()) {
-            for (int i = 0; i < count; i++) producer.send(new ProducerRecord<>(topic, 0, "k" + i, value)).get();
-        }
+        return nodes.start(home.resolve(name), moreListeners, more);
     }
 
     /// Returns the page once it has `text`. On a busy machine the console may answer in part, or with an error.
@@ -141,7 +128,7 @@ class MirrorCommandsTest {
                     .toList()), CreateAclsResponse.class);
         }
         source.moldau("acl", "grant", "operator", "alter", "cluster").orFail();
-        write(source, "orders", 5, "before");
+        source.write("orders", 5, "before");
 
         appender.start();
         root.addAppender(appender);
@@ -165,7 +152,7 @@ class MirrorCommandsTest {
         assertTrue(status.contains("Create them here: mirror") && !status.contains("other"), status);
         target.moldau("mirror", "verify", "old", "--command-config", file.toString()).orFail();
 
-        var refused = assertThrows(ExecutionException.class, () -> write(target, "orders", 1, "too early"));
+        var refused = assertThrows(ExecutionException.class, () -> target.write("orders", 1, "too early"));
         assertTrue(refused.getMessage().contains("mirror old copies it"), refused.getMessage());
         assertEquals(1, target.moldau("topic", "alter", "orders", "--unset", "moldau.mirror").exit());
         String shown = status + everythingShown(copy, target);
@@ -182,7 +169,7 @@ class MirrorCommandsTest {
         assertTrue(target.moldau("quota", "ls").orFail().contains("10 MB/s"));
         assertEquals(100_007, new RegistryClient(new RemoteRegistry(copy.consoleAddress().orElseThrow()))
                 .version("orders-value", "3").id());
-        write(target, "orders", 1, "after");
+        target.write("orders", 1, "after");
         assertEquals(4, target.records("orders").size());
         assertTrue(target.moldau("mirror", "verify", "old", "--command-config", file.toString()).orFail()
                 .contains("all 2 partitions"));
@@ -219,7 +206,7 @@ class MirrorCommandsTest {
         var target = new MirrorSide(copy.bootstrapServers());
         assertEquals(1, register(old, "string"));
         source.moldau("topic", "create", "shop.orders", "logs", "-p", "1").orFail();
-        grant(source, acl(2, "shop.", 4, "shop", 3), acl(3, "shop", 3, "shop", 3), acl(2, "logs", 3, "intern", 3));
+        source.grant(acl(2, "shop.", 4, "shop", 3), acl(3, "shop", 3, "shop", 3), acl(2, "logs", 3, "intern", 3));
         target.moldau("mirror", "create", "shop", "--from", source.address(), "--topics", "shop.*|_schemas").orFail();
         target.moldau("mirror", "create", "logs", "--from", source.address(), "--topics", "logs").orFail();
         await(() -> "the ACLs", () -> target.moldau("acl", "ls").text().contains("intern"));
@@ -230,7 +217,7 @@ class MirrorCommandsTest {
         try (Admin admin = source.admin()) {
             admin.deleteAcls(List.of(AclBindingFilter.ANY)).all().get();
         }
-        grant(source, acl(2, "shop.", 4, "shop", 2), acl(3, "shop", 3, "shop", 2));
+        source.grant(acl(2, "shop.", 4, "shop", 2), acl(3, "shop", 3, "shop", 2));
         target.awaitStatus("left out: the schemas. Both registries give out ids");
         assertEquals(1, target.moldau("mirror", "verify", "logs").exit());
         target.moldau("mirror", "promote", "logs", "--still", "0s", "--accept-left-out").orFail();
@@ -242,32 +229,14 @@ class MirrorCommandsTest {
         }
     }
 
-    /// Registers a primitive Avro type under a subject of its own, and returns its id.
-    private static int register(Server at, String type) {
-        return new RegistryClient(new RemoteRegistry(at.consoleAddress().orElseThrow())).register(type + "-value",
-                SchemaDefinition.of(new JsonFields(Map.of("schema", '"' + type + '"'))), false, Map.of()).id();
-    }
-
-    /// Returns an ACL for reading, by the protocol's codes.
-    private static CreateAclsRequest.Creation acl(int type, String name, int pattern, String user, int permission) {
-        return new CreateAclsRequest.Creation(
-                (byte) type, name, (byte) pattern, "User:" + user, "*", (byte) 3, (byte) permission);
-    }
-
-    private static void grant(MirrorSide side, CreateAclsRequest.Creation... acls) {
-        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", side.address()))) {
-            admin.links().askAny(new CreateAclsRequest(List.of(acls)), CreateAclsResponse.class);
-        }
-    }
-
     @Test
     void aUserWhoMayOnlyReadIsPromotedOnlyWithTheOperatorsConsent() throws Exception {
         var source = new MirrorSide(start("source", "", Map.of("allow.everyone.if.no.acl.found", "true",
                 "authorizer.class.name", AUTHORIZER.get("authorizer.class.name"))).bootstrapServers());
         var target = new MirrorSide(start("target", "", Map.of()).bootstrapServers());
         source.moldau("topic", "create", "orders", "-p", "1").orFail();
-        write(source, "orders", 2, "copied");
-        grant(source, Stream.of(new byte[] {2, 3}, new byte[] {8, 2}).map(each -> new CreateAclsRequest.Creation(
+        source.write("orders", 2, "copied");
+        source.grant(Stream.of(new byte[] {2, 3}, new byte[] {8, 2}).map(each -> new CreateAclsRequest.Creation(
                 (byte) 4, "kafka-cluster", (byte) 3, "User:ANONYMOUS", "*", each[0], each[1]))
                 .toArray(CreateAclsRequest.Creation[]::new));
         target.moldau("mirror", "create", "old", "--from", source.address()).orFail();
@@ -323,7 +292,7 @@ class MirrorCommandsTest {
         var target = new MirrorSide(start("target", "", Map.of("moldau.topic.undelete.hours", "1",
                 "moldau.topic.undelete.min.free.percent", "0")).bootstrapServers());
         source.moldau("topic", "create", "orders", "-p", "1").orFail();
-        write(source, "orders", 2, "copied");
+        source.write("orders", 2, "copied");
         target.moldau("mirror", "create", "old", "--from", source.address()).orFail();
         target.awaitStatus("orders-0 copying 0 2 2");
         target.moldau("mirror", "delete", "old", "--with-topics", "--yes").orFail();
@@ -331,7 +300,7 @@ class MirrorCommandsTest {
         target.moldau("topic", "undelete", "orders").orFail();
 
         // This producer has the same id as the source's.
-        write(target, "orders", 1, "new");
+        target.write("orders", 1, "new");
         assertEquals(List.of("copied", "copied", "new"),
                 target.records("orders").stream().map(each -> each.value()).toList());
     }
@@ -367,7 +336,7 @@ class MirrorCommandsTest {
         var west = new MirrorSide(start("west", "", Map.of()).bootstrapServers());
         var east = new MirrorSide(start("east", "", Map.of()).bootstrapServers());
         west.moldau("topic", "create", "orders", "-p", "1").orFail();
-        write(west, "orders", 3, "copied");
+        west.write("orders", 3, "copied");
         try (var open = west.producer("transactional.id", "open")) {
             open.initTransactions();
             open.beginTransaction();
@@ -379,19 +348,23 @@ class MirrorCommandsTest {
             assertTrue(risks.matches("(?s).*torn: the transaction of producer \\d+ from offset 3 .*"), risks);
             open.commitTransaction();
         }
-        write(west, "orders", 2, "never copied");
-        write(east, "orders", 2, "since");
+        west.write("orders", 2, "never copied");
+        east.write("orders", 2, "since");
         assertTrue(east.moldau("mirror", "verify", "dr").text().contains("of the source were not copied"));
 
+        assertTrue(west.moldau("mirror", "create", "back", "--from", east.address(), "--failback", "--dry-run").orFail()
+                .contains("would make topic orders read-only"));
         west.moldau("mirror", "create", "back", "--from", east.address(), "--failback").orFail();
         west.awaitStatus("Offsets 4 to 6 hold records that the source does not have");
         assertEquals(1, west.moldau("mirror", "resume", "back").exit());
+        assertTrue(west.moldau("mirror", "resume", "back", "--truncate", "unused", "--dry-run").orFail()
+                .contains("would save and remove offsets 4 to 6 of orders-0"));
         west.moldau("mirror", "resume", "back", "--truncate", home.resolve("saved").toString()).orFail();
         assertTrue(new String(Files.readAllBytes(home.resolve("saved/orders-0/00000000000000000004.log")),
                 StandardCharsets.ISO_8859_1).contains("never copied"));
         west.moldau("mirror", "promote", "back", "--still", "0s").orFail();
         assertEquals(east.lines("orders"), west.lines("orders"));
-        write(west, "orders", 1, "home");
+        west.write("orders", 1, "home");
         assertEquals(List.of("copied", "copied", "copied", "since", "since", "home"),
                 west.records("orders").stream().map(each -> each.value()).toList());
 
@@ -410,7 +383,7 @@ class MirrorCommandsTest {
         try (Admin admin = source.admin()) {
             admin.createTopics(List.of(new NewTopic("orders", 1, (short) 1).configs(Map.of("segment.bytes", "1048576",
                     "remote.storage.enable", "true", "local.retention.bytes", "1")))).all().get();
-            write(source, "orders", 12, "x".repeat(300_000));
+            source.write("orders", 12, "x".repeat(300_000));
             admin.deleteRecords(Map.of(ORDERS, RecordsToDelete.beforeOffset(1))).all().get();
         }
         awaitRemote(source);
@@ -424,7 +397,7 @@ class MirrorCommandsTest {
         awaitRemote(target);
         target.moldau("mirror", "promote", "old", "--still", "0s").orFail();
         target.moldau("mirror", "verify", "old").orFail();
-        write(target, "orders", 1, "after");
+        target.write("orders", 1, "after");
         assertEquals(source.lines("orders"), target.lines("orders").subList(0, 11));
         assertEquals(12, target.records("orders").size());
         assertEquals(1, workersStart(target), "a share group follows its source, also backwards");

@@ -19,10 +19,13 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import moldau.cli.Main;
 import moldau.cli.terminal.Terminal;
+import moldau.wire.message.CreateAclsRequest;
+import moldau.wire.message.CreateAclsResponse;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -90,6 +93,24 @@ record MirrorSide(String address, Map<String, String> security) {
 
     KafkaConsumer<String, String> consumer(String... pairs) {
         return new KafkaConsumer<>(settings(pairs), new StringDeserializer(), new StringDeserializer());
+    }
+
+    void write(String topic, int count, String value) throws Exception {
+        try (var producer = producer()) {
+            for (int i = 0; i < count; i++) producer.send(new ProducerRecord<>(topic, 0, "k" + i, value)).get();
+        }
+    }
+
+    /// Returns an ACL for reading, by the protocol's codes.
+    static CreateAclsRequest.Creation acl(int type, String name, int pattern, String user, int permission) {
+        return new CreateAclsRequest.Creation(
+                (byte) type, name, (byte) pattern, "User:" + user, "*", (byte) 3, (byte) permission);
+    }
+
+    void grant(CreateAclsRequest.Creation... acls) {
+        try (var admin = moldau.client.Admin.open(Map.of("bootstrap.servers", address))) {
+            admin.links().askAny(new CreateAclsRequest(List.of(acls)), CreateAclsResponse.class);
+        }
     }
 
     /// Returns the committed records of a topic, ordered by partition and offset.

@@ -1,6 +1,7 @@
 package moldau.cli.mirror;
 
 import java.util.List;
+import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
@@ -15,6 +16,7 @@ import moldau.wire.mirror.MirrorPhase;
 /// `moldau mirror`: finds the verb, and has those that only change the mirror's settings.
 public final class MirrorCommand {
     static final String FAILED = "M-2090 MIRROR_FAILED";
+    static final String DRY_RUN = "--dry-run";
 
     private static final List<String> VERBS =
             List.of("create", "alter", "status", "pause", "resume", "verify", "promote", "failover", "delete");
@@ -31,8 +33,8 @@ public final class MirrorCommand {
             case "pause" -> pause(terminal, rest);
             case "resume" -> MirrorResume.run(terminal, rest);
             case "verify" -> MirrorVerify.run(terminal, rest);
-            case "promote" -> MirrorSwitch.promote(terminal, rest);
-            case "failover" -> MirrorSwitch.failOver(terminal, rest);
+            case "promote" -> MirrorPromote.run(terminal, rest);
+            case "failover" -> MirrorFailover.run(terminal, rest);
             case "delete" -> delete(terminal, rest);
             default -> throw Failure.unknownVerb("moldau mirror", verb, VERBS);
         };
@@ -54,6 +56,17 @@ public final class MirrorCommand {
                 + ", and copies no more");
     }
 
+    static void say(Terminal terminal, String line) {
+        terminal.out().println(Printable.escape(line));
+        terminal.out().flush();
+    }
+
+    /// @param changes each begins with a verb
+    static void printDryRun(Terminal terminal, List<String> changes) {
+        say(terminal, "This is a dry run, which changes nothing.");
+        for (String each : changes) say(terminal, "would " + each);
+    }
+
     private static int pause(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau mirror pause NAME"), words);
         if (given == null) return Exit.OK;
@@ -70,18 +83,25 @@ public final class MirrorCommand {
     private static int delete(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar("moldau mirror delete NAME [--with-topics]")
                 .flag("--with-topics", "also delete the topics that are still mirrored, in this cluster only")
+                .flag(DRY_RUN, "only list what would be deleted")
                 .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a mirror");
         return Session.run(terminal, given, null, cluster -> {
             Admin admin = cluster.admin();
             MirrorStatus status = status(admin, name);
+            if (!status.topics().isEmpty() && !given.has("--with-topics")) {
+                throw Failure.of(Exit.FAILED, FAILED, "mirror '" + name + "' still has read-only topics")
+                        .hint("to keep them", "moldau mirror promote " + name)
+                        .hint("to delete them", "moldau mirror delete " + name + " --with-topics");
+            }
+            if (given.has(DRY_RUN)) {
+                printDryRun(terminal, Stream.concat(
+                        status.topics().stream().map(each -> "delete topic " + each + " and its group offsets"),
+                        Stream.of("delete mirror " + name + " and its credentials")).toList());
+                return Exit.OK;
+            }
             if (!status.topics().isEmpty()) {
-                if (!given.has("--with-topics")) {
-                    throw Failure.of(Exit.FAILED, FAILED, "mirror '" + name + "' still has read-only topics")
-                            .hint("to keep them", "moldau mirror promote " + name)
-                            .hint("to delete them", "moldau mirror delete " + name + " --with-topics");
-                }
                 String plan = "This deletes the mirror and its copies of " + String.join(", ", status.topics()) + ".";
                 if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
                 deleteTopics(admin, status.definition());

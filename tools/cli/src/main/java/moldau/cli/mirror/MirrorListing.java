@@ -45,7 +45,7 @@ final class MirrorListing {
                 + mirror.phase() + ", with topics " + mirror.topics() + (mirror.bytesPerSecond() == 0 ? ""
                         : ", at most " + ProgressLine.size(mirror.bytesPerSecond()) + "/s for each broker")));
         if (!status.topics().isEmpty()) (byPartition ? partitions(status) : topics(status)).print(terminal.out());
-        printStopped(terminal, status);
+        printStopped(terminal, mirror.name(), status.stopped());
         for (MirrorReport.Note each : status.notes()) {
             terminal.out().println(each.kind() + ": " + Printable.escape(each.text()));
         }
@@ -70,15 +70,15 @@ final class MirrorListing {
         return table;
     }
 
-    static void printStopped(Terminal terminal, MirrorStatus status) {
-        String resume = "moldau mirror resume " + status.definition().name();
-        for (MirrorProgress each : status.stopped()) {
+    static void printStopped(Terminal terminal, String mirror, List<MirrorProgress> stopped) {
+        String resume = "moldau mirror resume " + mirror;
+        for (MirrorProgress each : stopped) {
             terminal.out().println("stopped: " + each.name() + ": " + Printable.escape(each.reason()));
         }
-        if (status.stopped().stream().anyMatch(each -> each.remedy().startsWith(MirrorProgress.SKIP))) {
+        if (stopped.stream().anyMatch(each -> each.remedy().startsWith(MirrorProgress.SKIP))) {
             terminal.out().println("  to go on without what is missing: " + resume + " --accept-loss");
         }
-        if (status.stopped().stream().anyMatch(each -> each.remedy().startsWith(MirrorProgress.CUT))) {
+        if (stopped.stream().anyMatch(each -> each.remedy().startsWith(MirrorProgress.CUT))) {
             terminal.out().println("  to save those records and remove them: " + resume + " --truncate DIRECTORY");
         }
     }

@@ -1,5 +1,7 @@
 package moldau.cli.mirror;
 
+import static moldau.cli.mirror.MirrorCommand.say;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
-import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
@@ -22,6 +23,7 @@ import moldau.client.net.StoredBatches;
 import moldau.status.MirrorStatus;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
+import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;
 import moldau.wire.mirror.TopicMirror;
@@ -34,17 +36,20 @@ final class MirrorResume {
         Arguments given = Session.read(terminal, Session.grammar("moldau mirror resume NAME")
                 .flag("--accept-loss", "continue partitions whose source has deleted records that were not copied")
                 .value("--truncate", "directory", "continue partitions that have records which the source lacks:"
-                        + " save those records in this directory, and remove them from the log"), words);
+                        + " save those records in this directory, and remove them from the log")
+                .flag(MirrorCommand.DRY_RUN, "only list the changes"), words);
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a mirror");
         return Session.run(terminal, given, null, cluster -> {
             Admin admin = cluster.admin();
             MirrorStatus status = MirrorCommand.active(admin, name);
+            if (given.has(MirrorCommand.DRY_RUN)) return dryRun(terminal, given, status);
             var accepted = new TreeMap<String, List<String>>();
-            var left = new ArrayList<MirrorProgress>();
             for (MirrorProgress each : status.stopped()) {
-                if (!accepts(terminal, given, admin, each)) left.add(each);
-                else accepted.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(
+                if (skips(given, each)) say(terminal, "accepted for " + each.name() + ": " + each.reason());
+                else if (truncates(given, each)) save(terminal, given, admin, each);
+                else continue;
+                accepted.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(
                         each.partition() + ":" + each.remedy());
             }
             accepted.forEach((topic, remedies) -> admin.alterConfigs(Admin.TOPIC, topic,
@@ -53,23 +58,51 @@ final class MirrorResume {
                 MirrorStatus.move(admin, status.definition(), MirrorPhase.RUNNING);
             }
             terminal.out().println("mirror " + name + " is running");
-            MirrorListing.printStopped(terminal,
-                    new MirrorStatus(status.definition(), List.of(), left, List.of(), List.of()));
-            return left.isEmpty() ? Exit.OK : Exit.FAILED;
+            return printStillStopped(terminal, given, status);
         });
     }
 
-    private static boolean accepts(Terminal terminal, Arguments given, Admin admin, MirrorProgress stopped) {
-        if (stopped.remedy().startsWith(MirrorProgress.SKIP) && given.has("--accept-loss")) {
-            terminal.out().println("accepted for " + stopped.name() + ": " + Printable.escape(stopped.reason()));
-            return true;
+    private static boolean skips(Arguments given, MirrorProgress stopped) {
+        return stopped.remedy().startsWith(MirrorProgress.SKIP) && given.has("--accept-loss");
+    }
+
+    private static boolean truncates(Arguments given, MirrorProgress stopped) {
+        return stopped.remedy().startsWith(MirrorProgress.CUT) && given.has("--truncate");
+    }
+
+    private static long firstRemoved(MirrorProgress stopped) {
+        return Long.parseLong(stopped.remedy().split(":")[1]);
+    }
+
+    private static int dryRun(Terminal terminal, Arguments given, MirrorStatus status) {
+        var changes = new ArrayList<String>();
+        for (MirrorProgress each : status.stopped()) {
+            if (skips(given, each)) changes.add("accept for " + each.name() + ": " + each.reason());
+            if (truncates(given, each)) {
+                changes.add("save and remove offsets " + firstRemoved(each) + " to " + (each.end() - 1) + " of "
+                        + each.name());
+            }
         }
-        if (!stopped.remedy().startsWith(MirrorProgress.CUT) || !given.has("--truncate")) return false;
-        long from = Long.parseLong(stopped.remedy().split(":")[1]);
+        MirrorDefinition mirror = status.definition();
+        if (mirror.phase() != MirrorPhase.RUNNING) {
+            changes.add("resume mirror " + mirror.name() + ", which is " + mirror.phase());
+        }
+        MirrorCommand.printDryRun(terminal, changes);
+        return printStillStopped(terminal, given, status);
+    }
+
+    private static int printStillStopped(Terminal terminal, Arguments given, MirrorStatus status) {
+        List<MirrorProgress> left = status.stopped().stream()
+                .filter(each -> !skips(given, each) && !truncates(given, each)).toList();
+        MirrorListing.printStopped(terminal, status.definition().name(), left);
+        return left.isEmpty() ? Exit.OK : Exit.FAILED;
+    }
+
+    private static void save(Terminal terminal, Arguments given, Admin admin, MirrorProgress stopped) {
+        long from = firstRemoved(stopped);
         try {
             Path file = save(admin, stopped, from, Path.of(given.get("--truncate", "")));
             terminal.out().println("saved " + stopped.name() + " from offset " + from + " in " + file);
-            return true;
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, MirrorCommand.FAILED,
                     "cannot save the records of " + stopped.name() + ", so nothing was truncated: " + e);

@@ -1,5 +1,6 @@
 package moldau.cli.mirror;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,11 +29,12 @@ final class MirrorSetup {
                 .value("--from", "host:port,...", "brokers of the source cluster")
                 .value("--topics", "regex", "the topics to copy, by their whole names (default: all but internal ones)")
                 .value("--copy", "list", "what to copy beside the topics: some of groups,acls,quotas, or none"
-                        + " (default: all three)")
+                        + " (default: all three, but in a cluster in use no quotas, and only the topics' own ACLs)")
                 .value("--schemas-from", "url", "import schemas from this registry instead of copying the topic"
                         + " _schemas, such as https://user:password@host")
                 .value("--throttle", "size", "the most that each broker fetches per second, such as 50MB, or none")
-                .flag("--failback", "continue topics that the source once mirrored from this cluster");
+                .flag("--failback", "continue topics that the source once mirrored from this cluster")
+                .flag(MirrorCommand.DRY_RUN, "read both clusters, and only list the changes");
     }
 
     static int create(Terminal terminal, List<String> words) {
@@ -49,8 +51,12 @@ final class MirrorSetup {
                 throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "mirror '" + name + "' exists already")
                         .hint("to change it", "moldau mirror alter " + name);
             }
-            checkSource(cluster.admin(), wanted);
-            store(cluster.admin(), name, fields);
+            if (given.has(MirrorCommand.DRY_RUN)) {
+                store(cluster.admin(), name, fields, true);
+                return dryRun(terminal, given, cluster.admin(), wanted, "create", wanted.registry());
+            }
+            connect(given, cluster.admin(), wanted).close();
+            store(cluster.admin(), name, fields, false);
             terminal.out().println("created mirror " + name + " from " + Printable.escape(wanted.sourceText()));
             terminal.out().println("  watch it: moldau mirror status " + name);
             return Exit.OK;
@@ -63,7 +69,8 @@ final class MirrorSetup {
         if (given == null) return Exit.OK;
         String name = given.onlyWord("the name of a mirror");
         return SourceOptions.atTarget(terminal, given, cluster -> {
-            MirrorDefinition was = MirrorCommand.active(cluster.admin(), name).definition();
+            MirrorStatus status = MirrorCommand.active(cluster.admin(), name);
+            MirrorDefinition was = status.definition();
             Map<String, String> changes = fields(given);
             if (changes.isEmpty() && !given.has("--command-config")) throw grammar.misused("needs something to change");
             var after = new TreeMap<>(MirrorDefinition.fields(MirrorStatus.settings(cluster.admin())).get(name));
@@ -75,8 +82,13 @@ final class MirrorSetup {
             }
             changes.forEach((field, value) -> after.compute(field, (_, _) -> value));
             MirrorDefinition wanted = parse(given, name, after);
-            if (given.has("--command-config")) checkSource(cluster.admin(), wanted);
-            store(cluster.admin(), name, changes);
+            if (given.has(MirrorCommand.DRY_RUN)) {
+                store(cluster.admin(), name, changes, true);
+                return dryRun(terminal, given, cluster.admin(), wanted, "change",
+                        given.has("--schemas-from") ? wanted.registry() : status.registry());
+            }
+            if (given.has("--command-config")) connect(given, cluster.admin(), wanted).close();
+            store(cluster.admin(), name, changes, false);
             terminal.out().println("changed mirror " + name);
             return Exit.OK;
         });
@@ -111,21 +123,35 @@ final class MirrorSetup {
         }
     }
 
-    private static void checkSource(Admin target, MirrorDefinition mirror) {
-        var client = new TreeMap<>(mirror.client());
-        client.remove(MirrorDefinition.REGISTRY.substring(MirrorDefinition.CLIENT.length()));
-        try (Admin source = SourceOptions.open(mirror.sourceText(), client)) {
-            String own = target.links().metadata(List.of(), false).clusterId();
-            if (!Objects.equals(own, source.links().metadata(List.of(), false).clusterId())) return;
-            throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "the source has this cluster's own id, " + own)
-                    .hint("to name the cluster that copies", "add -b host:port");
+    /// @param verb what the command would do with the mirror itself
+    /// @param registry the URL of the source's schema registry; null if none is known
+    private static int dryRun(
+            Terminal terminal, Arguments given, Admin target, MirrorDefinition mirror, String verb, String registry) {
+        try (Admin source = connect(given, target, mirror)) {
+            PlanFindings found = MirrorPlan.of(source, target, mirror, new ClusterTopics(target), registry);
+            var changes = new ArrayList<>(found.changes());
+            changes.addFirst(verb + " mirror " + mirror.name() + " from " + mirror.sourceText());
+            MirrorCommand.printDryRun(terminal, changes);
+            for (String each : found.lines()) MirrorCommand.say(terminal, each);
+            return found.isComplete() ? Exit.OK : Exit.FAILED;
         }
     }
 
+    /// Connects to the source, and checks that it is another cluster.
+    private static Admin connect(Arguments given, Admin target, MirrorDefinition mirror) {
+        String own = target.links().metadata(List.of(), false).clusterId();
+        Admin source = SourceOptions.open(target, mirror.sourceText(), SourceOptions.client(given));
+        if (!Objects.equals(own, source.links().metadata(List.of(), false).clusterId())) return source;
+        source.close();
+        throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "the source has this cluster's own id, " + own)
+                .hint("to name the cluster that copies", "add -b host:port");
+    }
+
     /// @param fields a null value removes the field
-    private static void store(Admin admin, String name, Map<String, String> fields) {
+    private static void store(Admin admin, String name, Map<String, String> fields, boolean validateOnly) {
         admin.alterConfigs(Admin.BROKER, "", fields.entrySet().stream().map(each -> new Admin.ConfigOp(
                 MirrorDefinition.key(name, each.getKey()),
-                each.getValue() == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET, each.getValue())).toList());
+                each.getValue() == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET, each.getValue())).toList(),
+                validateOnly);
     }
 }

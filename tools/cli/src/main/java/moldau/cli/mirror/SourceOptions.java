@@ -24,7 +24,8 @@ import moldau.client.Unreachable;
 
 /// The options of the commands that deal with both clusters. In them, `--command-config` is for the source.
 final class SourceOptions {
-    private static final String PROTOCOL = "security.protocol";
+    static final String PROTOCOL = "security.protocol";
+
     /// The controller stores no longer value.
     private static final int VALUE_CHARS_MAX = Short.MAX_VALUE;
 
@@ -46,7 +47,8 @@ final class SourceOptions {
         settings.putAll(given.pairs("-X"));
         String brokers = given.get("--brokers", settings.getOrDefault(
                 "bootstrap.servers", terminal.environment().getOrDefault("MOLDAU_BROKERS", "")));
-        return Session.run(Session.withPorts(brokers.isEmpty() ? NodeFolders.addressHere() : brokers), settings, work);
+        String address = Session.withPorts(brokers.isEmpty() ? NodeFolders.addressHere() : brokers);
+        return Session.run(terminal, address, settings, work);
     }
 
     private static Map<String, String> file(Arguments given, String option) {
@@ -55,7 +57,12 @@ final class SourceOptions {
 
     /// Returns what brokers need of `--command-config`, with the contents of its keystores instead of their paths.
     static Map<String, String> client(Arguments given) {
-        var client = new TreeMap<>(file(given, "--command-config"));
+        return client(given, "--command-config");
+    }
+
+    /// As [#client(Arguments)], for a command that has the source's settings in another option.
+    static Map<String, String> client(Arguments given, String option) {
+        var client = new TreeMap<>(file(given, option));
         client.keySet().removeIf(key -> !key.equals(PROTOCOL) && !SecuritySettings.TABLE.has(key));
         for (String key : client.keySet()) {
             if (!key.endsWith(".class") && !key.equals("security.providers")) continue;
@@ -83,10 +90,10 @@ final class SourceOptions {
     }
 
     /// Connects to the source, and checks that it answers.
-    static Admin open(String address, Map<String, String> client) {
+    static Admin open(Admin target, String address, Map<String, String> client) {
         var settings = new HashMap<>(client);
         settings.putAll(Map.of("bootstrap.servers", address, "client.id", "moldau-mirror"));
-        Admin source = Admin.open(settings);
+        Admin source = target.openAnother(settings);
         try {
             source.links().metadata(List.of(), false);
             return source;
@@ -94,7 +101,7 @@ final class SourceOptions {
             source.close();
             throw Failure.of(e instanceof Refused ? Exit.DENIED : Exit.NOT_REACHABLE, MirrorCommand.FAILED,
                     "cannot connect to the source at " + address + ": " + e.getMessage())
-                    .hint("for TLS and SASL", "add --command-config FILE");
+                    .hint("for TLS and SASL", "add --command-config FILE, or --source-config FILE to promote");
         }
     }
 }

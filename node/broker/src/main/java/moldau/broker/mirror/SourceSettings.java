@@ -1,0 +1,91 @@
+package moldau.broker.mirror;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import moldau.base.Printable;
+import moldau.broker.config.TopicSettings;
+import moldau.wire.batch.ConditionalBatch;
+import moldau.wire.message.DescribeConfigsResponse;
+import moldau.wire.mirror.TopicMirror;
+
+/// The settings of one topic at the source, and which of them its copy gets.
+public final class SourceSettings {
+    /// These decide which records a topic has, so they are copied even where they are defaults of the source.
+    private static final List<String> ALWAYS = List.of("cleanup.policy", "retention.ms", "retention.bytes",
+            "delete.retention.ms", "min.compaction.lag.ms", "max.compaction.lag.ms", "max.message.bytes",
+            "message.timestamp.type");
+    /// These are copied where the topic sets them. All others, such as `min.insync.replicas`, belong to the cluster.
+    private static final List<String> IF_SET = List.of("compression.type", "compression.gzip.level",
+            "compression.lz4.level", "compression.zstd.level", "segment.bytes", "segment.ms", "segment.jitter.ms",
+            "min.cleanable.dirty.ratio", "message.timestamp.before.max.ms", "message.timestamp.after.max.ms",
+            "moldau.schema.required");
+    private static final List<String> FOLLOWED = Stream.concat(ALWAYS.stream(), IF_SET.stream()).toList();
+    /// These are copied when a topic is created, if this cluster has remote storage.
+    private static final List<String> TIERED = List.of(
+            "remote.storage.enable", "local.retention.ms", "local.retention.bytes", "moldau.remote.compact");
+    /// A registry that forgets an id gives it out again, so `_schemas` is as durable as if the registry had created it.
+    private static final Map<String, String> OF_SCHEMAS = Map.of(
+            "moldau.durability", "fsync", "unclean.leader.election.enable", "false");
+    private static final byte SET_ON_TOPIC = 1;
+
+    private final String topic;
+    private final SortedMap<String, String> theirs = new TreeMap<>();
+
+    public SourceSettings(String topic, List<DescribeConfigsResponse.Config> described) {
+        this.topic = topic;
+        for (DescribeConfigsResponse.Config each : described) {
+            boolean counts = ALWAYS.contains(each.name()) || each.configSource() == SET_ON_TOPIC;
+            if (counts && each.value() != null) theirs.put(each.name(), each.value());
+        }
+    }
+
+    /// Returns those that the topic sets, and the defaults that decide which records it has.
+    public Map<String, String> all() {
+        return theirs;
+    }
+
+    /// Returns what must be set here, on a topic that may not exist yet. A null value removes the setting.
+    public SortedMap<String, String> changes(LocalTopics local, boolean hasRemoteStorage) {
+        var changes = new TreeMap<String, String>();
+        for (String key : FOLLOWED) {
+            if (!Objects.equals(accepted(key), local.setting(topic, key))) changes.put(key, accepted(key));
+        }
+        if (hasRemoteStorage && local.outline(topic) == null) {
+            for (String key : TIERED) if (theirs.containsKey(key)) changes.put(key, theirs.get(key));
+        }
+        if (topic.equals(ConditionalBatch.TOPIC)) {
+            OF_SCHEMAS.forEach((key, value) -> {
+                if (local.setting(topic, key) == null) changes.put(key, value);
+            });
+        }
+        return changes;
+    }
+
+    /// @return null if the source has no value that is valid here
+    private String accepted(String key) {
+        String value = theirs.get(key);
+        return value != null && TopicSettings.TABLE.get(key).accepts(value) ? value : null;
+    }
+
+    /// Returns the settings, each as `key=value`, that the copy still lacks after `changes`.
+    public List<String> uncopied(LocalTopics local, Map<String, String> changes) {
+        return theirs.keySet().stream().filter(key -> !TopicMirror.isMirrorSetting(key))
+                .filter(key -> !theirs.get(key).equals(changes.getOrDefault(key, local.setting(topic, key))))
+                .map(key -> key + '=' + theirs.get(key)).toList();
+    }
+
+    /// Many topics have the same settings, so there is one note for each setting.
+    ///
+    /// @param uncopied what [#uncopied] has returned, by topic
+    public static void note(Map<String, List<String>> uncopied, MirrorNotes notes) {
+        var topics = new TreeMap<String, List<String>>();
+        uncopied.forEach((topic, settings) ->
+                settings.forEach(each -> topics.computeIfAbsent(each, _ -> new ArrayList<>()).add(topic)));
+        topics.forEach((setting, its) -> notes.notCopied(Printable.escape(setting) + " of " + MirrorNotes.some(its)));
+    }
+}

@@ -1,0 +1,126 @@
+package moldau.broker.mirror;
+
+import com.google.re2j.Pattern;
+import java.util.Map;
+import moldau.wire.batch.ConditionalBatch;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.TopicMirror;
+
+/// Decides which topics of the source a mirror copies, and says why it does not copy the others that it selects.
+public final class TopicChoice {
+    private static final String SCHEMAS_ON_BOTH_SIDES = "the schemas. Both registries give out ids, so records may be"
+            + " read with the wrong schema. To compare and import them, add --schemas-from to the mirror.";
+
+    private final MirrorDefinition mirror;
+    private final Pattern pattern;
+    private final LocalTopics local;
+
+    /// A topic of the source.
+    ///
+    /// @param id empty if the source has no topic ids
+    public record Offer(String name, String id, boolean isInternal, int partitions) {}
+
+    public TopicChoice(MirrorDefinition mirror, LocalTopics local) {
+        this.mirror = mirror;
+        this.pattern = Pattern.compile(mirror.topics());
+        this.local = local;
+    }
+
+    /// Whether the mirror was asked to copy a topic of this name.
+    public boolean selects(String topic) {
+        return mirror.mayCopy(topic) && pattern.matches(topic);
+    }
+
+    private boolean selects(Offer topic) {
+        return !topic.isInternal() && selects(topic.name());
+    }
+
+    /// Whether the topic belongs to the mirror, whether or not it exists here.
+    public boolean wants(Offer topic) {
+        TopicMirror here = local.mirrorOf(topic.name());
+        if (here != null) return here.name().equals(mirror.name());
+        return selects(topic) && (!isPromoted(topic) || mirror.isFailback());
+    }
+
+    private boolean isPromoted(Offer topic) {
+        return !topic.id().isEmpty() && topic.id().equals(local.setting(topic.name(), TopicMirror.SOURCE_ID));
+    }
+
+    /// Whether the copy here is of an earlier topic with the same name.
+    public boolean isReplaced(Offer topic) {
+        TopicMirror here = local.mirrorOf(topic.name());
+        return here != null && !here.sourceId().isEmpty() && !here.sourceId().equals(topic.id());
+    }
+
+    /// Says what the mirror leaves out of a topic, if anything.
+    public void note(Offer topic, MirrorNotes notes) {
+        TopicMirror here = local.mirrorOf(topic.name());
+        boolean isSchemas = topic.name().equals(ConditionalBatch.TOPIC);
+        if (here != null && here.name().equals(mirror.name())) {
+            notePartitions(topic, notes);
+        } else if (!selects(topic)) {
+            if (isSchemas && mirror.registry() == null) noteSchemas(topic, notes);
+        } else if (here != null) {
+            String text = "topic " + topic.name() + ", which belongs to mirror " + here.name();
+            if (here.sourceId().equals(topic.id())) notes.notCopied(text);
+            else notes.leftOut(text + " and has another source");
+        } else if (isPromoted(topic) && !mirror.isFailback()) {
+            notes.leftOut(isSchemas ? SCHEMAS_ON_BOTH_SIDES : "topic " + topic.name() + ", which was promoted here"
+                    + " before. After a rehearsal, delete it here to copy it again. For a standby, run: moldau mirror"
+                    + " alter " + mirror.name() + " --failback");
+        }
+    }
+
+    /// Release 0.4.0 let anybody add partitions to a mirrored topic.
+    private void notePartitions(Offer topic, MirrorNotes notes) {
+        int extra = local.outline(topic.name()).partitions() - topic.partitions();
+        if (extra <= 0 || isReplaced(topic) || mirror.phase().isOver()) return;
+        notes.leftOut("the partition count of " + topic.name() + ". It has " + extra + " more here, so keys would go to"
+                + " other partitions. Delete it here to copy it again.");
+    }
+
+    /// The source has a registry, and the mirror copies its schemas in neither way.
+    private void noteSchemas(Offer schemas, MirrorNotes notes) {
+        TopicMirror here = local.mirrorOf(schemas.name());
+        if (local.outline(schemas.name()) == null) {
+            notes.notCopied("the schemas, because --topics does not match " + schemas.name());
+        } else if (here == null || !here.sourceId().equals(schemas.id())) {
+            notes.leftOut(SCHEMAS_ON_BOTH_SIDES);
+        }
+    }
+
+    /// A failback continues a topic that the source mirrored from here and then promoted. Leader epochs tell where the
+    /// two logs diverge, but only if the records that were written here since have lower epochs than the source's own.
+    ///
+    /// @param topic one that the mirror wants, and that is writable here
+    /// @param theirs its settings at the source
+    /// @return why the mirror cannot continue it; empty if it can
+    public String whyNotContinued(String topic, Map<String, String> theirs) {
+        LocalTopics.Outline here = local.outline(topic);
+        String promotedAt = theirs.getOrDefault(TopicMirror.PROMOTED_AT, "");
+        String exists = "topic " + topic + " exists here already";
+        if (!here.id().equals(theirs.get(TopicMirror.SOURCE_ID))) {
+            if (topic.equals(ConditionalBatch.TOPIC)) {
+                return exists + ". To keep its schemas and import the source's, add --schemas-from to the mirror.";
+            }
+            return exists + ". Delete it, or leave it out with: moldau mirror alter " + mirror.name()
+                    + " --topics REGEX";
+        }
+        if (theirs.containsKey(TopicMirror.NAME) || !promotedAt.matches("\\d{1,9}:\\d{1,9}")) {
+            return exists + ", and the source still mirrors it from here";
+        }
+        if (!mirror.isFailback()) {
+            return exists + ". To continue it, run: moldau mirror alter " + mirror.name() + " --failback";
+        }
+        boolean hasChanged = here.highestEpoch() >= firstOwnEpoch(promotedAt)
+                || here.partitions() > Integer.parseInt(promotedAt.split(":")[1]);
+        return hasChanged ? exists + ", and has changed too much since the failover. Delete it to copy it again." : "";
+    }
+
+    /// Returns the first leader epoch of the records that were written after a promotion.
+    ///
+    /// @param promotedAt the value of [TopicMirror#PROMOTED_AT]
+    public static int firstOwnEpoch(String promotedAt) {
+        return Integer.parseInt(promotedAt.split(":")[0]);
+    }
+}

@@ -1,0 +1,77 @@
+package moldau.cli.mirror;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.broker.mirror.LocalTopics;
+import moldau.client.Admin;
+import moldau.wire.message.DescribeConfigsResponse;
+import moldau.wire.message.MetadataResponse;
+import moldau.wire.mirror.TopicMirror;
+
+/// The topics of this cluster and their own settings, as a command has read them once.
+final class ClusterTopics implements LocalTopics {
+    private static final byte SET_ON_TOPIC = 1;
+    private static final int AT_ONCE = 500;
+
+    private final Map<String, Outline> outlines = new TreeMap<>();
+    private final Map<String, Map<String, String>> settings = new HashMap<>();
+    private final Map<String, String> policies = new HashMap<>();
+
+    ClusterTopics(Admin admin) {
+        for (MetadataResponse.Topic each : admin.topics()) {
+            int epoch = each.partitions().stream().mapToInt(MetadataResponse.Partition::leaderEpoch).max().orElse(0);
+            outlines.put(each.name(), new Outline(each.topicId().toString(), each.partitions().size(), epoch));
+            settings.put(each.name(), new HashMap<>());
+        }
+        describe(admin, List.copyOf(outlines.keySet())).forEach((topic, described) -> {
+            for (DescribeConfigsResponse.Config each : described) {
+                if (each.configSource() == SET_ON_TOPIC) settings.get(topic).put(each.name(), each.value());
+                if (each.name().equals("cleanup.policy")) policies.put(topic, each.value());
+            }
+        });
+    }
+
+    /// Returns all settings of these topics, without the topics that the cluster refuses to describe.
+    static Map<String, List<DescribeConfigsResponse.Config>> describe(Admin admin, List<String> topics) {
+        var all = new TreeMap<String, List<DescribeConfigsResponse.Config>>();
+        for (int from = 0; from < topics.size(); from += AT_ONCE) {
+            all.putAll(admin.configs(Admin.TOPIC, topics.subList(from, Math.min(topics.size(), from + AT_ONCE))));
+        }
+        return all;
+    }
+
+    /// Lets a promoted topic count as the mirror's, so that it is compared by the rules for a mirrored one.
+    void countAsMirrored(String topic, String mirror) {
+        settings.get(topic).put(TopicMirror.NAME, mirror);
+        settings.get(topic).remove(TopicMirror.CLOSING);
+    }
+
+    boolean isCompacted(String topic) {
+        return policies.getOrDefault(topic, "").contains("compact");
+    }
+
+    /// Returns the value of [TopicMirror#PROMOTED_AT] for each topic that has one.
+    Map<String, String> promotions() {
+        var all = new TreeMap<String, String>();
+        for (String each : names()) all.compute(each, (topic, _) -> setting(topic, TopicMirror.PROMOTED_AT));
+        return all;
+    }
+
+    @Override
+    public Collection<String> names() {
+        return outlines.keySet();
+    }
+
+    @Override
+    public Outline outline(String topic) {
+        return outlines.get(topic);
+    }
+
+    @Override
+    public String setting(String topic, String key) {
+        return settings.getOrDefault(topic, Map.of()).get(key);
+    }
+}

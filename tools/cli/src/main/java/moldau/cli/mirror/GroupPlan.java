@@ -1,0 +1,75 @@
+package moldau.cli.mirror;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import moldau.client.Admin;
+import moldau.client.Groups;
+import moldau.client.TopicPartition;
+import moldau.wire.acl.AclOperation;
+import moldau.wire.message.ListGroupsResponse;
+import moldau.wire.mirror.MirrorDefinition;
+
+/// The part of a [MirrorPlan] that compares the offsets of consumer, Streams and share groups.
+record GroupPlan(Admin source, Admin target, MirrorDefinition mirror, PlanFindings found) {
+    private static final String OFFSETS = "__consumer_offsets";
+
+    void compare(Set<String> topics) {
+        checkListIsWhole();
+        Map<String, ListGroupsResponse.Group> here = target.groups().list(List.of(), List.of()).stream()
+                .collect(Collectors.toMap(ListGroupsResponse.Group::groupId, each -> each));
+        for (ListGroupsResponse.Group each : source.groups().list(List.of(), List.of())) {
+            found.attempt("group " + each.groupId(), () -> compare(each, here.get(each.groupId()), topics));
+        }
+    }
+
+    /// A source leaves groups out of its list without an error.
+    private void checkListIsWhole() {
+        int operations = source.describeCluster(false, true).clusterAuthorizedOperations();
+        if ((operations & 1 << AclOperation.DESCRIBE.code()) == 0) {
+            found.notes.leftOut("the groups that the source does not list, if there are any: the mirror's user lacks"
+                    + " the permission Describe on the cluster");
+        }
+        boolean lacksCoordinator = source.topics().stream().filter(each -> each.name().equals(OFFSETS))
+                .flatMap(each -> each.partitions().stream()).anyMatch(each -> each.leaderId() < 0);
+        if (lacksCoordinator) found.notCompared("some groups", "they have no coordinator at the source");
+    }
+
+    /// Returns the offsets that a group has for some topics.
+    static SortedMap<TopicPartition, Long> offsets(Admin admin, ListGroupsResponse.Group group, Set<String> topics) {
+        Map<TopicPartition, Groups.Committed> all = group.groupType().equalsIgnoreCase("share")
+                ? admin.groups().shares().starts(group.groupId()) : admin.groups().committed(group.groupId());
+        var offsets = new TreeMap<TopicPartition, Long>();
+        all.forEach((partition, it) -> {
+            if (topics.contains(partition.topic()) && it.offset() >= 0) offsets.put(partition, it.offset());
+        });
+        return offsets;
+    }
+
+    /// @param listed the group of the same name here; null if none is listed
+    private void compare(ListGroupsResponse.Group group, ListGroupsResponse.Group listed, Set<String> topics) {
+        SortedMap<TopicPartition, Long> theirs = offsets(source, group, topics);
+        if (theirs.isEmpty()) return;
+        Map<TopicPartition, Long> ours = offsets(target, group, topics);
+        theirs.entrySet().removeIf(each -> each.getValue().equals(ours.get(each.getKey())));
+        if (theirs.isEmpty()) return;
+        // A mirror commits no offset beyond the end of the log.
+        source.offsets(theirs.keySet(), Admin.LATEST).forEach((each, end) -> theirs.merge(each, end, Math::min));
+        boolean hasMembers = listed != null && !Set.of("Empty", "Dead").contains(listed.groupState());
+        theirs.forEach((partition, there) -> compare(
+                group.groupId(), partition, there, ours.getOrDefault(partition, -1L), hasMembers));
+    }
+
+    /// @param here -1 if the group has no offset here
+    private void compare(String group, TopicPartition partition, long there, long here, boolean hasMembers) {
+        if (here == there || here > there && mirror.phase().isOver()) return;
+        String lack = "group " + group + " is at offset " + there + " of " + partition + " at the source, and "
+                + (here < 0 ? "has no offset" : "at " + here) + " here";
+        if (here > there && (hasMembers || !mirror.isFailback())) found.notes.notCopied(lack);
+        else if (hasMembers) found.notes.leftOut(lack + ", where it has members");
+        else found.change("set the offset of group " + group + " in " + partition + " to " + there, lack);
+    }
+}

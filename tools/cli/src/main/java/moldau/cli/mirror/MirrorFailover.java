@@ -1,0 +1,84 @@
+package moldau.cli.mirror;
+
+import static moldau.cli.mirror.MirrorCommand.say;
+
+import java.util.List;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Durations;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Table;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.client.TransactionStates;
+import moldau.client.Unreachable;
+import moldau.status.MirrorStatus;
+import moldau.wire.mirror.MirrorPhase;
+import moldau.wire.mirror.MirrorProgress;
+
+/// `moldau mirror failover`: says what may be missing, and ends the mirror without a look at its source.
+final class MirrorFailover {
+    private MirrorFailover() {}
+
+    static int run(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, Session.grammar("moldau mirror failover NAME [--dry-run | --yes]")
+                .flag(MirrorCommand.DRY_RUN, "only list the changes, and what may be missing")
+                .flag("-y,--yes", "do not ask for confirmation"), words);
+        if (given == null) return Exit.OK;
+        String name = given.onlyWord("the name of a mirror");
+        return Session.run(terminal, given, null, cluster -> {
+            Admin admin = cluster.admin();
+            MirrorStatus status = MirrorCommand.status(admin, name);
+            if (given.has(MirrorCommand.DRY_RUN)) {
+                MirrorCommand.printDryRun(terminal, ReleasePlan.of(admin, status));
+                printRisks(terminal, admin, status);
+                MirrorSwitch.printMissing(terminal, status);
+                return Exit.OK;
+            }
+            if (!status.definition().phase().isOver()) {
+                String plan = "This ends mirror " + name + " and makes its " + status.topics().size() + " topics"
+                        + " writable. Records that were not copied stay missing, and open transactions are aborted.";
+                if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
+                // The pause fixes what the list below is about.
+                MirrorStatus.move(admin, MirrorCommand.active(admin, name).definition(), MirrorPhase.PAUSED);
+                status = MirrorSwitch.awaitPause(admin, name);
+                printRisks(terminal, admin, status);
+                MirrorStatus.move(admin, status.definition(), MirrorPhase.CLOSING);
+            }
+            MirrorSwitch.await(terminal, admin, status, MirrorSwitch.TIMEOUT_MS);
+            return Exit.OK;
+        });
+    }
+
+    private static void printRisks(Terminal terminal, Admin admin, MirrorStatus status) {
+        var table = new Table("PARTITION", "COPIED UP TO", "MISSING AT LEAST", "SOURCE LAST HEARD");
+        for (MirrorProgress each : status.partitions()) {
+            boolean isHeard = each.heardMs() >= 0;
+            table.row(each.name(), each.end(), isHeard ? Math.max(0, each.sourceEnd() - each.end()) : "?",
+                    isHeard ? Durations.text(each.heardMs()) + " ago" : "?");
+        }
+        for (TopicPartition each : status.unknown()) table.row(each, "?", "?", "?");
+        table.print(terminal.out());
+        say(terminal, "Whatever was written to the source after it was last heard is missing too.");
+        for (MirrorProgress each : status.partitions()) {
+            if (each.stableEnd() < each.end()) printOpen(terminal, admin, each);
+        }
+        for (MirrorProgress each : status.stopped()) say(terminal, "stopped: " + each.name() + ": " + each.reason());
+    }
+
+    private static void printOpen(Terminal terminal, Admin admin, MirrorProgress partition) {
+        String fate = " is aborted in " + partition.name() + ". It may be committed in other partitions.";
+        try {
+            for (var each : admin.transactions().producers(
+                    new TopicPartition(partition.topic(), partition.partition()), TransactionStates.LEADER)) {
+                if (each.currentTxnStartOffset() < 0) continue;
+                say(terminal, "torn: the transaction of producer " + each.producerId() + " from offset "
+                        + each.currentTxnStartOffset() + fate);
+            }
+        } catch (Refused | Unreachable _) {
+            say(terminal, "torn: a transaction from offset " + partition.stableEnd() + fate);
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package moldau.cli.mirror;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import moldau.broker.mirror.HiddenTopics;
+import moldau.broker.mirror.SourceSettings;
+import moldau.broker.mirror.TopicChoice;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.registry.rest.RemoteRegistry;
+import moldau.registry.rest.SchemaImport;
+import moldau.registry.rule.RegistryError;
+import moldau.registry.store.SchemaStore;
+import moldau.wire.message.DescribeConfigsResponse;
+import moldau.wire.message.MetadataResponse;
+import moldau.wire.mirror.MirrorDefinition;
+
+/// Compares all but the records of two clusters, by the rules that the brokers follow. It changes nothing.
+///
+/// Before a mirror exists, the result is what it would do. After its promotion, it is what was left behind.
+final class MirrorPlan {
+    private final Admin source;
+    private final Admin target;
+    private final MirrorDefinition mirror;
+    private final ClusterTopics local;
+    private final TopicChoice choice;
+    private final PlanFindings found;
+    /// The topics that the mirror copies or is about to copy.
+    private final Set<String> copied = new TreeSet<>();
+    /// The settings of one broker here, read when they are first needed.
+    private Map<String, String> broker;
+
+    private MirrorPlan(Admin source, Admin target, MirrorDefinition mirror, ClusterTopics local) {
+        this.source = source;
+        this.target = target;
+        this.mirror = mirror;
+        this.local = local;
+        this.choice = new TopicChoice(mirror, local);
+        this.found = new PlanFindings(mirror);
+    }
+
+    /// @param registry the URL of the source's schema registry; null if none is known
+    static PlanFindings of(Admin source, Admin target, MirrorDefinition mirror, ClusterTopics local, String registry) {
+        var plan = new MirrorPlan(source, target, mirror, local);
+        PlanFindings found = plan.found;
+        found.attempt("the topics", plan::topics);
+        if (mirror.copies().contains("groups")) {
+            found.attempt("the groups", () -> new GroupPlan(source, target, mirror, found).compare(plan.copied));
+        }
+        var access = new AccessPlan(source, target, mirror, local, found);
+        if (mirror.copies().contains("acls")) {
+            List<String> coming = plan.copied.stream().filter(each -> local.outline(each) == null).toList();
+            found.attempt("the ACLs", () -> access.acls(coming, plan.brokerSetting("authorizer.class.name")));
+        }
+        if (mirror.copies().contains("quotas")) found.attempt("the quotas", access::quotas);
+        if (registry != null || mirror.registry() != null) found.attempt("the schemas", () -> plan.schemas(registry));
+        return found;
+    }
+
+    static TopicChoice.Offer offer(MetadataResponse.Topic topic) {
+        return new TopicChoice.Offer(topic.name(), topic.topicId().isZero() ? "" : topic.topicId().toString(),
+                topic.isInternal(), topic.partitions().size());
+    }
+
+    private String brokerSetting(String key) {
+        if (broker == null) {
+            int id = target.links().metadata(List.of(), false).brokers().stream()
+                    .mapToInt(MetadataResponse.Broker::nodeId).min().orElseThrow(() -> new Unreachable("no broker"));
+            List<DescribeConfigsResponse.Config> described = target.configs(Admin.BROKER, Integer.toString(id), null);
+            broker = new HashMap<>();
+            described.stream().filter(it -> it.value() != null).forEach(it -> broker.put(it.name(), it.value()));
+        }
+        return broker.getOrDefault(key, "");
+    }
+
+    private void topics() {
+        List<TopicChoice.Offer> offers = source.topics().stream().map(MirrorPlan::offer).toList();
+        var wanted = new ArrayList<TopicChoice.Offer>();
+        for (TopicChoice.Offer each : offers) {
+            choice.note(each, found.notes);
+            if (choice.wants(each) && !choice.isReplaced(each)) wanted.add(each);
+        }
+        if (mirror.phase().isOver()) wanted.forEach(this::ended);
+        else follow(wanted);
+        findHidden(offers.stream().map(TopicChoice.Offer::name).toList());
+    }
+
+    /// The settings of a promoted topic are this cluster's own business.
+    private void ended(TopicChoice.Offer topic) {
+        if (local.mirrorOf(topic.name()) != null) copied.add(topic.name());
+        else found.missingTopic(topic.name());
+    }
+
+    private void follow(List<TopicChoice.Offer> topics) {
+        var described = ClusterTopics.describe(source, topics.stream().map(TopicChoice.Offer::name).toList());
+        boolean hasRemoteStorage = Boolean.parseBoolean(brokerSetting("remote.log.storage.system.enable"));
+        var uncopied = new TreeMap<String, List<String>>();
+        for (TopicChoice.Offer each : topics) {
+            String name = each.name();
+            if (local.mirrorOf(name) != null) copied.add(name);
+            if (!described.containsKey(name)) {
+                found.notes.problem("the source refuses the settings of " + name + ", which take DescribeConfigs");
+                continue;
+            }
+            var theirs = new SourceSettings(name, described.get(name));
+            Map<String, String> changes = theirs.changes(local, hasRemoteStorage);
+            uncopied.put(name, theirs.uncopied(local, changes));
+            if (local.outline(name) == null) create(each, changes);
+            else if (local.mirrorOf(name) != null || continues(name, theirs)) alter(each, changes);
+        }
+        SourceSettings.note(uncopied, found.notes);
+    }
+
+    private void create(TopicChoice.Offer topic, Map<String, String> settings) {
+        copied.add(topic.name());
+        found.newTopic(topic.name(), "create topic " + topic.name() + " and copy its records: partitions="
+                + topic.partitions()
+                + settings.entrySet().stream().map(each -> ", " + each).collect(Collectors.joining()));
+    }
+
+    private boolean continues(String topic, SourceSettings theirs) {
+        String obstacle = choice.whyNotContinued(topic, theirs.all());
+        if (!obstacle.isEmpty()) {
+            found.notes.problem(obstacle);
+            return false;
+        }
+        copied.add(topic);
+        found.newTopic(topic, "make topic " + topic + " read-only, and copy the records that it lacks");
+        return true;
+    }
+
+    private void alter(TopicChoice.Offer topic, Map<String, String> settings) {
+        if (local.outline(topic.name()).partitions() < topic.partitions()) {
+            found.change("grow topic " + topic.name() + " to " + topic.partitions() + " partitions");
+        }
+        settings.forEach((key, value) -> found.change(
+                (value == null ? "remove " + key + " from" : "set " + key + '=' + value + " on") + " topic "
+                        + topic.name()));
+    }
+
+    private void findHidden(List<String> listed) {
+        var hidden = new HiddenTopics(mirror, choice, found.notes);
+        for (MetadataResponse.Broker each : source.links().metadata(List.of(), false).brokers()) {
+            try {
+                hidden.add(source.replicas().logDirs(each.nodeId()));
+            } catch (Refused | Unreachable _) {
+                hidden.unanswered();
+            }
+        }
+        List<String> suspects = hidden.suspects(listed);
+        if (!suspects.isEmpty()) hidden.note(source.links().metadata(suspects, false));
+    }
+
+    private void schemas(String registry) {
+        String remedy = "add --schemas-from with the URL and the credentials of the source's registry";
+        boolean brokersCompare = mirror.registry() != null && mirror.phase().copies();
+        try {
+            if (registry != null) missing(SchemaImport.missing(new RemoteRegistry(registry), store()));
+            else if (!brokersCompare) found.notCompared("the schemas", remedy);
+        } catch (RegistryError e) {
+            boolean lacksLogin = e.code() == RegistryError.NOT_LOGGED_IN && !registry.contains("@");
+            if (e.code() == RegistryError.NOT_PERMITTED) found.notes.problem("schemas: " + e.getMessage());
+            else if (!lacksLogin) throw e;
+            else if (!brokersCompare) found.notCompared("the schemas", remedy);
+        }
+    }
+
+    private SchemaStore store() {
+        return new SchemaStore(() -> target);
+    }
+
+    private void missing(List<String> schemas) {
+        if (mirror.registry() == null) {
+            schemas.forEach(found.notes::leftOut);
+            return;
+        }
+        if (!schemas.isEmpty() && local.outline(SchemaStore.TOPIC) == null) {
+            found.change("create topic " + SchemaStore.TOPIC + " for the registry");
+        }
+        for (String each : schemas) found.change("import " + each, each);
+    }
+}

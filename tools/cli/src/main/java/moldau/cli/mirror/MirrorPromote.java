@@ -1,0 +1,152 @@
+package moldau.cli.mirror;
+
+import static moldau.cli.mirror.MirrorCommand.say;
+
+import java.util.ArrayList;
+import java.util.List;
+import moldau.cli.mirror.RecordComparison.Verdict;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.status.MirrorStatus;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.MirrorPhase;
+
+/// `moldau mirror promote`.
+///
+/// 1. It compares the records that are copied so far, and refuses if they differ.
+/// 2. The brokers wait until both clusters have the same topics, ends, group offsets, ACLs and schemas.
+/// 3. It completes the [MirrorComparison] that `verify` makes, and succeeds only if that agrees.
+///
+/// Only the brokers have the mirror's credentials. What this command may not read, it names and leaves to step 2.
+final class MirrorPromote {
+    static final String ACCEPT_LEFT_OUT = "--accept-left-out";
+
+    private static final String SOURCE_CONFIG = "--source-config";
+    private static final String SKIP_RECORDS = "--skip-records";
+
+    private final Terminal terminal;
+    private final Arguments given;
+    private final Admin admin;
+    private final String name;
+    private final long stillMs;
+    private final long timeoutMs;
+
+    private MirrorPromote(Terminal terminal, Arguments given, Admin admin, String name) {
+        this.terminal = terminal;
+        this.given = given;
+        this.admin = admin;
+        this.name = name;
+        this.stillMs = given.has("--still") ? given.durationMs("--still") : MirrorDefinition.STILL_MS_DEFAULT;
+        this.timeoutMs = given.has("--timeout") ? given.durationMs("--timeout") : MirrorSwitch.TIMEOUT_MS;
+    }
+
+    static int run(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, Session.grammar("moldau mirror promote NAME [--dry-run]")
+                .value("--still", "duration", "how long the source must stand still (default: 5s)")
+                .flag(ACCEPT_LEFT_OUT, "promote although the status lists something as left out")
+                .flag(SKIP_RECORDS, "compare only where the logs end, and do not read the records")
+                .value(SOURCE_CONFIG, "file", "a properties file with the source's TLS and SASL settings")
+                .value(MirrorComparison.SCHEMAS_FROM, "url", MirrorComparison.SCHEMAS_FROM_HELP)
+                .value("--timeout", "duration", "wait for the brokers only so long, and keep mirroring (default: 10m)")
+                .flag(MirrorCommand.DRY_RUN, "compare the clusters, and only list the changes"), words);
+        if (given == null) return Exit.OK;
+        String name = given.onlyWord("the name of a mirror");
+        return Session.run(
+                terminal, given, null, cluster -> new MirrorPromote(terminal, given, cluster.admin(), name).run());
+    }
+
+    private int run() {
+        MirrorStatus status = MirrorCommand.status(admin, name);
+        try (Admin source = connect(status.definition())) {
+            MirrorComparison comparison = source == null ? null
+                    : new MirrorComparison(source, admin, given, !given.has(SKIP_RECORDS));
+            if (given.has(MirrorCommand.DRY_RUN)) return dryRun(status, comparison);
+            if (!status.definition().phase().isOver()) {
+                if (comparison != null) refuseDifferences(comparison.beforePromotion(status));
+                // The comparison may have taken hours.
+                status = MirrorCommand.status(admin, name);
+            }
+            if (!status.definition().phase().isOver()) begin(status.definition());
+            status = MirrorSwitch.await(terminal, admin, status, timeoutMs);
+            if (comparison != null) confirm(comparison.everything(status));
+            return Exit.OK;
+        }
+    }
+
+    /// @return null if only the brokers can reach the source
+    private Admin connect(MirrorDefinition mirror) {
+        String why = "add " + SOURCE_CONFIG + " with the settings for the source";
+        try {
+            if (given.has(SOURCE_CONFIG) || !mirror.client().containsKey(SourceOptions.PROTOCOL)) {
+                return SourceOptions.open(admin, mirror.sourceText(), SourceOptions.client(given, SOURCE_CONFIG));
+            }
+        } catch (Failure unreachable) {
+            if (given.has(SOURCE_CONFIG) || given.has(MirrorCommand.DRY_RUN)) throw unreachable;
+            why = unreachable.getMessage();
+        }
+        if (given.has(MirrorCommand.DRY_RUN)) throw given.grammar().misused("cannot read the source: " + why);
+        say(terminal, "not compared: the records, but only where the logs end: " + why);
+        return null;
+    }
+
+    private int dryRun(MirrorStatus status, MirrorComparison comparison) {
+        MirrorComparison.Outcome outcome = comparison.everything(status);
+        var changes = new ArrayList<>(outcome.rest().changes());
+        changes.addAll(ReleasePlan.of(admin, status));
+        MirrorCommand.printDryRun(terminal, changes);
+        print(outcome);
+        MirrorListing.printStopped(terminal, name, status.stopped());
+        boolean isKnown = outcome.with(Verdict.NOT_COMPARED).isEmpty() && !outcome.rest().hasUnknown();
+        return isKnown && agrees(outcome) && status.stopped().isEmpty() ? Exit.OK : Exit.FAILED;
+    }
+
+    private void refuseDifferences(MirrorComparison.Outcome outcome) {
+        List<RecordComparison.Result> different = outcome.with(Verdict.OTHER_RECORDS);
+        if (different.isEmpty()) return;
+        for (var each : different) say(terminal, each.name() + ": " + each.text());
+        throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "the records differ, so nothing was promoted")
+                .hint("to copy a topic again", "moldau topic delete TOPIC")
+                .hint("to accept the difference", "add " + SKIP_RECORDS);
+    }
+
+    private void begin(MirrorDefinition mirror) {
+        admin.alterConfigs(Admin.BROKER, "", List.of(
+                set(MirrorDefinition.STILL_MS, Long.toString(stillMs)),
+                set(MirrorDefinition.ACCEPTS_LEFT_OUT, given.has(ACCEPT_LEFT_OUT) ? "true" : null),
+                set(MirrorDefinition.STATE, mirror.next(MirrorPhase.PROMOTING))));
+        say(terminal, "promoting " + name + ". If you interrupt this command, the brokers go on. To cancel:"
+                + " moldau mirror resume " + name);
+    }
+
+    /// @param value null removes the field
+    private Admin.ConfigOp set(String field, String value) {
+        return new Admin.ConfigOp(
+                MirrorDefinition.key(name, field), value == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET, value);
+    }
+
+    private void confirm(MirrorComparison.Outcome outcome) {
+        print(outcome);
+        if (agrees(outcome)) return;
+        throw Failure.of(Exit.FAILED, MirrorCommand.FAILED,
+                        "mirror '" + name + "' is promoted, but this cluster differs from the source")
+                .hint("first", "stop whatever still uses the source")
+                .hint("to begin again", "delete the mirror and its topics here, as after a rehearsal");
+    }
+
+    private boolean agrees(MirrorComparison.Outcome outcome) {
+        return outcome.with(Verdict.OTHER_ENDS, Verdict.OTHER_RECORDS).isEmpty()
+                && (!outcome.rest().hasLeftOut() || given.has(ACCEPT_LEFT_OUT));
+    }
+
+    private void print(MirrorComparison.Outcome outcome) {
+        for (var each : outcome.records()) {
+            if (each.verdict() != Verdict.EQUAL) say(terminal, each.name() + ": " + each.text());
+        }
+        say(terminal, outcome.summary() + (given.has(SKIP_RECORDS) ? ", by their ends only" : ""));
+        for (String each : outcome.rest().lines()) say(terminal, each);
+    }
+}

@@ -1,0 +1,103 @@
+package moldau.cli.mirror;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import moldau.broker.mirror.MirrorNotes;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.registry.rule.RegistryError;
+import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.MirrorReport;
+
+/// What a [MirrorPlan] has found: the changes that the mirror is still to make, what it leaves out, and what could not
+/// be compared.
+final class PlanFindings {
+    final MirrorNotes notes = new MirrorNotes();
+
+    private final MirrorDefinition mirror;
+    private final List<String> changes = new ArrayList<>();
+    private final List<String> newTopics = new ArrayList<>();
+    private final List<String> unknown = new ArrayList<>();
+    private final List<MirrorReport.Note> ofBrokers = new ArrayList<>();
+
+    PlanFindings(MirrorDefinition mirror) {
+        this.mirror = mirror;
+    }
+
+    /// Adds a change. It does not matter once the mirror has ended.
+    ///
+    /// @param action begins with a verb
+    void change(String action) {
+        if (!mirror.phase().isOver()) changes.add(action);
+    }
+
+    /// Adds a change without which something is left out once the mirror has ended.
+    void change(String action, String lack) {
+        change(action);
+        if (mirror.phase().isOver()) notes.leftOut(lack);
+    }
+
+    /// Adds a change that brings a topic, whose records cannot be compared until then.
+    void newTopic(String topic, String action) {
+        change(action);
+        newTopics.add(topic);
+    }
+
+    /// Counts the topics that are still to come as left out, for a comparison that vouches for every topic.
+    void expectAllTopics() {
+        newTopics.forEach(this::missingTopic);
+    }
+
+    void missingTopic(String topic) {
+        notes.leftOut("topic " + topic + " matches the mirror, and is not copied");
+    }
+
+    void notCompared(String what, String why) {
+        unknown.add("not compared: " + what + ": " + why);
+    }
+
+    /// Runs one part of a comparison. If a cluster or a registry refuses or is silent, that part stays unknown.
+    void attempt(String what, Runnable comparison) {
+        try {
+            comparison.run();
+        } catch (Refused | Unreachable | RegistryError e) {
+            notCompared(what, e.getMessage());
+        }
+    }
+
+    /// The brokers see the source with the mirror's own user, who may have other permissions than this command's.
+    void addOfBrokers(List<MirrorReport.Note> reported) {
+        reported.stream().filter(PlanFindings::holdsUp).forEach(ofBrokers::add);
+    }
+
+    private static boolean holdsUp(MirrorReport.Note note) {
+        return note.kind() == MirrorReport.Kind.LEFT_OUT || note.kind() == MirrorReport.Kind.PROBLEM;
+    }
+
+    List<String> changes() {
+        return changes;
+    }
+
+    boolean hasLeftOut() {
+        return !ofBrokers.isEmpty() || notes.of(mirror.name()).stream().anyMatch(PlanFindings::holdsUp);
+    }
+
+    boolean hasUnknown() {
+        return !unknown.isEmpty();
+    }
+
+    boolean isComplete() {
+        return !hasLeftOut() && !hasUnknown();
+    }
+
+    /// Returns one line for each finding but the changes.
+    Set<String> lines() {
+        var lines = new LinkedHashSet<String>();
+        for (MirrorReport.Note each : notes.of(mirror.name())) lines.add(each.kind() + ": " + each.text());
+        for (MirrorReport.Note each : ofBrokers) lines.add(each.kind() + ": " + each.text());
+        lines.addAll(unknown);
+        return lines;
+    }
+}
