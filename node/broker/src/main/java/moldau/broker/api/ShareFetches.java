@@ -124,8 +124,7 @@ final class ShareFetches {
         }
         var reading = new ShareReading(wish, rows, request, shards, index -> loops[index], () -> {
             answer.asOf(image(request));
-            sessions.hadTurn(member, rows.stream().filter(row -> row == rows.getFirst() || !row.acquired().isEmpty())
-                    .map(ShareReading.Row::key).toList());
+            sessions.hadTurn(member, ShareReading.hadTheirTurns(rows));
             for (ShareReading.Row row : rows) {
                 if (row.objection() != null) answer.refused(row.key(), row.objection());
                 else if (!row.acquired().isEmpty() || tellsAll && row.wasRead()) answer.delivered(row);

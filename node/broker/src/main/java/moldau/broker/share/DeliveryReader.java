@@ -38,6 +38,8 @@ final class DeliveryReader {
     private int keptBytes;
     /// The offset behind the last batch that has been read.
     private long pieceEnd;
+    /// Of the log, without what was found in memory.
+    private long logBytes;
 
     DeliveryReader(Partition partition, Acquisition acquisition, boolean committedOnly, TraitsReader traits,
             Excerpts excerpts) {
@@ -60,10 +62,13 @@ final class DeliveryReader {
             int pieceBytes = PIECE_BYTES_MIN;
             while (next != SharePartition.NOTHING && next < upTo && readBytes < READ_BYTES_MAX) {
                 ByteBuffer excerpt = excerpts.at(next, committedOnly);
-                Piece piece = excerpt != null ? new Piece(excerpt, List.of()) : piece(next, pieceBytes, upTo);
+                LogPiece piece = excerpt != null ? new LogPiece(excerpt, List.of()) : piece(next, pieceBytes, upTo);
                 if (piece == null) break;
-                readBytes += piece.bytes.remaining();
-                if (!show(piece.bytes, piece.aborted, upTo, bytesMax, isFirst)) break;
+                readBytes += piece.bytes().remaining();
+                boolean hadNothing = kept.isEmpty();
+                boolean hasRoom = show(piece.bytes(), piece.aborted(), upTo, bytesMax, isFirst);
+                if (hadNothing && !kept.isEmpty() && excerpt == null) keepForSearches(piece, next);
+                if (!hasRoom) break;
                 // The log's own batch would come next, and an answer must not have a record twice.
                 if (excerpt != null && !kept.isEmpty()) break;
                 if (acquisition.nextOffset() == next) throw new Malformed("no batch for offset " + next);
@@ -72,14 +77,38 @@ final class DeliveryReader {
                 pieceBytes = next > pieceEnd ? PIECE_BYTES_MIN : Math.min(PIECE_BYTES_MAX, 4 * pieceBytes);
             }
         } catch (Malformed _) {
+            // The log may be mended, and what is in memory would stay corrupt.
+            excerpts.forget();
             error = partition.shard().scrubbing().suspect(partition, next);
         } catch (DiskFault fault) {
             error = failed(fault, next);
         }
+        takeCopies(bytesMax, isFirst);
         if (acquisition.count() > 0) partition.shard().traffic().lookedUp(partition.name().topic(), false);
         return new Delivery(acquisition.acquired(), acquisition.count(), joined(),
                 acquisition.count() > 0 ? Errors.NONE : error,
                 readBytes + (long) RECORD_EFFORT * acquisition.examined(), false);
+    }
+
+    long logBytes() {
+        return logBytes;
+    }
+
+    private void takeCopies(int bytesMax, boolean isFirst) {
+        if (!traits.scheduling().readsRecords()) return;
+        try (var records = Records.withinHeap()) {
+            for (byte[] each : acquisition.takeCopies(bytesMax, isFirst, copy -> traits.of(copy, records))) {
+                kept.add(ByteBuffer.wrap(each));
+                keptBytes += each.length;
+            }
+        }
+    }
+
+    /// When a record is finished, the next one of its key is searched for right behind it.
+    private void keepForSearches(LogPiece piece, long from) {
+        if (traits.scheduling().isOrderedByKey() && !partition.isRemote(from)) {
+            excerpts.keepPiece(piece, from, committedOnly);
+        }
     }
 
     private short failed(DiskFault fault, long offset) {
@@ -88,20 +117,26 @@ final class DeliveryReader {
         return Errors.KAFKA_STORAGE_ERROR;
     }
 
-    private record Piece(ByteBuffer bytes, List<AbortedTransaction> aborted) {}
-
     /// @return null if there is nothing, or the tier is being asked: the partition has news then
-    private Piece piece(long from, int bytesMax, long upTo) {
+    private LogPiece piece(long from, int bytesMax, long upTo) {
+        LogPiece piece = excerpts.pieceAt(from, committedOnly);
+        if (piece != null) return piece;
+        piece = readLog(from, bytesMax, upTo);
+        if (piece != null) logBytes += piece.bytes().remaining();
+        return piece;
+    }
+
+    private LogPiece readLog(long from, int bytesMax, long upTo) {
         if (partition.isRemote(from)) {
             RemoteRun run = partition.tier().read(from, bytesMax, true, committedOnly);
-            return run == null ? null : new Piece(run.batches(), committedOnly ? run.aborted() : List.of());
+            return run == null ? null : new LogPiece(run.batches(), committedOnly ? run.aborted() : List.of());
         }
         Disk.Slice slice = partition.read(from, bytesMax, true, upTo);
         if (slice == null) return null;
         var bytes = ByteBuffer.allocate(slice.bytes());
         try {
             slice.file().read(slice.position(), bytes);
-            return new Piece(bytes.flip(),
+            return new LogPiece(bytes.flip(),
                     committedOnly ? partition.log().abortedTransactions(from, upTo, slice) : List.of());
         } finally {
             slice.release();
@@ -163,7 +198,7 @@ final class DeliveryReader {
             acquisition.offer(first, batch.lastOffset(), _ -> null);
         } else {
             try (var records = Records.withinHeap()) {
-                acquisition.offer(first, batch.lastOffset(), traits.of(records.over(batch)));
+                acquisition.offer(first, batch.lastOffset(), traits.of(batch, records));
             }
         }
     }

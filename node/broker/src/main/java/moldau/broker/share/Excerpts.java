@@ -14,7 +14,8 @@ import moldau.wire.batch.Records;
 
 /// Keeps one job from costing its whole batch. When a member gets only a few records of a large batch, it is sent a
 /// batch of just those, such as compaction would leave. The records that follow them are kept as another small
-/// batch, because the next fetch is likely to want them. Of one share partition, on its loop.
+/// batch, because the next fetch is likely to want them. Where records wait for their key, a small piece of the log
+/// is kept for the same reason. Of one share partition, on its loop.
 final class Excerpts {
     /// A smaller batch is cheaper to send than to take apart.
     private static final int LARGE_BYTES = 32 << 10;
@@ -25,10 +26,13 @@ final class Excerpts {
     private final QueueMemory.Account memory;
     /// Null for none.
     private Kept kept;
+    private KeptPiece keptPiece;
 
     /// @param batch has all records from `first` to `last`
     /// @param committedOnly whether it is known that its transaction was not aborted
     private record Kept(ByteBuffer batch, long first, long last, boolean committedOnly) {}
+
+    private record KeptPiece(LogPiece piece, long first, long last, boolean committedOnly) {}
 
     Excerpts(QueueMemory.Account memory) {
         this.memory = memory;
@@ -39,6 +43,20 @@ final class Excerpts {
         boolean has = kept != null && kept.first <= offset && offset <= kept.last
                 && kept.committedOnly == committedOnly;
         return has ? kept.batch.duplicate() : null;
+    }
+
+    /// A piece that has the log's batch of this offset; null if the log has to be read.
+    LogPiece pieceAt(long offset, boolean committedOnly) {
+        boolean has = keptPiece != null && keptPiece.first <= offset && offset <= keptPiece.last
+                && keptPiece.committedOnly == committedOnly;
+        return has ? keptPiece.piece : null;
+    }
+
+    /// @param first the offset from which the piece was read
+    void keepPiece(LogPiece piece, long first, boolean committedOnly) {
+        if (piece == pieceAt(first, committedOnly) || piece.bytes().capacity() > KEPT_BYTES) return;
+        keptPiece = memory.hasPlenty() ? new KeptPiece(piece, first, piece.lastOffset(), committedOnly) : null;
+        measure();
     }
 
     /// What to send of a batch whose checksum is right.
@@ -76,7 +94,7 @@ final class Excerpts {
             if (builder.count() == 0) return;
             kept = new Kept(builder.build(Head.of(batch, Compression.NONE)), first, builder.lastOffset(),
                     committedOnly);
-            memory.holds(kept.batch.capacity());
+            measure();
         }
     }
 
@@ -108,6 +126,12 @@ final class Excerpts {
 
     void forget() {
         kept = null;
-        memory.holds(0);
+        keptPiece = null;
+        measure();
+    }
+
+    private void measure() {
+        memory.holds((kept == null ? 0L : kept.batch.capacity())
+                + (keptPiece == null ? 0 : keptPiece.piece.bytes().capacity()));
     }
 }

@@ -79,6 +79,8 @@ final class HostedShare implements Requester {
     private boolean isWriting;
     private boolean isSendingLetters;
     private boolean isEnded;
+    /// As the group's setting was when the machine's copies of records were made.
+    private boolean copiesCommittedOnly;
     private Objection loadFailure;
     /// The limit that the node has been told of; null for none.
     private QueueLimit limit;
@@ -204,8 +206,10 @@ final class HostedShare implements Requester {
     long bytesAhead() {
         if (!hasWork()) return 0;
         long next = machine.nextOffset(terms().rules());
+        long copied = machine.dueCopyBytes(terms().rules());
+        if (next == SharePartition.NOTHING) return copied;
         try {
-            return partition.log().bytesFrom(Math.max(next, partition.log().earliestOffset()));
+            return copied + partition.log().bytesFrom(Math.max(next, partition.log().earliestOffset()));
         } catch (DiskFault fault) {
             shard.broken(partition, fault);
             return 0;
@@ -222,11 +226,14 @@ final class HostedShare implements Requester {
         if (!hadChanged && machine.hasChanged()) shard.loop().insist(task(this::flush));
     }
 
-    private boolean hasWork() {
+    boolean hasWork() {
         if (machine == null || isEnded) return false;
         forgetDeleted();
         ShareGroupConfigs.Terms terms = terms();
         if (terms.committedOnly() && !shard.loadProducers(partition)) return false;
+        if (terms.committedOnly() != copiesCommittedOnly) machine.dropCopies();
+        copiesCommittedOnly = terms.committedOnly();
+        if (machine.dueCopyBytes(terms.rules()) > 0) return true;
         long next = machine.nextOffset(terms.rules());
         return next != SharePartition.NOTHING && next < partition.visibleEnd(terms.committedOnly());
     }
@@ -240,8 +247,9 @@ final class HostedShare implements Requester {
         var acquisition = new Acquisition(
                 machine, terms.rules(), demand, partition.visibleEnd(terms.committedOnly()), usedMs);
         var traits = new TraitsReader(terms.rules().scheduling(), shard.clock().wallMs(), this::namesNoTime);
-        Delivery delivery = new DeliveryReader(partition, acquisition, terms.committedOnly(), traits, excerpts)
-                .read(bytesMax, isFirst);
+        var reader = new DeliveryReader(partition, acquisition, terms.committedOnly(), traits, excerpts);
+        Delivery delivery = reader.read(bytesMax, isFirst);
+        means.room().countRead(reader.logBytes());
         for (StateBatch each : delivery.acquired()) shard.witness().saw("delivered", key, each.first(), each.last());
         flush();
         return delivery.count() == 0 && acquisition.hasMoved() && hasWork() ? delivery.cutShort() : delivery;
@@ -400,7 +408,7 @@ final class HostedShare implements Requester {
         assert error != Errors.NONE || unwritten.isEmpty() : key;
         isEnded = true;
         watch.leave();
-        memory.holds(0);
+        memory.close();
         excerpts.forget();
         report(null);
         if (timer != null) timer.cancel();

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.LongAdder;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
 import moldau.base.settings.Settings;
@@ -27,8 +28,11 @@ public final class QueueRoom {
             "Share partitions that hold back due records because of a limit");
     private static final Metric REACHED = Metric.meter(DOMAIN, TYPE, "LimitsReachedPerSec",
             "Times that a share partition began to hold back due records because of a limit");
+    private static final Metric READ = Metric.meter(DOMAIN, TYPE, "BytesReadPerSec",
+            "Bytes that share groups have read from logs, including waiting records that were read again");
 
     private final QueueMemory memory;
+    private final LongAdder readBytes = new LongAdder();
     private final Map<SharePartitionKey, Shortage> shortages = new ConcurrentHashMap<>();
     private final AtomicLongArray reached = new AtomicLongArray(QueueLimit.values().length);
 
@@ -58,6 +62,10 @@ public final class QueueRoom {
         return memory;
     }
 
+    void countRead(long bytes) {
+        readBytes.add(bytes);
+    }
+
     void began(SharePartitionKey key, Shortage shortage) {
         shortages.put(key, shortage);
         reached.incrementAndGet(shortage.limit().ordinal());
@@ -74,6 +82,7 @@ public final class QueueRoom {
     public void tell(Readings to) {
         to.value(USED, memory.usedBytes());
         to.value(ALLOWED, memory.limitBytes());
+        to.count(READ, readBytes.sum());
         List<Shortage> now = shortages();
         for (QueueLimit limit : QueueLimit.values()) {
             String name = limit.name().toLowerCase(Locale.ROOT).replace('_', '-');

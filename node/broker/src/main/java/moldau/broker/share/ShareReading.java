@@ -67,6 +67,8 @@ public final class ShareReading {
         private Delivery delivery = Delivery.NOTHING;
         private Objection objection;
         private boolean wasRead;
+        /// Whether it has more records than the rest of the fetch had room for.
+        private boolean gotTheRest;
 
         /// @param isNew to the member's session
         public Row(SharePartitionKey key, boolean isNew) {
@@ -95,6 +97,13 @@ public final class ShareReading {
         public boolean wasRead() {
             return wasRead;
         }
+    }
+
+    /// The partitions that go to the back of the member's line: the one that was first in it, and those that were
+    /// served. One that got only what others had left of the fetch keeps its place, or it could fall behind for good.
+    public static List<SharePartitionKey> hadTheirTurns(List<Row> rows) {
+        return rows.stream().filter(row -> row == rows.getFirst() || !row.acquired().isEmpty() && !row.gotTheRest)
+                .map(Row::key).toList();
     }
 
     private record Visit(Loop loop, SharePartitions partitions, List<Row> rows) {}
@@ -192,8 +201,10 @@ public final class ShareReading {
         }
         bytesLeft = Math.min(bytesLeft, portion);
         Acquisition.Demand all = wish.demand();
+        boolean isFirst = recordsLeft == all.recordsMax();
         row.delivery = row.share.take(new Acquisition.Demand(all.member(), recordsLeft, all.isExact(), all.lotSize()),
-                Math.max(0, bytesLeft), recordsLeft == all.recordsMax());
+                Math.max(0, bytesLeft), isFirst);
+        row.gotTheRest = !isFirst && row.delivery.count() > 0 && row.share.hasWork();
         int bytes = row.delivery.records().remaining();
         if (bytes > 0) memory.charge(bytes);
         chargedBytes += bytes;

@@ -126,7 +126,7 @@ public final class ShareSessions {
     /// Sends partitions to the back of the member's line. Only a fetch that has read does so: a request that merely
     /// acknowledges or renews uses up no partition's turn.
     ///
-    /// @param served the partition that was first in line, and those that gave records
+    /// @param served see [ShareReading#hadTheirTurns]
     public synchronized void hadTurn(Member member, Collection<SharePartitionKey> served) {
         Session session = sessions.get(member);
         if (session == null) return;

@@ -6,9 +6,13 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
+import moldau.state.share.RecordCopy;
 import moldau.state.share.RecordTraits;
 import moldau.state.share.Scheduling;
 import moldau.wire.batch.Batch;
+import moldau.wire.batch.BatchBuilder;
+import moldau.wire.batch.Compression;
+import moldau.wire.batch.Head;
 import moldau.wire.batch.Header;
 import moldau.wire.batch.Records;
 
@@ -23,8 +27,13 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
     private static final long HASH_BASIS = 0xcbf29ce484222325L;
     private static final long HASH_PRIME = 0x100000001b3L;
 
-    /// @param records before the first record of a batch
-    RecordTraits.Source of(Records records) {
+    RecordTraits of(RecordCopy copy, Records records) {
+        return of(new Batch().wrap(ByteBuffer.wrap(copy.batch())), records).from(copy.offset());
+    }
+
+    /// @param records is used to walk through the batch
+    RecordTraits.Source of(Batch batch, Records records) {
+        records.over(batch);
         return new RecordTraits.Source() {
             private RecordTraits current;
             private boolean isAtEnd;
@@ -39,6 +48,16 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
                     current = isAtEnd || records.offset() < offset ? null : traitsOf(records, fits, keyHash);
                 }
                 return current;
+            }
+
+            /// Only a record whose header has been read is asked for, so it is unpacked as a whole.
+            @Override
+            public byte[] copy(long bytesMax) {
+                if (records.size() > bytesMax) return null;
+                try (var builder = new BatchBuilder().begin(records.offset())) {
+                    builder.append(records.sentTimestamp(), records.key(), records.value(), records.headers());
+                    return builder.build(Head.of(batch, Compression.NONE).withBaseOffset(records.offset())).array();
+                }
             }
         };
     }
@@ -55,7 +74,7 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
             long hash = isWhole ? hash(HASH_BASIS, at.key()) : passedHash;
             key = hash == RecordTraits.NO_KEY ? HASH_BASIS : hash;
         }
-        return new RecordTraits(at.offset(), key, notBeforeMs - wallMs, isExpired);
+        return new RecordTraits(at.offset(), key, notBeforeMs, notBeforeMs - wallMs, isExpired);
     }
 
     private static long hash(long before, ByteBuffer key) {

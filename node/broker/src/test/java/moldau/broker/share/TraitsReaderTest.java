@@ -38,7 +38,7 @@ class TraitsReaderTest {
             builder.append(1, UTF_8.encode(key), null, List.of());
             builder.append(1, null, ByteBuffer.allocate(200_000), List.of());
             ByteBuffer batch = builder.build(Head.DEFAULT.withCompression(Compression.of(Codec.GZIP)));
-            RecordTraits.Source traits = reader.of(records.over(new Batch().wrap(batch)));
+            RecordTraits.Source traits = reader.of(new Batch().wrap(batch), records);
 
             long ofLarge = traits.from(0).key();
             assertNotEquals(RecordTraits.NO_KEY, ofLarge);

@@ -1,18 +1,21 @@
 package moldau.state.share;
 
+import static moldau.state.share.UpcomingRecords.Fate.NOT_COPIED;
+
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import moldau.state.Machine;
 
 /// One member takes records of one share partition, in ascending order. Whoever has the log reads from
-/// [#nextOffset] and shows its batches one by one, until there is no next offset or no more log.
+/// [#nextOffset] and shows its batches one by one, until there is no next offset or no more log. It then
+/// calls [#takeCopies].
 public final class Acquisition {
     /// A record that is due later is looked at again after so long, in case a clock was set meanwhile.
-    private static final long WAIT_MS_MAX = 3_600_000;
+    static final long WAIT_MS_MAX = 3_600_000;
     /// A due record for whose key there is no memory is tried again after so long.
     private static final long NO_MEMORY_MS = 1_000;
-    /// The [Backlog] gets one due time for so many offsets in a row.
-    private static final int STRETCH = 256;
     /// After so many records the event loop has to serve others.
     private static final int EXAMINED_MAX = 65_536;
     /// In place of a due time: the record has not been dealt with, and reading ends before it.
@@ -26,6 +29,7 @@ public final class Acquisition {
     private final long nowMs;
     private final long untilMs;
     private final List<StateBatch> acquired = new ArrayList<>();
+    private final boolean skipsLog;
     private final boolean sweeps;
     private final long began;
     private final long frontierAtFirst;
@@ -42,6 +46,7 @@ public final class Acquisition {
     /// The record that could not go out together with those before it.
     private long refused = SharePartition.NOTHING;
     private boolean isOver;
+    private boolean hasUsedCopies;
 
     /// @param recordsMax how many records the member wants
     /// @param isExact whether that is a limit; if not, the batch that reaches it is taken whole
@@ -59,7 +64,9 @@ public final class Acquisition {
         this.untilMs = nowMs + rules.lockMs();
         long frontier = backlog.frontier();
         this.frontierAtFirst = frontier;
-        boolean takesTurns = rules.scheduling().readsRecords() && rules.scheduling().holdsBack();
+        this.skipsLog = backlog.isCopiesTurn();
+        this.isOver = skipsLog;
+        boolean takesTurns = !skipsLog && rules.scheduling().readsRecords() && rules.scheduling().holdsBack();
         boolean readsNew = takesTurns && backlog.takeFrontiersTurn(hasWork(frontier, logEnd));
         this.sweeps = takesTurns && !readsNew;
         long sweepFrom = Math.max(partition.start(), backlog.sweepFrom());
@@ -114,7 +121,7 @@ public final class Acquisition {
             if (from == SharePartition.NOTHING || from > last) break;
             if (rules.scheduling().readsRecords()) {
                 batchSize = last - first + 1;
-                examine(from, Math.min(last, from + STRETCH - 1), records);
+                examine(from, Math.min(last, from + Backlog.STRETCH - 1), records);
             } else if (partition.runAt(from) != null) {
                 takeAgain(partition.runFrom(from), last);
             } else {
@@ -149,7 +156,7 @@ public final class Acquisition {
                 // An offset without a record was compacted away.
                 boolean isGap = record == null || record.offset() > at;
                 long upTo = !isGap ? at : record == null ? last : Math.min(last, record.offset() - 1);
-                long dueMs = isGap ? skip(at, upTo) : consider(record, first);
+                long dueMs = isGap ? skip(at, upTo) : consider(record, records, first);
                 examined++;
                 isOver |= dueMs == STOP;
                 if (dueMs == STOP) break;
@@ -176,9 +183,9 @@ public final class Acquisition {
     ///
     /// @param readFrom where this stretch of reading began
     /// @return when the [Backlog] is to have it read again
-    private long consider(RecordTraits record, long readFrom) {
+    private long consider(RecordTraits record, RecordTraits.Source source, long readFrom) {
         long offset = record.offset();
-        long key = rules.scheduling().isOrderedByKey() ? record.key() : RecordTraits.NO_KEY;
+        long key = keyOf(record);
         OffsetRun run = partition.runAt(offset);
         if (run != null && run.state != DeliveryState.AVAILABLE) {
             return partition.isHeldOutOfOrder(offset) ? STOP : Machine.NEVER;
@@ -198,12 +205,82 @@ public final class Acquisition {
             return Machine.NEVER;
         }
         if (!hasTurn && !isGivenUp) return Machine.NEVER;
-        if (dueMs != OffsetRun.AT_ONCE) return dueMs;
+        return switch (isWorthACopy(record) ? backlog.upcoming().offer(record, source, nowMs) : NOT_COPIED) {
+            case COPIED -> Machine.NEVER;
+            case LATER -> nowMs + record.dueInMs();
+            case NOT_COPIED -> dueMs != OffsetRun.AT_ONCE ? dueMs
+                    : handOut(offset, hasTurn ? key : RecordTraits.NO_KEY, isGivenUp);
+        };
+    }
+
+    private long keyOf(RecordTraits record) {
+        return rules.scheduling().isOrderedByKey() ? record.key() : RecordTraits.NO_KEY;
+    }
+
+    /// Records that are due already are copied too, because others may have been due for longer. At a limit, records
+    /// go out in the order of the log, which is what ends the limit.
+    private boolean isWorthACopy(RecordTraits record) {
+        if (record.notBeforeMs() < 0 || record.isExpired() || record.dueInMs() >= WAIT_MS_MAX) return false;
+        return !partition.isFull(record.offset(), rules) && (record.dueInMs() > 0 || partition.mayFinishAnywhere());
+    }
+
+    /// Delivers a due record for the first time or gives it up, unless a limit holds it back.
+    ///
+    /// @return when the [Backlog] is to have it read again
+    private long handOut(long offset, long key, boolean isGivenUp) {
         if (partition.isFull(offset, rules)) return nowMs;
         if (!partition.mayFinish(offset, offset)) return partition.holdBack();
         if (!isGivenUp) return takeNew(offset, offset, key) ? Machine.NEVER : nowMs;
-        partition.giveUp(partition.add(offset, offset, hasTurn ? key : RecordTraits.NO_KEY), rules);
+        partition.giveUp(partition.add(offset, offset, key), rules);
         return Machine.NEVER;
+    }
+
+    /// Gives the member the [UpcomingRecords] that have been due for longest, unless it has got records of the log:
+    /// one response cannot have both a batch and the copy of one of its records.
+    ///
+    /// @param isFirst whether one copy may exceed `bytesMax`
+    /// @param reader tells what a copy is like at this time
+    /// @return the batches of the records that the member gets, in ascending order
+    public List<byte[]> takeCopies(int bytesMax, boolean isFirst, Function<RecordCopy, RecordTraits> reader) {
+        backlog.hadTurn(count > 0);
+        if (count > 0 || partition.dueCopyBytes(rules) == 0) return List.of();
+        List<DueCopy> chosen = chooseCopies(bytesMax, isFirst, reader);
+        chosen.sort(Comparator.comparingLong(each -> each.record.offset()));
+        batchSize = chosen.size();
+        var batches = new ArrayList<byte[]>();
+        for (DueCopy each : chosen) {
+            long offset = each.record.offset();
+            if (partition.isFull(offset, rules)) backlog.dropCopies();
+            long againMs = handOut(offset, keyOf(each.record), each.record.isExpired());
+            if (againMs != Machine.NEVER) backlog.readAgainAt(offset, againMs);
+            else if (!each.record.isExpired()) batches.add(each.batch);
+        }
+        partition.tidy();
+        return batches;
+    }
+
+    private record DueCopy(RecordTraits record, byte[] batch) {}
+
+    private List<DueCopy> chooseCopies(long bytesMax, boolean isFirst, Function<RecordCopy, RecordTraits> reader) {
+        UpcomingRecords upcoming = backlog.upcoming();
+        long countMax = Math.min(demand.recordsMax(), partition.locksLeft(rules));
+        var chosen = new ArrayList<DueCopy>();
+        long bytes = 0;
+        while (chosen.size() < countMax && backlog.hasDueCopy()) {
+            RecordCopy copy = upcoming.first();
+            // The record may have been deleted since it was copied, or have gone out from the log.
+            if (partition.nextUnfinished(copy.offset()) == copy.offset() && partition.runAt(copy.offset()) == null) {
+                RecordTraits record = reader.apply(copy);
+                upcoming.setClock(record, nowMs);
+                bytes += copy.batch().length;
+                if (record.dueInMs() > 0 || bytes > bytesMax && !(isFirst && chosen.isEmpty())) break;
+                chosen.add(new DueCopy(record, copy.batch()));
+            }
+            upcoming.removeFirst();
+            hasUsedCopies = true;
+            examined++;
+        }
+        return chosen;
     }
 
     /// A record that has been delivered before is in memory, and waits there.
@@ -295,8 +372,8 @@ public final class Acquisition {
         return examined;
     }
 
-    /// Whether any part of the log has been dealt with.
+    /// Whether any part of the log or any copy has been dealt with, or the log has been left to the next fetch.
     public boolean hasMoved() {
-        return cursor > began;
+        return cursor > began || hasUsedCopies || skipsLog;
     }
 }

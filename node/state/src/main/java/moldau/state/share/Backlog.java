@@ -1,7 +1,9 @@
 package moldau.state.share;
 
+import moldau.state.Machine;
+
 /// The records of a share partition that wait in the log for their time or behind their key, and where the log is
-/// to be read next. Nothing is kept for a single waiting record, and nothing of this is stored: a new leader reads
+/// to be read next. Only the [UpcomingRecords] are kept one by one, and nothing of this is stored: a new leader reads
 /// the unfinished records once and so builds it again.
 ///
 /// ```text
@@ -10,20 +12,31 @@ package moldau.state.share;
 /// ```
 ///
 /// Fetches sweep from the start to the frontier, each going on where the last one stopped, and take turns with
-/// fetches that read at the frontier. So neither old nor new records starve when members cannot keep up.
+/// fetches that read at the frontier, and with those that take copies. So neither old nor new records starve when
+/// members cannot keep up.
 final class Backlog {
+    /// The [DueIndex] gets one due time for so many offsets in a row.
+    static final int STRETCH = 256;
+
     private final OffsetSet finished;
     private final DueIndex due = new DueIndex();
     private final KeyOrder keys = new KeyOrder();
+    private final UpcomingRecords upcoming;
+    private long start;
     private long frontier;
     /// The latest time that this has been told.
     private long nowMs;
     private long sweepFrom;
     private boolean isFrontiersTurn;
+    private boolean isCopiesTurn;
+    /// Where the pass goes on that copies the next records; [OffsetSet#NO_MORE] between such passes.
+    private long refillFrom = OffsetSet.NO_MORE;
 
     /// @param finished of the share partition, which keeps it up to date
-    Backlog(OffsetSet finished, long start, long nowMs) {
+    Backlog(OffsetSet finished, long start, long nowMs, QueueMemory.Account memory) {
         this.finished = finished;
+        this.upcoming = new UpcomingRecords(memory);
+        this.start = start;
         this.frontier = start;
         this.nowMs = nowMs;
     }
@@ -32,12 +45,39 @@ final class Backlog {
         return keys;
     }
 
+    UpcomingRecords upcoming() {
+        return upcoming;
+    }
+
     long nowMs() {
         return nowMs;
     }
 
     void advance(long toMs) {
         nowMs = Math.max(nowMs, toMs);
+        upcoming.shrink();
+        indexDropped();
+    }
+
+    boolean hasDueCopy() {
+        return upcoming.firstDueMs() <= nowMs;
+    }
+
+    /// All records that were copied are looked for in the log again.
+    void dropCopies() {
+        upcoming.dropAll();
+        indexDropped();
+    }
+
+    private void indexDropped() {
+        for (UpcomingRecords.Dropped each : upcoming.takeDropped()) readAgainAt(each.offset(), each.dueMs());
+    }
+
+    /// Has an offset that was read before looked at again. Its neighbours come along, so that the ranges stay few.
+    void readAgainAt(long offset, long dueMs) {
+        assert offset < frontier : offset + " >= " + frontier;
+        long from = offset - offset % STRETCH;
+        due.lower(from, Math.min(frontier, from + STRETCH), dueMs);
     }
 
     /// The first unfinished offset that has never been read.
@@ -45,13 +85,23 @@ final class Backlog {
         return frontier;
     }
 
-    /// The first offset from `from` on that may be due; [OffsetSet#NO_MORE] if there is none.
+    /// The first offset from `from` on that may be due, or worth a copy; [OffsetSet#NO_MORE] if there is none.
+    /// Records beyond the horizon wait for the copies, also if they are due.
     long nextDue(long from) {
-        return due.next(from, nowMs, finished);
+        if (upcoming.horizonMs() <= nowMs && !hasDueCopy() && upcoming.openHorizon()) refillFrom = 0;
+        return Math.min(due.next(from, Math.min(nowMs, upcoming.horizonMs() - 1), finished), nextToCopy(from));
+    }
+
+    private long nextToCopy(long from) {
+        if (refillFrom == OffsetSet.NO_MORE) return OffsetSet.NO_MORE;
+        // Ranges that only wait for their hourly look are left alone.
+        long byMs = Math.min(nowMs + Acquisition.WAIT_MS_MAX / 2, upcoming.horizonMs() - 1);
+        refillFrom = due.next(Math.max(refillFrom, start), byMs, finished);
+        return refillFrom >= from ? refillFrom : due.next(from, byMs, finished);
     }
 
     /// The first offset from `from` on where the next record of a key may be; [OffsetSet#NO_MORE] if there is none.
-    long nextSearch(long from, long start) {
+    long nextSearch(long from) {
         keys.searched(0, start, frontier);
         for (long next = keys.nextSearch(from); next != OffsetSet.NO_MORE; next = keys.nextSearch(from)) {
             if (!finished.contains(next)) return next;
@@ -68,6 +118,8 @@ final class Backlog {
         frontier = finished.nextAbsent(Math.max(frontier, to));
         keys.read(from, to, frontier);
         due.set(from, to, earliestMs);
+        indexDropped();
+        if (from <= refillFrom && refillFrom < to) refillFrom = to;
         due.coarsen(finished, mayGrow);
     }
 
@@ -77,19 +129,32 @@ final class Backlog {
     }
 
     /// Records have been finished, and the share partition begins at `start` now.
-    void movedOn(long start) {
+    ///
+    /// @param isEmpty whether all records that were read are finished
+    void movedOn(long start, boolean isEmpty) {
+        this.start = start;
         frontier = finished.nextAbsent(Math.max(frontier, start));
         due.removeBelow(start);
+        if (isEmpty) upcoming.clear();
         keys.movedOn(from -> finished.nextAbsent(Math.max(from, start)));
     }
 
     long nextDeadlineMs() {
-        return due.nextDueMs(nowMs);
+        return Math.min(due.nextDueMs(nowMs), hasDueCopy() ? Machine.NEVER : upcoming.firstDueMs());
+    }
+
+    /// Whether the next fetch is to take copies without a look at the log.
+    boolean isCopiesTurn() {
+        return isCopiesTurn && hasDueCopy();
+    }
+
+    void hadTurn(boolean deliveredFromLog) {
+        isCopiesTurn = deliveredFromLog;
     }
 
     /// Whether the next fetch is to read new records first. Each call takes a turn.
     boolean takeFrontiersTurn(boolean hasNewRecords) {
-        boolean isItsTurn = isFrontiersTurn && hasNewRecords;
+        boolean isItsTurn = isFrontiersTurn && hasNewRecords && refillFrom == OffsetSet.NO_MORE;
         isFrontiersTurn = !isItsTurn;
         return isItsTurn;
     }
@@ -109,6 +174,7 @@ final class Backlog {
         isFrontiersTurn = false;
     }
 
+    /// Without the copies, which are charged as they are made.
     long heapBytes() {
         return due.heapBytes() + keys.heapBytes();
     }

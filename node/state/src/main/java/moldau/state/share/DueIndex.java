@@ -19,14 +19,22 @@ final class DueIndex {
         dueMs.fill(from, to, earliestMs);
     }
 
+    /// One more record from `from` to before `to` is due at `atMs`.
+    void lower(long from, long to, long atMs) {
+        int first = dueMs.split(from);
+        int behind = dueMs.split(to);
+        for (int step = first; step < behind; step++) dueMs.value(step, Math.min(atMs, dueMs.value(step)));
+        dueMs.join(first, behind);
+    }
+
     void removeBelow(long offset) {
         dueMs.clearBefore(offset);
     }
 
-    /// The first unfinished offset from `from` on in a range that is due; [OffsetSet#NO_MORE] if there is none.
-    long next(long from, long nowMs, OffsetSet finished) {
+    /// The first unfinished offset from `from` on in a range that is due by `byMs`; [OffsetSet#NO_MORE] for none.
+    long next(long from, long byMs, OffsetSet finished) {
         for (int step = Math.max(0, dueMs.stepAt(from)); step + 1 < dueMs.size(); step++) {
-            if (dueMs.value(step) > nowMs) continue;
+            if (dueMs.value(step) > byMs) continue;
             long unfinished = finished.nextAbsent(Math.max(from, dueMs.position(step)));
             if (unfinished < dueMs.position(step + 1)) return unfinished;
         }

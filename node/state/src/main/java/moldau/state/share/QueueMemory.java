@@ -7,14 +7,22 @@ import java.util.concurrent.atomic.AtomicLong;
 ///
 /// Three quarters of it go to whoever comes first, and only half for what merely saves reading. The last quarter goes
 /// to accounts that have less than an equal share, so that one large queue does not stop the others.
+///
+/// Copies of [UpcomingRecords] may take one quarter, and shrink to nothing while the rest grows from a half to three
+/// quarters. So they never keep a queue from its first three quarters. Accounts that want copies share them equally.
 public final class QueueMemory {
     /// An account may always grow to so much, or to a 256th of a small budget.
     private static final long GRANTED_BYTES = 4_096;
     private static final int GRANTED_PARTS = 256;
+    /// With less room than this, making copies would read more of the log than it saves.
+    private static final long COPIES_BYTES_MIN = 16 << 10;
 
     private final long limitBytes;
-    private final AtomicLong usedBytes = new AtomicLong();
+    /// Without the copies.
+    private final AtomicLong heldBytes = new AtomicLong();
+    private final AtomicLong copiedBytes = new AtomicLong();
     private final AtomicInteger accountsInUse = new AtomicInteger();
+    private final AtomicInteger accountsThatCopy = new AtomicInteger();
 
     public QueueMemory(long limitBytes) {
         this.limitBytes = limitBytes;
@@ -25,7 +33,7 @@ public final class QueueMemory {
     }
 
     public long usedBytes() {
-        return usedBytes.get();
+        return heldBytes.get() + copiedBytes.get();
     }
 
     public boolean isUsedUp() {
@@ -39,24 +47,55 @@ public final class QueueMemory {
     /// What one owner holds. It is used on the owner's event loop only.
     public final class Account {
         private long bytes;
+        private long bytesOfCopies;
+        private boolean wantsCopies;
 
-        /// The owner holds so much now. It says 0 when it ends.
+        /// The owner holds so much now, apart from copies.
         public void holds(long now) {
             if (now == bytes) return;
-            usedBytes.addAndGet(now - bytes);
+            heldBytes.addAndGet(now - bytes);
             if (now == 0 || bytes == 0) accountsInUse.addAndGet(now == 0 ? -1 : 1);
             bytes = now;
         }
 
+        /// The owner has ended, and holds nothing.
+        public void close() {
+            holds(0);
+            needsNoCopies();
+        }
+
+        void holdsCopies(long now) {
+            copiedBytes.addAndGet(now - bytesOfCopies);
+            bytesOfCopies = now;
+        }
+
+        /// How many bytes of copies the owner may hold in all. From now on, others leave it its share.
+        long askRoomForCopies() {
+            if (!wantsCopies) accountsThatCopy.incrementAndGet();
+            wantsCopies = true;
+            long all = Math.min(limitBytes / 4, limitBytes / 4 * 3 - heldBytes.get());
+            long ofOthers = copiedBytes.get() - bytesOfCopies;
+            // While others leave their shares unused, one large queue may have up to half.
+            long share = Math.max(Math.max(all / accountsThatCopy.get(), COPIES_BYTES_MIN), all / 2 - ofOthers);
+            long room = Math.min(share, all - ofOthers);
+            return room < COPIES_BYTES_MIN ? 0 : room;
+        }
+
+        void needsNoCopies() {
+            if (!wantsCopies) return;
+            holdsCopies(0);
+            accountsThatCopy.decrementAndGet();
+            wantsCopies = false;
+        }
+
         /// Whether it may grow for what merely saves reading.
         public boolean hasPlenty() {
-            return usedBytes() < limitBytes / 2 || isSmall();
+            return heldBytes.get() < limitBytes / 2 || isSmall();
         }
 
         boolean mayGrow() {
-            long used = usedBytes();
-            return used < limitBytes / 4 * 3 || isSmall()
-                    || used < limitBytes && bytes < limitBytes / Math.max(1, accountsInUse.get());
+            return heldBytes.get() < limitBytes / 4 * 3 || isSmall()
+                    || usedBytes() < limitBytes && bytes < limitBytes / Math.max(1, accountsInUse.get());
         }
 
         private boolean isSmall() {

@@ -4,8 +4,9 @@ package moldau.state.share;
 ///
 /// @param key a hash of its key; [#NO_KEY] without one. Keys with equal hashes wait for each other, which breaks
 ///     no order
+/// @param notBeforeMs the time in its header, since 1970; negative without one
 /// @param dueInMs how long it is until it may be delivered; 0 or less if it may be
-public record RecordTraits(long offset, long key, long dueInMs, boolean isExpired) {
+public record RecordTraits(long offset, long key, long notBeforeMs, long dueInMs, boolean isExpired) {
     public static final long NO_KEY = 0;
 
     /// The records of one batch, which are decoded only as they are asked for: a compressed batch may have millions.
@@ -13,5 +14,11 @@ public record RecordTraits(long offset, long key, long dueInMs, boolean isExpire
     public interface Source {
         /// The first record at `offset` or behind it; null if there is none. Offsets never fall from call to call.
         RecordTraits from(long offset);
+
+        /// A batch that holds only the record that [#from] has returned last; null if that cannot be had within
+        /// about `bytesMax`.
+        default byte[] copy(long bytesMax) {
+            return null;
+        }
     }
 }

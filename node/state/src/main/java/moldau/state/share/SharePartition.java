@@ -78,7 +78,7 @@ public final class SharePartition {
         this.finished = known.bitmap().copy();
         start = known.start();
         end = Math.max(start, finished.end());
-        backlog = new Backlog(finished, start, Long.MIN_VALUE);
+        backlog = new Backlog(finished, start, Long.MIN_VALUE, memory);
         for (StateBatch each : known.batches()) {
             end = Math.max(end, each.last() + 1);
             boolean isArchiving = each.state() == DeliveryState.ARCHIVING;
@@ -102,14 +102,32 @@ public final class SharePartition {
     long nextOffset(long offset, DeliveryRules rules) {
         follow(rules.scheduling());
         long from = Math.max(offset, start);
-        if (scheduling.holdsBack() && lockedCount >= rules.locksMax()) return NOTHING;
-        if (writesAwaited > 0 || changes.size() >= CHANGES_MAX) return NOTHING;
+        if (isPaused(rules)) return NOTHING;
         long next = scheduling.readsRecords() ? nextToRead(from, rules) : nextUndelivered(from, rules);
         for (OffsetRun each : reaching(from)) {
             if (each.first >= next) break;
             if (isReady(each)) return Math.max(from, each.first);
         }
         return next != OffsetSet.NO_MORE && mayLock(next, rules) ? next : NOTHING;
+    }
+
+    private boolean isPaused(DeliveryRules rules) {
+        return scheduling.holdsBack() && locksLeft(rules) <= 0 || writesAwaited > 0 || changes.size() >= CHANGES_MAX;
+    }
+
+    long locksLeft(DeliveryRules rules) {
+        return rules.locksMax() - lockedCount;
+    }
+
+    /// About how many bytes a member could get from [UpcomingRecords]; 0 if none is due, or too much is in flight.
+    public long dueCopyBytes(DeliveryRules rules) {
+        follow(rules.scheduling());
+        return backlog.hasDueCopy() && !isPaused(rules) ? backlog.upcoming().heapBytes() : 0;
+    }
+
+    /// The group sees other records of the log from now on, so those that were copied have to be read again.
+    public void dropCopies() {
+        backlog.dropCopies();
     }
 
     private boolean isReady(OffsetRun run) {
@@ -133,7 +151,7 @@ public final class SharePartition {
     }
 
     private long nextToRead(long from, DeliveryRules rules) {
-        long next = backlog.nextSearch(from, start);
+        long next = backlog.nextSearch(from);
         long due = backlog.nextDue(from);
         if (due < next && !isFull(due, rules)) next = due;
         long frontier = backlog.frontier();
@@ -170,6 +188,10 @@ public final class SharePartition {
         return memory.mayGrow();
     }
 
+    boolean mayFinishAnywhere() {
+        return hasRoomInState && mayGrow();
+    }
+
     boolean hasPlentyOfMemory() {
         return memory.hasPlenty();
     }
@@ -177,7 +199,7 @@ public final class SharePartition {
     /// Whether the state can note that these offsets are finished. Offsets that continue a range of finished or
     /// delivered ones add no range, so they always can.
     boolean mayFinish(long first, long last) {
-        if (hasRoomInState && mayGrow() || !scheduling.holdsBack()) return true;
+        if (mayFinishAnywhere() || !scheduling.holdsBack()) return true;
         if (first <= start || finished.contains(first - 1)) return true;
         Map.Entry<Long, OffsetRun> before = runs.floorEntry(last);
         return before != null && before.getValue().last >= first - 1;
@@ -227,7 +249,6 @@ public final class SharePartition {
 
     /// Under other settings nothing waits for the old reasons.
     private void follow(Scheduling wanted) {
-        if (wanted == scheduling) return;
         Scheduling former = scheduling;
         scheduling = wanted;
         if (wanted.equals(former)) return;
@@ -237,7 +258,7 @@ public final class SharePartition {
             each.key = RecordTraits.NO_KEY;
             each.isBehindKey = false;
         }
-        backlog = new Backlog(finished, start, backlog.nowMs());
+        backlog = new Backlog(finished, start, backlog.nowMs(), memory);
         writesAwaited = 0;
         if (wanted.isOrderedByKey()) awaitWrites();
     }
@@ -559,10 +580,10 @@ public final class SharePartition {
     }
 
     /// Moves the start over what is finished.
-    private void tidy() {
+    void tidy() {
         start = finished.nextAbsent(start);
         finished.removeBelow(start);
-        backlog.movedOn(start);
+        backlog.movedOn(start, start == end);
         assert start <= end && lockedCount <= runCount && runs.isEmpty() == (runCount == 0) : start + ", " + runCount;
         measure();
     }

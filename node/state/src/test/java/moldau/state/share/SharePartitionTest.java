@@ -80,7 +80,7 @@ final class SharePartitionTest {
             var acquisition = acquisition(rules, new Acquisition.Demand("m", 1, false, 500));
             long first = acquisition.nextOffset();
             acquisition.offer(first, first + 99,
-                    at -> new RecordTraits(at, RecordTraits.NO_KEY, at == 0 ? 5_000 : 0, false));
+                    at -> new RecordTraits(at, RecordTraits.NO_KEY, -1, at == 0 ? 5_000 : 0, false));
             assertEquals(List.of(new StateBatch(expected, first + 99, DeliveryState.ACQUIRED, 1)),
                     acquisition.acquired());
             partition.acknowledge("m",

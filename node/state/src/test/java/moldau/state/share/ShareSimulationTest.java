@@ -54,10 +54,12 @@ final class ShareSimulationTest {
                         "search.from < readFrom ||", ""),
                 Arguments.of("a key that is not known is taken to have no earlier record", "KeyOrder",
                         "first == KeyTable.ABSENT && !knowsAllBefore(readFrom)", "false"),
+                Arguments.of("a record whose copy has made room is forgotten", "UpcomingRecords",
+                        "dropped.add(new Dropped(last.offset(), dueMs(last)));", ""),
                 Arguments.of("a release has no delay", "SharePartition", "backoffMs() > 0", "backoffMs() < 0"),
                 Arguments.of("what a new leader knows nothing of counts as done", "SharePartition",
-                        "backlog = new Backlog(finished, start, Long.MIN_VALUE);",
-                        "backlog = new Backlog(finished, start, Long.MIN_VALUE); skip(start, end - 1);"));
+                        "Long.MIN_VALUE, memory);",
+                        "Long.MIN_VALUE, memory); skip(start, end - 1);"));
     }
 
     @Tag("long")

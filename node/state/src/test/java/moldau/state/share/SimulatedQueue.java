@@ -102,7 +102,7 @@ final class SimulatedQueue {
         batches.put(first, end - 1);
         for (long each = first; !isMarker && each < end; each++) {
             jobs.add(each);
-            boolean isLater = !rules.scheduling().notBeforeHeader().isEmpty() && random.nextInt(4) == 0;
+            boolean isLater = !rules.scheduling().notBeforeHeader().isEmpty() && random.nextInt(3) == 0;
             boolean expires = rules.scheduling().ttlMs() >= 0 && random.nextInt(4) == 0;
             traits.put(each, new Job(random.nextInt(KEYS), isLater ? nowMs + random.nextInt(3_000) : 0,
                     expires ? nowMs + random.nextInt(3_000) : Long.MAX_VALUE));
@@ -111,7 +111,8 @@ final class SimulatedQueue {
 
     private RecordTraits traits(long offset) {
         Job job = traits.get(offset);
-        return new RecordTraits(offset, job.key, job.notBeforeMs - nowMs, job.expiresMs < nowMs);
+        return new RecordTraits(offset, job.key, job.notBeforeMs > 0 ? job.notBeforeMs : -1, job.notBeforeMs - nowMs,
+                job.expiresMs < nowMs);
     }
 
     private void answer(Held some, boolean isCalm) {
@@ -131,8 +132,10 @@ final class SimulatedQueue {
     /// Hosts a share partition as a broker does.
     private final class Leader {
         final int epoch;
-        /// Every fourth leader has next to no memory, and every fourth next to no room for its state.
-        final QueueMemory memory = new QueueMemory(random.nextInt(4) == 0 ? random.nextInt(6_000) : Long.MAX_VALUE);
+        /// Every fourth leader has next to no memory, and every fourth next to no room for its state. The others have
+        /// room for a few copies, or for many.
+        final QueueMemory memory = new QueueMemory(random.nextInt(4) == 0 ? random.nextInt(6_000) : 100_000);
+        final ComputedRecords records = new ComputedRecords(SimulatedQueue.this::traits, 12_000 >> random.nextInt(8));
         final boolean isShortOfRoom = random.nextInt(4) == 0;
         final Map<Long, Lock> locks = new HashMap<>();
         final Map<Long, Long> releasedMs = new HashMap<>();
@@ -187,9 +190,10 @@ final class SimulatedQueue {
                 if (next == SharePartition.NOTHING) break;
                 if (batch.getValue() < next) continue;
                 long last = batch.getValue();
-                if (jobs.contains(batch.getKey())) acquisition.offer(batch.getKey(), last, SimulatedQueue.this::traits);
+                if (jobs.contains(batch.getKey())) acquisition.offer(batch.getKey(), last, records);
                 else acquisition.pass(last);
             }
+            acquisition.takeCopies(20_000, true, copy -> traits(copy.offset()));
             assertTrue(!demand.isExact() || acquisition.count() <= demand.recordsMax(), "more than was asked for");
             for (StateBatch each : acquisition.acquired()) {
                 assertTrue(each.deliveries() <= rules.deliveriesMax(), "too often: " + each);

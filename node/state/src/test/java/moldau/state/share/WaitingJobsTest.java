@@ -50,6 +50,7 @@ final class WaitingJobsTest {
         long[] times = new SplittableRandom(1).longs(150_000, 1, 10_001).toArray();
         WorkedQueue queue = queue(DELAYED, times.length);
         queue.dueMs = at -> times[at];
+        queue.copyBytes = Integer.MAX_VALUE;
 
         for (; queue.nowMs <= 10_000; queue.nowMs += 2_500) {
             queue.work();
@@ -62,10 +63,11 @@ final class WaitingJobsTest {
     }
 
     @Test
-    void aJobThatBecomesDueCostsOnlyAFewReads() {
+    void aJobThatBecomesDueCostsOnlyAFewReadsWithoutACopy() {
         long[] times = new SplittableRandom(2).longs(200_000, 1, 1_000_000).toArray();
         WorkedQueue queue = queue(DELAYED, times.length);
         queue.dueMs = at -> times[at];
+        queue.copyBytes = Integer.MAX_VALUE;
         queue.work();
         queue.decoded = 0;
 

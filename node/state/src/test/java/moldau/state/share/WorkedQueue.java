@@ -25,11 +25,15 @@ final class WorkedQueue {
     int size;
     int batchSize = 500;
     int recordBytesMax = 1 << 20;
+    int copyBytes = 100;
+    /// 0 for a job without a time.
     IntToLongFunction dueMs = _ -> 0;
     IntToLongFunction keys = _ -> RecordTraits.NO_KEY;
     boolean isCoordinatorWithoutBitmaps;
     long nowMs;
-    /// How many records the leader has decoded.
+    /// What the time of day is ahead of the leader's timers.
+    long skewMs;
+    /// How many records of the log the leader has decoded.
     long decoded;
     SharePartition leader;
     final BitSet accepted = new BitSet();
@@ -98,6 +102,7 @@ final class WorkedQueue {
 
     boolean hasWork() {
         leader.expire(rules, nowMs);
+        if (leader.dueCopyBytes(rules) > 0) return true;
         long next = leader.nextOffset(rules);
         return next != SharePartition.NOTHING && next < size;
     }
@@ -106,19 +111,26 @@ final class WorkedQueue {
         var acquisition = new Acquisition(leader, rules, new Acquisition.Demand("m", 500, false, 500), size, nowMs);
         for (long next = acquisition.nextOffset(); next >= 0 && next < size; next = acquisition.nextOffset()) {
             long first = next - next % batchSize;
-            acquisition.offer(first, Math.min(size, first + batchSize) - 1, at -> {
+            acquisition.offer(first, Math.min(size, first + batchSize) - 1, new ComputedRecords(at -> {
                 decoded++;
-                return new RecordTraits(at, keys.applyAsLong((int) at), dueMs.applyAsLong((int) at) - nowMs, false);
-            });
+                return traits(at);
+            }, copyBytes));
         }
+        acquisition.takeCopies(Integer.MAX_VALUE, true, copy -> traits(copy.offset()));
         for (StateBatch each : acquisition.acquired()) {
             for (int at = (int) each.first(); at <= each.last(); at++) checkDelivery(at);
         }
         return acquisition.acquired();
     }
 
+    private RecordTraits traits(long offset) {
+        long timeMs = dueMs.applyAsLong((int) offset);
+        return new RecordTraits(
+                offset, keys.applyAsLong((int) offset), timeMs == 0 ? -1 : timeMs, timeMs - nowMs - skewMs, false);
+    }
+
     private void checkDelivery(int at) {
-        assertTrue(dueMs.applyAsLong(at) <= nowMs, () -> at + " comes early");
+        assertTrue(dueMs.applyAsLong(at) <= nowMs + skewMs, () -> at + " comes early");
         assertFalse(accepted.get(at), () -> at + " comes again");
         long key = keys.applyAsLong(at);
         Integer before = key == RecordTraits.NO_KEY ? null : lastOfKey.put(key, at);

@@ -29,22 +29,26 @@ import moldau.client.producer.ProducerRecord;
 ///
 /// The arguments are a broker's address, then optionally the numbers of jobs, partitions and groups, the seconds until
 /// the first job is due, and the seconds over which the due times are spread. It leaves the topic behind.
-public record DelayedJobsBenchmark(String broker, int jobs, int partitions, int groups, long delayMs, long spreadMs) {
+///
+/// @param load how much of its time a worker spends on the jobs while they become due; 0 if they take no time
+public record DelayedJobsBenchmark(
+        String broker, int jobs, int partitions, int groups, long delayMs, long spreadMs, double load) {
     /// A worker gives up when all jobs are due and none has come for so long.
     private static final long PATIENCE_MS = 120_000;
 
     /// What one group has got.
     ///
-    /// @param lateMsMax the longest time from when a job was due until it came
+    /// @param lateMsMax the longest time from when a job was due until the worker began it
     public record Outcome(int delivered, int early, int repeated, long lateMsMean, long lateMsMax) {}
 
     public static void main(String[] words) throws Exception {
         if (words.length != 1 && words.length != 6) {
             throw new IllegalArgumentException("Usage: HOST:PORT [JOBS PARTITIONS GROUPS DELAY-S SPREAD-S]");
         }
-        var benchmark = words.length == 1 ? new DelayedJobsBenchmark(words[0], 5_000_000, 120, 5, 120_000, 120_000)
+        var benchmark = words.length == 1 ? new DelayedJobsBenchmark(words[0], 5_000_000, 120, 5, 120_000, 120_000, 0)
                 : new DelayedJobsBenchmark(words[0], Integer.parseInt(words[1]), Integer.parseInt(words[2]),
-                        Integer.parseInt(words[3]), 1_000 * Long.parseLong(words[4]), 1_000 * Long.parseLong(words[5]));
+                        Integer.parseInt(words[3]), 1_000 * Long.parseLong(words[4]),
+                        1_000 * Long.parseLong(words[5]), 0);
         List<Outcome> outcomes = benchmark.run();
         outcomes.forEach(System.out::println);
         System.exit(outcomes.stream().allMatch(each -> each.delivered == benchmark.jobs && each.early == 0) ? 0 : 1);
@@ -95,13 +99,14 @@ public record DelayedJobsBenchmark(String broker, int jobs, int partitions, int 
         if (failure.get() != null) throw new ExecutionException("A job was not written", failure.get());
     }
 
-    private Outcome work(String topic, String group, long lastDueMs) {
+    private Outcome work(String topic, String group, long lastDueMs) throws InterruptedException {
         var seen = new BitSet(jobs);
         int delivered = 0;
         int early = 0;
         int repeated = 0;
         long lateMsSum = 0;
         long lateMsMax = 0;
+        double jobMs = load * spreadMs / jobs;
         try (var worker = new KafkaShareConsumer<>(
                 Map.<String, Object>of("bootstrap.servers", broker, "group.id", group, "max.poll.records", 5_000),
                 new ByteArrayDeserializer(), new ByteArrayDeserializer())) {
@@ -110,11 +115,13 @@ public record DelayedJobsBenchmark(String broker, int jobs, int partitions, int 
             while (delivered < jobs && System.currentTimeMillis() < heardMs + PATIENCE_MS) {
                 var records = worker.poll(Duration.ofMillis(500));
                 long nowMs = System.currentTimeMillis();
+                double beginsMs = nowMs;
                 for (var each : records) {
                     ByteBuffer value = ByteBuffer.wrap(each.value());
                     int job = value.getInt();
-                    long lateMs = nowMs - value.getLong();
-                    if (lateMs < 0) early++;
+                    long dueMs = value.getLong();
+                    long lateMs = (long) beginsMs - dueMs;
+                    if (nowMs < dueMs) early++;
                     if (seen.get(job)) {
                         repeated++;
                         continue;
@@ -124,7 +131,10 @@ public record DelayedJobsBenchmark(String broker, int jobs, int partitions, int 
                     lateMsSum += lateMs;
                     lateMsMax = Math.max(lateMsMax, lateMs);
                     heardMs = Math.max(heardMs, nowMs);
+                    // The next job of this poll begins when this one is done.
+                    beginsMs += jobMs;
                 }
+                Thread.sleep(Math.max(0, Math.round(beginsMs) - System.currentTimeMillis()));
             }
             worker.commitSync();
         }

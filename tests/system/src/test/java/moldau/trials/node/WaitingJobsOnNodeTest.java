@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ class WaitingJobsOnNodeTest {
     static void start() {
         node = new LoneNode(home, Map.of("share.coordinator.state.topic.num.partitions", "2", "moldau.loops", "2",
                 "moldau.share.memory.bytes", "500000", "group.share.assignment.interval.ms", "0",
+                "transaction.state.log.num.partitions", "1",
                 "group.share.min.heartbeat.interval.ms", "50", "group.share.heartbeat.interval.ms", "50"));
         admin = Admin.create(Map.of("bootstrap.servers", node.address()));
     }
@@ -59,7 +61,7 @@ class WaitingJobsOnNodeTest {
 
     @Test
     void jobsWithRandomTimesAllComeAndNoneEarly() throws Exception {
-        for (var outcome : new DelayedJobsBenchmark(node.address(), 60_000, 4, 2, 500, 1_500).run()) {
+        for (var outcome : new DelayedJobsBenchmark(node.address(), 60_000, 4, 2, 500, 1_500, 0).run()) {
             assertEquals(60_000, outcome.delivered());
             assertEquals(0, outcome.early());
         }
@@ -147,6 +149,88 @@ class WaitingJobsOnNodeTest {
                 .mapToDouble(each -> ((Reading.Value) each.getValue().get(List.of("limit", limit))).value()).sum();
     }
 
+    /// In each round one job more comes than the worker takes, so some partition gets only the rest of each fetch.
+    @Test
+    void whatABusyWorkerLeavesIsSpreadOverAllPartitions() throws Exception {
+        int partitions = 20;
+        create("busy", partitions);
+        try (var worker = worker("busy", Map.of("share.acquire.mode", "record_limit", "max.poll.records", partitions));
+                var producer = producer()) {
+            send(partitions, job -> new ProducerRecord<>("busy", job, null, "first"));
+            for (int taken = 0; taken < partitions; ) taken += take(worker).size();
+            int[] waiting = new int[partitions];
+            for (int round = 0, sent = 0; round < 10 * partitions; round++) {
+                for (int job = 0; job <= partitions; job++, sent++) {
+                    producer.send(new ProducerRecord<>("busy", sent % partitions, null, "" + sent % partitions));
+                    waiting[sent % partitions]++;
+                }
+                producer.flush();
+                for (String partition : take(worker)) waiting[Integer.parseInt(partition)]--;
+            }
+
+            var spread = Arrays.stream(waiting).summaryStatistics();
+            assertTrue(spread.getMax() <= 2.5 * spread.getAverage(), Arrays.toString(waiting));
+        }
+    }
+
+    @Test
+    void overdueJobsComeByTheirTimesAsTheyWereSentAndAreReadOnce() throws Exception {
+        create("overdue", 1, "moldau.share.not.before.header=at");
+        long sentMs = System.currentTimeMillis();
+        send(200, job -> due(new ProducerRecord<>("overdue", 0, sentMs + job, "key " + job, "" + job), 200 - job));
+        long readBefore = DelayedJobsTest.bytesRead(node);
+        try (var worker = worker("overdue")) {
+            for (int job = 199; job >= 0; ) {
+                for (var each : worker.poll(Duration.ofSeconds(10))) {
+                    assertEquals(List.of((long) job, sentMs + job, "key " + job, "" + job, "" + (200 - job)),
+                            List.of(each.offset(), each.timestamp(), each.key(), each.value(),
+                                    new String(each.headers().lastHeader("at").value(), StandardCharsets.UTF_8)));
+                    job--;
+                }
+            }
+        }
+        assertReadAtMostTwice("overdue", readBefore);
+    }
+
+    @Test
+    void jobsBehindOneKeyAreNotReadForEachTurn() throws Exception {
+        create("serial", 1, "moldau.share.order.by.key=true");
+        send(100, job -> new ProducerRecord<>("serial", 0, "key", "" + job));
+        long readBefore = DelayedJobsTest.bytesRead(node);
+        try (var worker = worker("serial")) {
+            for (int job = 0; job < 100; job++) assertEquals(List.of("" + job), take(worker));
+        }
+        assertReadAtMostTwice("serial", readBefore);
+    }
+
+    private static void assertReadAtMostTwice(String topic, long readBefore) throws Exception {
+        long read = DelayedJobsTest.bytesRead(node) - readBefore;
+        assertTrue(0 < read && read <= 2 * DelayedJobsTest.logBytes(home, topic), read + " bytes");
+    }
+
+    @Test
+    void theCopyOfAnAbortedJobIsDroppedWhenTheGroupAsksForCommittedOnes() throws Exception {
+        create("aborted", 1, "moldau.share.not.before.header=at");
+        try (var producer = new KafkaProducer<>(
+                Map.<String, Object>of("bootstrap.servers", node.address(), "transactional.id", "aborted"),
+                new StringSerializer(), new StringSerializer()); var worker = worker("aborted")) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            for (int job = 0; job < 50; job++) producer.send(due(new ProducerRecord<>("aborted", "aborted"), 1 + job));
+            producer.flush();
+            producer.abortTransaction();
+            send(1, _ -> due(new ProducerRecord<>("aborted", "last"), 100));
+            assertEquals(List.of("aborted"), take(worker));
+
+            admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "aborted"), List.of(
+                    new AlterConfigOp(new ConfigEntry("share.isolation.level", "read_committed"),
+                            AlterConfigOp.OpType.SET)))).all().get();
+
+            // The worker may have fetched one job ahead.
+            assertTrue(take(worker).contains("last") || take(worker).contains("last"));
+        }
+    }
+
     /// A topic, and a group of the same name that begins at its first record.
     private static void create(String name, int partitions, String... settings) throws Exception {
         var changes = Stream.concat(Stream.of("share.auto.offset.reset=earliest"), Stream.of(settings))
@@ -161,9 +245,19 @@ class WaitingJobsOnNodeTest {
         return job;
     }
 
+    private static ProducerRecord<String, String> due(ProducerRecord<String, String> job, long timeMs) {
+        job.headers().add("at", Long.toString(timeMs).getBytes(StandardCharsets.UTF_8));
+        return job;
+    }
+
+    /// It sends when it is flushed or closed, or when a batch is full.
+    private static KafkaProducer<String, String> producer() {
+        return new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", node.address(), "linger.ms", 10_000),
+                new StringSerializer(), new StringSerializer());
+    }
+
     private static void send(int count, IntFunction<ProducerRecord<String, String>> jobs) {
-        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", node.address()),
-                new StringSerializer(), new StringSerializer())) {
+        try (var producer = producer()) {
             for (int job = 0; job < count; job++) producer.send(jobs.apply(job));
         }
     }
