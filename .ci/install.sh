@@ -91,7 +91,16 @@ install_connect() {
   else provide MOLDAU_POSTGRES "$(CACHES=/var/tmp/cache-$UID/moldau conda_programs postgresql postgresql)"; fi
   rm -rf "$directory"
   { mvn -B -ntp -q -f dist/connect -Ddirectory="$directory/worker" \
-    && grep '^mvn ' docs/develop/kafka-connect.md | (cd "$directory" && bash -e); } || missing 'Connect or Debezium'
+    && mvn -B -ntp -q -f tests/system/src/test/older-connect -Ddirectory="$directory/older-worker" \
+    && grep '^mvn .*debezium' docs/develop/kafka-connect.md | (cd "$directory" && bash -e); } || missing 'Connect or Debezium'
+}
+
+install_iceberg() {
+  local directory=$PWD/tests/system/target/connect
+  need curl
+  provide MOLDAU_ICEBERG "$(conda_programs iceberg seaweedfs pyiceberg pyarrow)"
+  { mvn -B -ntp -q -f dist/connect -Ddirectory="$directory/worker" \
+    && mvn -B -ntp -q -f examples/iceberg-sink.xml -Ddirectory="$directory/iceberg"; } || missing "Iceberg's sink"
 }
 
 install_packagers() {

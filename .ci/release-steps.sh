@@ -40,6 +40,10 @@ faults() { # GROUP
   mvn -B -ntp -q -DskipTests install && "$FAULTS/run" "$1"
 }
 
+iceberg() { . .ci/install.sh && install_iceberg && find_lib && .ci/test system IcebergRecipe; }
+
+iceberg_recipe() { sed -n '/^## A topic into Iceberg/,/^## /p' docs/develop/kafka-connect.md; }
+
 # The race measures starts too, so the caches for quick starts must be ready before it.
 benchmarks() { find_lib && train && ./moldau race --quick --out "$RESULT"; }
 
@@ -49,6 +53,7 @@ for name in long mixed libraries; do step $name ".ci/run $name" "${code[@]}" "${
 step services '.ci/run services' "${code[@]}" .ci dist
 step browser '.ci/run browser' "${product[@]}" "${ci[@]}" tests/system
 step connect '.ci/run connect' "${product[@]}" "${ci[@]}" tests/system dist/connect
+step iceberg iceberg "${product[@]}" "${ci[@]}" tests/system dist/connect @iceberg_recipe
 step java-17 '.ci/run java-17' "${build[@]}" "${ci[@]}" core libraries node/{log,replication,state,broker} tests/apache
 step packages '.ci/run packages' "${product[@]}" "${ci[@]}" dist LICENSE .ci/tour .ci/walk @commands_in_the_manual
 step chart '.ci/run chart' "${product[@]}" "${ci[@]}" dist
@@ -71,6 +76,8 @@ else
 fi
 step soak "soak $PREVIOUS_RELEASE" "${product[@]}" tests/system
 step month '.ci/test system MonthOfUse' "${product[@]}" tests/system
+step delayed-jobs '.ci/test system DelayedJobsTest -Djobs=200000 -Djobs.partitions=12 -Djobs.seconds=60 -Djobs.late.ms=2000' \
+  "${product[@]}" tests/system
 step planted-bugs '.ci/test system PlantedBugsTest -Dplanted.count=200' "${product[@]}" tests/system tests/simulator
 step slow-readers '.ci/test system SlowReadersTest -Dreaders=1000 -Dreaders.seconds=20 -Dreaders.p99.ms=1000' \
   "${product[@]}" tests/system

@@ -60,6 +60,17 @@ record Page(Path file, String text) {
         return text.strip().split("\\s+").length;
     }
 
+    /// The part from a heading of the second level up to the next one.
+    Page section(String heading) {
+        int from = text.indexOf("\n## " + heading + "\n");
+        int to = text.indexOf("\n## ", from + 1);
+        return new Page(file, text.substring(from, to < 0 ? text.length() : to));
+    }
+
+    Page without(String heading) {
+        return new Page(file, text.replace(section(heading).text, ""));
+    }
+
     List<Block> blocks() {
         return BLOCK.matcher(text).results().map(each -> new Block(each.group(1), each.group(2))).toList();
     }

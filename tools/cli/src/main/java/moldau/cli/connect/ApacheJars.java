@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import moldau.cli.terminal.Exit;
@@ -51,8 +52,12 @@ final class ApacheJars {
 
     /// Whether the class path has a class. The class is not loaded.
     boolean has(String className) {
-        String file = className.replace('.', '/') + ".class";
-        return entries.stream().flatMap(ApacheJars::expanded).anyMatch(each -> contains(each, file));
+        return find(className.replace('.', '/') + ".class").isPresent();
+    }
+
+    /// The first jar or directory of the class path that has a file.
+    Optional<Path> find(String file) {
+        return entries.stream().flatMap(ApacheJars::expanded).filter(each -> contains(each, file)).findFirst();
     }
 
     private static Stream<Path> expanded(String entry) {

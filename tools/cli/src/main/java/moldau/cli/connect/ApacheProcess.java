@@ -1,5 +1,6 @@
 package moldau.cli.connect;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -27,15 +28,26 @@ final class ApacheProcess implements AutoCloseable {
             { read -r _ <&3; kill $$; rm -rf -- "$0"; } > /dev/null 2>&1 &
             exec "$@" 3<&-
             """;
+    private static final String LOG_LINE = "[%d] %p %X{connector.context}%m (%c)%n";
     private static final String LOGGING = """
             appender.out.type=Console
             appender.out.name=out
             appender.out.layout.type=PatternLayout
-            appender.out.layout.pattern=[%d] %p %X{connector.context}%m (%c)%n
+            appender.out.layout.pattern=%s
             rootLogger.appenderRef.out.ref=out
             logger.jersey.name=org.glassfish.jersey
             logger.jersey.level=ERROR
-            rootLogger.level=""";
+            rootLogger.level=%s
+            """;
+    /// Workers before Kafka 4.0 log with Log4j 1. Each version ignores the other's file.
+    private static final String OLDER_LOGGING = """
+            log4j.appender.out=org.apache.log4j.ConsoleAppender
+            log4j.appender.out.layout=org.apache.log4j.PatternLayout
+            log4j.appender.out.layout.ConversionPattern=%s
+            log4j.logger.org.glassfish.jersey=ERROR
+            log4j.logger.org.reflections=ERROR
+            log4j.rootLogger=%s, out
+            """;
 
     private final ApacheJars jars;
     private final Map<String, String> environment;
@@ -88,15 +100,30 @@ final class ApacheProcess implements AutoCloseable {
         String options = environment.getOrDefault("MOLDAU_CONNECT_JVM", "");
         Stream.of(options.split("\\s+")).filter(each -> !each.isEmpty()).forEach(command::add);
         if (!options.matches("(?s).*-Dlog4j2?\\.configuration.*")) {
-            command.add("-Dlog4j2.configurationFile=" + write("log4j2.properties", LOGGING + logLevel + "\n"));
+            command.add("-Dlog4j2.configurationFile="
+                    + write("log4j2.properties", LOGGING.formatted(LOG_LINE, logLevel)));
+            command.add("-Dlog4j.configuration="
+                    + Path.of(write("log4j.properties", OLDER_LOGGING.formatted(LOG_LINE, logLevel))).toUri());
         }
-        command.addAll(List.of("-cp", jars.classPath(), mainClass));
+        command.addAll(List.of("-cp", classPath(), mainClass));
         command.addAll(arguments);
         try {
             process = new ProcessBuilder(command).inheritIO().redirectInput(ProcessBuilder.Redirect.PIPE).start();
         } catch (IOException e) {
             throw failed(e.getMessage());
         }
+    }
+
+    private String classPath() {
+        Path client = jars.find(FormerClasses.SYSTEM_TIME).filter(Files::isRegularFile).orElse(null);
+        if (client == null) return jars.classPath();
+        Path former = directory.resolve("former-classes.jar");
+        try {
+            FormerClasses.write(client, former);
+        } catch (IOException | IllegalArgumentException e) {
+            throw failed("the classes for older connectors cannot be made from " + client + ": " + e);
+        }
+        return former + File.pathSeparator + jars.classPath();
     }
 
     private static Failure failed(String why) {

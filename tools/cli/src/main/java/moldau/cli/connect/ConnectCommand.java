@@ -33,7 +33,7 @@ public final class ConnectCommand {
         Map<String, String> chosen = chosen(given);
         List<ConnectorFile> connectors = connectors(given);
         var jars = new ApacheJars(terminal.environment()).requireWorker();
-        WorkerSettings settings = new WorkerSetup(terminal, given, chosen).distributed(name, false);
+        WorkerSettings settings = new WorkerSetup(terminal, given, chosen, jars).distributed(name, false);
         WorkerRest rest = WorkerRest.of(settings);
         if (rest != null) rest.requireFreePort();
         if (rest == null && !connectors.isEmpty()) {

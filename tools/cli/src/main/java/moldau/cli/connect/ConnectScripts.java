@@ -37,7 +37,7 @@ public final class ConnectScripts {
         if (files.isEmpty() && !isDistributed) throw given.grammar().misused("name the worker's properties file");
         Map<String, String> chosen = files.isEmpty() ? Map.of() : WorkerSetup.read(files.getFirst());
         var jars = new ApacheJars(terminal.environment()).requireWorker();
-        var setup = new WorkerSetup(terminal, given, chosen);
+        var setup = new WorkerSetup(terminal, given, chosen, jars);
         WorkerSettings settings = isDistributed ? setup.distributed(WorkerSetup.NAME, true) : setup.standalone();
         if (!chosen.containsKey(WorkerSettings.LISTENERS)) {
             terminal.err().println("The REST API listens only on " + settings.get(WorkerSettings.LISTENERS)

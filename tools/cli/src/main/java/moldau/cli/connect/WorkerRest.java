@@ -12,6 +12,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import moldau.cli.terminal.Exit;
@@ -68,12 +69,21 @@ final class WorkerRest {
     boolean awaitReady(ApacheProcess worker) {
         while (!worker.endsWithin(PAUSE)) {
             try {
-                if (send(request("/health")).statusCode() == 200) return true;
+                if (isReady()) return true;
             } catch (IOException _) {
                 // The worker does not listen yet.
             }
         }
         return false;
+    }
+
+    /// A worker that is starting answers every request with 404, and one before Kafka 3.9 has no `/health`. That one
+    /// says that a connector does not exist only after it has joined its group.
+    private boolean isReady() throws IOException {
+        if (send(request("/connectors")).statusCode() != 200) return false;
+        int health = send(request("/health")).statusCode();
+        if (health != 404) return health == 200;
+        return send(request("/connectors/" + UUID.randomUUID() + "/config")).statusCode() == 404;
     }
 
     /// Creates or updates a connector, and returns what was done.

@@ -19,6 +19,8 @@ final class WorkerSettings {
     static final String GROUP = "group.id";
     static final String PLUGINS = "plugin.path";
     static final int PORT = 8083;
+    /// Workers before Kafka 3.5 do not have this class.
+    static final String VARIABLES = "org.apache.kafka.common.config.provider.EnvVarConfigProvider";
 
     private static final String APACHE = "org.apache.kafka.";
     private static final int REPLICAS_MAX = 3;
@@ -83,9 +85,13 @@ final class WorkerSettings {
         settings.putIfAbsent("offset.flush.interval.ms", "5000");
         // With Apache's default, a sink would store the records of aborted transactions.
         settings.putIfAbsent("consumer.isolation.level", "read_committed");
-        // A connector's settings are stored in a topic and served over REST, so its passwords stay in variables.
+        return this;
+    }
+
+    /// A connector's settings are stored in a topic and served over REST, so its passwords stay in variables.
+    WorkerSettings withSecretsFromVariables() {
         if (settings.putIfAbsent("config.providers", "env") == null) {
-            settings.putIfAbsent("config.providers.env.class", APACHE + "common.config.provider.EnvVarConfigProvider");
+            settings.putIfAbsent("config.providers.env.class", VARIABLES);
             settings.putIfAbsent("config.providers.env.param.allowlist.pattern", "CONNECT_SECRET_.*");
         }
         return this;

@@ -33,7 +33,7 @@ final class WorkerSetup {
     private final boolean connectsByItself;
 
     /// @param chosen the worker settings that the user has given
-    WorkerSetup(Terminal terminal, Arguments given, Map<String, String> chosen) {
+    WorkerSetup(Terminal terminal, Arguments given, Map<String, String> chosen, ApacheJars jars) {
         this.terminal = terminal;
         Map<String, String> client = Session.settings(terminal, given);
         String brokers = client.remove(BROKERS);
@@ -51,6 +51,7 @@ final class WorkerSetup {
         // ClusterClients adds the saved credentials of the secure node in this directory, if that is the address.
         connection = connectsByItself ? client : new ClusterClients(brokers, client).settings();
         settings = new WorkerSettings(own).connectedBy(connection).withDefaults();
+        if (jars.has(WorkerSettings.VARIABLES)) settings.withSecretsFromVariables();
         if (Files.isDirectory(PLUGINS)) settings.orElse(WorkerSettings.PLUGINS, PLUGINS.toAbsolutePath().toString());
     }
 

@@ -69,7 +69,8 @@ class WorkerSettingsTest {
         var chosen = Map.of("group.id", "g", "listeners", "https://b:2", "value.converter", "Avro",
                 "config.providers", "vault", "config.storage.replication.factor", "5",
                 "offset.storage.replication.factor", "5", "status.storage.replication.factor", "5");
-        WorkerSettings settings = new WorkerSettings(chosen).withDefaults().distributed("other", () -> fail("asked"));
+        WorkerSettings settings = new WorkerSettings(chosen).withDefaults().withSecretsFromVariables()
+                .distributed("other", () -> fail("asked"));
 
         chosen.forEach((key, value) -> assertEquals(value, settings.get(key)));
         assertEquals("g-configs", settings.get("config.storage.topic"));
