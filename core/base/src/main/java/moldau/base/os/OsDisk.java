@@ -32,6 +32,8 @@ final class OsDisk implements Disk {
     private static final Set<OpenOption> CREATE = Set.of(StandardOpenOption.READ,
             StandardOpenOption.WRITE, StandardOpenOption.CREATE,
             StandardOpenOption.TRUNCATE_EXISTING, LinkOption.NOFOLLOW_LINKS);
+    /// Java cannot open a directory there, and so cannot sync one. Tests with the embedded broker run there too.
+    private static final boolean IS_WINDOWS = System.getProperty("os.name").startsWith("Windows");
 
     private final LogDir dir;
     private final java.nio.file.Path root;
@@ -183,6 +185,7 @@ final class OsDisk implements Disk {
     public void syncDirectory(Path directory) {
         assert OsLoop.mayBlock() : "syncDirectory on a loop";
         java.nio.file.Path real = realDirectory(directory);
+        if (IS_WINDOWS) return;
         try (FileChannel channel = FileChannel.open(real, StandardOpenOption.READ)) {
             channel.force(true);
         } catch (IOException e) {
