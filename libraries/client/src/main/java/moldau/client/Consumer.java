@@ -16,7 +16,6 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import moldau.base.World;
 import moldau.base.settings.Settings;
-import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.config.IgnoredClientSettings;
 import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
@@ -27,19 +26,18 @@ import moldau.client.engine.ConsumerInbox;
 import moldau.client.engine.ConsumerObserver;
 import moldau.client.engine.ReadingMember;
 import moldau.client.engine.consumer.AddedPartitions;
-import moldau.client.engine.consumer.CommittedOffsetLookup;
+import moldau.client.engine.consumer.ConsumerExit;
+import moldau.client.engine.consumer.ConsumerParts;
 import moldau.client.engine.consumer.ConsumerSettingsCheck;
 import moldau.client.engine.consumer.HandedOut;
 import moldau.client.engine.consumer.OffsetCommitter;
 import moldau.client.engine.consumer.PartitionHandover;
 import moldau.client.engine.consumer.PartitionLookup;
-import moldau.client.engine.consumer.PositionTaker;
+import moldau.client.engine.consumer.PollLoop;
 import moldau.client.engine.consumer.ReadPosition;
 import moldau.client.engine.consumer.RecordFetcher;
 import moldau.client.engine.consumer.TopicSubscription;
 import moldau.client.engine.group.ClassicMember;
-import moldau.client.engine.group.CommitIdentity;
-import moldau.client.engine.group.CoordinatorFinder;
 import moldau.client.engine.group.GroupMember;
 import moldau.client.engine.group.HeartbeatMember;
 import moldau.client.engine.group.LastMembership;
@@ -57,52 +55,38 @@ import moldau.client.net.Links;
 /// }
 /// ```
 public final class Consumer implements AutoCloseable {
-    /// How long to wait for the group to hear that the member has gone.
-    private static final long LEAVE_MS_MAX = 3_000;
-    /// Backoffs end without a message, so who waits looks again now and then.
-    private static final long LOOK_MS = 50;
-
     private final Links links;
     private final Leaders leaders;
-    private final Settings settings;
-    private final ConsumerObserver observer;
-    private final ConsumerInbox inbox;
+    private final String groupId;
     private final RecordFetcher fetching;
     private final PartitionHandover handover;
     private final GroupMember member;
     private final TopicSubscription subscription;
     private final OffsetCommitter commits;
-    private final CommittedOffsetLookup committedOffsets;
     private final AddedPartitions added;
-    private final PartitionLookup partitionLookup;
     private final LastMembership lastMembership;
-    private final String groupId;
+    private final PartitionLookup partitionLookup;
+    private final PollLoop polling;
+    private final ConsumerExit exit;
     private Runnable beforeWait = () -> { };
-    private volatile boolean woken;
-    private boolean isClosing;
-    private boolean closed;
 
     private Consumer(Links links, Settings settings, HandedOut<?> handedOut, GroupMember.Protocol protocol,
             ConsumerObserver observer) {
         this.links = links;
-        this.settings = settings;
-        this.observer = observer;
-        this.inbox = new ConsumerInbox(links.failure());
         this.leaders = new Leaders(links, settings.get(ConsumerSettings.ALLOW_AUTO_CREATE_TOPICS));
-        var context = new ConsumerContext(links, leaders, inbox, settings, observer);
-        var coordinator = new CoordinatorFinder(context);
+        var context = new ConsumerContext(links, leaders, new ConsumerInbox(links.failure()), settings, observer);
+        var parts = ConsumerParts.of(context, handedOut, protocol);
         this.groupId = context.groupId();
-        this.fetching = new RecordFetcher(context, handedOut);
-        this.handover = new PartitionHandover(context, fetching);
-        this.member = protocol.member(context, coordinator, handover);
-        this.subscription = new TopicSubscription(context, member, fetching);
+        this.fetching = parts.fetching();
+        this.handover = parts.handover();
+        this.member = parts.member();
+        this.subscription = parts.subscription();
+        this.commits = parts.commits();
+        this.added = parts.added();
+        this.lastMembership = parts.lastMembership();
         this.partitionLookup = new PartitionLookup(context);
-        this.lastMembership = new LastMembership(member);
-        this.commits = new OffsetCommitter(context, coordinator, member, fetching);
-        this.committedOffsets = new CommittedOffsetLookup(context, coordinator, fetching);
-        this.added = new AddedPartitions(links, leaders, inbox,
-                settings.get(ConnectionSettings.METADATA_MAX_AGE_MS), this::beginAdded);
-        handover.commitBy(commits);
+        this.polling = new PollLoop(context, parts);
+        this.exit = new ConsumerExit(context, parts);
     }
 
     /// Subscribes to topics as a member of the group `group.id`. Partitions are assigned during [#poll].
@@ -157,24 +141,9 @@ public final class Consumer implements AutoCloseable {
         if (groupId.isEmpty()) throw new IllegalStateException("a member of a group needs group.id");
     }
 
-    /// Leaves the group and releases all partitions, even if the listener throws.
+    /// Leaves the group and releases all partitions, even if the listener throws. It makes no automatic commit.
     public void unsubscribe() {
-        leave(GroupMembershipOperation.DEFAULT, links.nowMs() + PartitionHandover.COMMIT_MS_MAX + LEAVE_MS_MAX);
-    }
-
-    private void leave(GroupMembershipOperation how, long deadlineMs) {
-        lastMembership.note();
-        try {
-            if (member.identity() == CommitIdentity.OUT) handover.lose();
-            else if (member.isSubscribed()) handover.giveUp(deadlineMs);
-            // What the listener has committed without waiting counts only while the member is in the group.
-            if (member.isSubscribed()) commits.awaitAll(deadlineMs);
-        } finally {
-            subscription.forget();
-            added.forget();
-            fetching.assign(List.of());
-            if (member.isSubscribed()) member.unsubscribe(how, Math.min(deadlineMs, links.nowMs() + LEAVE_MS_MAX));
-        }
+        exit.unsubscribe();
     }
 
     /// Commits the offsets after all records that [#poll] has returned, and waits for the result.
@@ -381,12 +350,6 @@ public final class Consumer implements AutoCloseable {
         added.watch(topic, known);
     }
 
-    private void beginAdded(List<TopicPartition> partitions) {
-        var all = new ArrayList<TopicPartition>(assignment());
-        all.addAll(partitions);
-        for (ReadPosition each : fetching.assign(all)) each.begin(Admin.EARLIEST);
-    }
-
     public Set<TopicPartition> assignment() {
         return fetching.assignment();
     }
@@ -425,22 +388,7 @@ public final class Consumer implements AutoCloseable {
 
     /// Does the same as the method without a timeout, but waits at most `timeout`.
     public long position(TopicPartition partition, Duration timeout) {
-        ReadPosition reading = fetching.reading(partition);
-        if (reading.isSure()) return reading.position();
-        long deadlineMs = links.nowMs() + timeout.toMillis();
-        while (true) {
-            inbox.runAnswers();
-            if (reading.isSure()) return reading.position();
-            beforeWait.run();
-            fetching.beginTheRest();
-            committedOffsets.ask();
-            fetching.ask();
-            long leftMs = deadlineMs - links.nowMs();
-            if (leftMs <= 0) {
-                throw new Unreachable("no position for " + partition + " within " + timeout.toMillis() + " ms");
-            }
-            inbox.await(Math.min(leftMs, LOOK_MS));
-        }
+        return polling.position(partition, timeout, beforeWait);
     }
 
     /// Returns the number of offsets between the position and the end, as of the last fetch, or -1 if that is unknown.
@@ -498,38 +446,8 @@ public final class Consumer implements AutoCloseable {
     /// @param taker receives each record, partition by partition
     /// @return the number of records
     public int poll(Duration timeout, BiConsumer<TopicPartition, Object> taker) {
-        if (closed) throw new IllegalStateException("the consumer is closed");
-        long deadlineMs = links.nowMs() + timeout.toMillis();
-        int countMax = settings.get(ConsumerSettings.MAX_POLL_RECORDS);
-        added.look();
-        while (true) {
-            inbox.runAll();
-            // First the group: what is given up now must not be handed out any more.
-            askGroup();
-            fetching.beginTheRest();
-            int taken = handover.holdsRecordsBack() ? 0 : fetching.take(countMax, taker);
-            fetching.ask();
-            if (taken > 0 || taker instanceof PositionTaker moves && moves.hasAdvanced()) return taken;
-            long leftMs = deadlineMs - links.nowMs();
-            if (woken || leftMs <= 0) {
-                woken = false;
-                return 0;
-            }
-            long idleNanos = links.nowNanos();
-            inbox.await(Math.min(leftMs, LOOK_MS));
-            observer.idled(links.nowNanos() - idleNanos);
-        }
-    }
-
-    private void askGroup() {
-        if (groupId.isEmpty()) return;
-        lastMembership.note();
-        commits.tell();
-        subscription.look();
-        if (!subscription.isBeingMatched()) member.polled();
-        handover.goOn();
-        handover.commitInTime();
-        committedOffsets.ask();
+        if (exit.isClosed()) throw new IllegalStateException("the consumer is closed");
+        return polling.poll(timeout, taker);
     }
 
     /// Returns a message that says why a partition cannot be read now, or an empty string if all can. Any thread may
@@ -540,8 +458,7 @@ public final class Consumer implements AutoCloseable {
 
     /// Makes a waiting [#poll], or else the next one, return at once. Any thread may call this.
     public void wakeup() {
-        woken = true;
-        inbox.nudge();
+        polling.wakeup();
     }
 
     /// Sets a check that runs before a commit or [#position] waits, and again after [#wakeup]. The check can end that
@@ -552,7 +469,7 @@ public final class Consumer implements AutoCloseable {
 
     @Override
     public void close() {
-        close(Duration.ofMillis(PartitionHandover.COMMIT_MS_MAX + LEAVE_MS_MAX), GroupMembershipOperation.DEFAULT);
+        close(ConsumerExit.TIMEOUT, GroupMembershipOperation.DEFAULT);
     }
 
     /// Closes the consumer. It makes the automatic commit if that is on, calls the listener, waits for pending commits,
@@ -560,42 +477,12 @@ public final class Consumer implements AutoCloseable {
     ///
     /// @param timeout for all steps together; at most `request.timeout.ms` is used
     public void close(Duration timeout, GroupMembershipOperation how) {
-        if (closed || isClosing) return;
-        isClosing = true;
-        boolean wasInterrupted = Thread.interrupted();
-        long msMax = wasInterrupted ? LEAVE_MS_MAX : settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS);
-        long deadlineMs = links.nowMs() + Math.min(timeout.toMillis(), msMax);
-        commits.beginClosing();
-        try {
-            if (links.failure().hasHappened()) {
-                // Nothing can be sent any more. The group removes the member when its session ends.
-                if (member.isSubscribed()) handover.lose();
-                return;
-            }
-            if (member.isSubscribed()) leave(how, deadlineMs);
-            else handover.commitAndWait(deadlineMs);
-            commits.awaitAll(deadlineMs);
-        } finally {
-            wasInterrupted |= Thread.interrupted();
-            try {
-                closeInGroup();
-            } finally {
-                if (wasInterrupted) Thread.currentThread().interrupt();
-            }
-        }
+        exit.close(timeout, how);
     }
 
     /// Closes the consumer without committing or leaving the group. The group keeps the member's partitions until its
     /// session expires, so that a member that returns in time continues with them.
     public void closeInGroup() {
-        if (closed) return;
-        closed = true;
-        member.close();
-        try {
-            commits.close();
-        } finally {
-            fetching.close();
-            links.close();
-        }
+        exit.closeInGroup();
     }
 }

@@ -84,7 +84,7 @@ public final class Producer implements AutoCloseable {
             why = e;
         } catch (TransactionFailure failed) {
             why = failed.why();
-        } catch (RuntimeException | Error thrown) {
+        } catch (Throwable thrown) {
             engine.withdrawn(turn);
             throw thrown;
         }

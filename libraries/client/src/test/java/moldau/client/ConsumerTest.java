@@ -16,6 +16,7 @@ import moldau.base.sim.Weather;
 import moldau.wire.Errors;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
+import moldau.wire.message.FetchRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -80,6 +81,20 @@ class ConsumerTest {
         topic.batch = intact;
         pollForAMinute();
         assertEquals(List.of("v"), read);
+    }
+
+    @Test
+    void aPausedPartitionKeepsAPositionThatIsOutOfRange() {
+        consumer.seek(FIRST, 99);
+        universe.runUntil(() -> {
+            poll();
+            return topic.leader.heard().stream().anyMatch(each -> each.request() instanceof FetchRequest);
+        }, 10 * SECOND);
+        consumer.pause(List.of(FIRST));
+
+        pollForAMinute();
+
+        assertEquals(99, consumer.next(FIRST).offset());
     }
 
     /// A backoff ends without an event, so the consumer is also polled once a second.

@@ -131,6 +131,7 @@ final class ScriptedTopic {
         var row = FetchResponse.Partition.DEFAULT.withPartitionIndex(asked.partition()).withHighWatermark(1);
         if (broker == 1 && nearest > 0) row = row.withPreferredReadReplica(nearest);
         else if (asked.fetchOffset() == 0) row = row.withRecords(batch);
+        else if (asked.fetchOffset() > 1) row = row.withErrorCode(Errors.OFFSET_OUT_OF_RANGE);
         return FetchResponse.DEFAULT.withResponses(List.of(
                 FetchResponse.Topic.DEFAULT.withTopic("t").withTopicId(ID).withPartitions(List.of(row))));
     }

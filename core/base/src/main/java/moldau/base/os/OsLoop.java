@@ -284,6 +284,8 @@ final class OsLoop implements Loop {
         } else {
             busyNanos = busyNanos();
             isWaiting = true;
+            // A client's callback may have set the interrupt status, with which no select would ever wait again.
+            Thread.interrupted();
             selector.select(dispatch, Math.max(0, waitMs));
             woke();
         }

@@ -68,7 +68,7 @@ public class KafkaAdminClient extends AdminClient {
         try {
             registry = new ClientRegistry("kafka.admin.client", given.get(ConnectionSettings.CLIENT_ID),
                     given.values());
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             engine.close();
             throw e;
         }

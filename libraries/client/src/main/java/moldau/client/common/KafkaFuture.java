@@ -57,7 +57,7 @@ public class KafkaFuture<T> implements Future<T> {
         answer.whenComplete((value, why) -> {
             try {
                 next.settle(why == null ? function.apply(value) : null, bare(why));
-            } catch (RuntimeException | Error thrown) {
+            } catch (Throwable thrown) {
                 next.completeExceptionally(thrown);
             }
         });
@@ -72,7 +72,7 @@ public class KafkaFuture<T> implements Future<T> {
             try {
                 action.accept(value, bare(why));
                 next.settle(value, bare(why));
-            } catch (RuntimeException | Error thrown) {
+            } catch (Throwable thrown) {
                 next.completeExceptionally(why == null ? thrown : bare(why));
             }
         });

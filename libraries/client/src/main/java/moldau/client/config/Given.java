@@ -118,20 +118,12 @@ public final class Given {
                 all.add(made(name, each, kind));
                 if (all.getLast() instanceof Configurable configurable) configurable.configure(values);
             }
-        } catch (RuntimeException e) {
-            for (T each : all) close(each, e);
+        } catch (Throwable e) {
+            // Nobody else has the plug-ins that were made before one failed.
+            all.forEach(PluginCalls::close);
             throw e;
         }
         return all;
-    }
-
-    /// Nobody else has the plug-ins that were made before one failed.
-    private static void close(Object plugin, RuntimeException failure) {
-        try {
-            if (plugin instanceof AutoCloseable closeable) closeable.close();
-        } catch (Exception e) {
-            failure.addSuppressed(e);
-        }
     }
 
     private static <T> T made(String setting, Object named, Class<T> kind) {

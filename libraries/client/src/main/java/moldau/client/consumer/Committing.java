@@ -8,6 +8,7 @@ import moldau.client.Unreachable;
 import moldau.client.common.KafkaException;
 import moldau.client.common.errors.RetriableException;
 import moldau.client.common.errors.Translation;
+import moldau.client.config.PluginCalls;
 import moldau.client.engine.consumer.ConsumerMetrics;
 import moldau.wire.Errors;
 import org.slf4j.Logger;
@@ -40,7 +41,8 @@ final class Committing {
     /// @param callback null for none
     void later(Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
         engine.commitOffsetsAsync(offsets, thrown -> {
-            if (callback != null) callback.onComplete(offsets, thrown == null ? null : why(thrown));
+            Exception why = thrown == null ? null : why(thrown);
+            if (callback != null) PluginCalls.run(callback, () -> callback.onComplete(offsets, why));
             else if (thrown != null) LOG.warn("{} were not committed: {}", offsets, thrown.getMessage());
         });
     }

@@ -6,17 +6,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import moldau.client.common.ClusterResource;
 import moldau.client.common.ClusterResourceListener;
+import moldau.client.common.KafkaException;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.Given;
+import moldau.client.config.PluginCalls;
 import moldau.client.engine.metrics.ClientRegistry;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The program's classes that one consumer works with: deserializers, interceptors, assignors and metric reporters.
 /// Each is told the consumer's `client.id`, and each is closed whatever the others do.
 final class ConsumerPlugins<K, V> implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ConsumerPlugins.class);
     private static final AtomicInteger UNNAMED = new AtomicInteger();
 
     final ClientRegistry registry;
@@ -33,9 +32,10 @@ final class ConsumerPlugins<K, V> implements AutoCloseable {
         if (!given.has(ConsumerConfig.CLIENT_ID_CONFIG)) {
             given.values().put(ConsumerConfig.CLIENT_ID_CONFIG, clientId(given));
         }
-        registry = new ClientRegistry("kafka.consumer", given.get(ConnectionSettings.CLIENT_ID), given.values());
-        opened.add(registry);
+        String clientId = given.get(ConnectionSettings.CLIENT_ID);
         try {
+            registry = new ClientRegistry("kafka.consumer", clientId, given.values());
+            opened.add(registry);
             keyDeserializer = deserializer(given, keys, ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, true);
             valueDeserializer = deserializer(given, values, ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, false);
             interceptors = interceptors(given);
@@ -44,9 +44,10 @@ final class ConsumerPlugins<K, V> implements AutoCloseable {
             for (Object each : Stream.concat(registry.metrics().reporters().stream(), opened.stream()).toList()) {
                 if (each instanceof ClusterResourceListener listener) listeners.add(listener);
             }
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable thrown) {
             close();
-            throw e;
+            if (thrown instanceof KafkaException || thrown instanceof Error) throw thrown;
+            throw new KafkaException("Consumer " + clientId + " cannot be created: " + thrown, thrown);
         }
     }
 
@@ -78,23 +79,13 @@ final class ConsumerPlugins<K, V> implements AutoCloseable {
     /// On the loop, which no plug-in may end by failing.
     void tellCluster(String clusterId) {
         for (ClusterResourceListener each : listeners) {
-            try {
-                each.onUpdate(new ClusterResource(clusterId));
-            } catch (Exception | LinkageError | AssertionError e) {
-                LOG.warn("{} failed when it heard of cluster {}", each.getClass().getName(), clusterId, e);
-            }
+            PluginCalls.tell(each, "onUpdate", () -> each.onUpdate(new ClusterResource(clusterId)));
         }
     }
 
     @Override
     public void close() {
-        for (AutoCloseable each : opened.reversed()) {
-            try {
-                each.close();
-            } catch (Exception | LinkageError | AssertionError e) {
-                LOG.warn("{} failed when it was closed", each.getClass().getName(), e);
-            }
-        }
+        opened.reversed().forEach(PluginCalls::close);
         opened.clear();
     }
 }

@@ -90,9 +90,10 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
             this.engine = moldau.client.Consumer.open(
                     null, given.texts(), new RecordShape<>(plugins.keyDeserializer, plugins.valueDeserializer),
                     Programs.all(plugins.assignors, this::whoAmI, this::clusterOf), metrics);
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             plugins.close();
-            throw e instanceof IllegalArgumentException ? new ConfigException(e.getMessage()) : e;
+            if (e instanceof IllegalArgumentException) throw new ConfigException(e.getMessage());
+            throw e;
         }
         this.committing = new Committing(engine, metrics);
         this.selection = new Selection(engine, !groupId.isEmpty());
@@ -179,6 +180,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         user.run(() -> selection.partitions(partitions));
     }
 
+    /// Leaves the group and releases all partitions. Unlike [#close], it makes no automatic commit.
     @Override
     public void unsubscribe() {
         user.run(selection::nothing);
@@ -214,7 +216,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
         ConsumerRecords<K, V> records = taken.records(engine);
         try {
             return plugins.interceptors.consumed(records);
-        } catch (Error e) {
+        } catch (Throwable e) {
             // The program has not seen them, so they must not count as read.
             for (TopicPartition each : records.partitions()) {
                 engine.seek(each, records.records(each).getFirst().offset());

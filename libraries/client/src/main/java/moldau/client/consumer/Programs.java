@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.client.Assignor;
 import moldau.client.common.Cluster;
+import moldau.client.config.PluginCalls;
 
 /// A program's own way of sharing out, as the client below wants it.
 final class Programs implements Assignor {
@@ -48,17 +49,18 @@ final class Programs implements Assignor {
 
     @Override
     public String label() {
-        return assignor.name();
+        return PluginCalls.call(assignor, assignor::name);
     }
 
     @Override
     public boolean isCooperative() {
-        return assignor.supportedProtocols().contains(ConsumerPartitionAssignor.RebalanceProtocol.COOPERATIVE);
+        return PluginCalls.call(assignor, assignor::supportedProtocols)
+                .contains(ConsumerPartitionAssignor.RebalanceProtocol.COOPERATIVE);
     }
 
     @Override
     public byte[] userData(Set<String> topics) {
-        return bytes(assignor.subscriptionUserData(topics));
+        return bytes(PluginCalls.call(assignor, () -> assignor.subscriptionUserData(topics)));
     }
 
     @Override
@@ -71,8 +73,9 @@ final class Programs implements Assignor {
             subscription.setGroupInstanceId(Optional.ofNullable(each.instanceId()));
             subscriptions.put(each.memberId(), subscription);
         }
-        var given = assignor.assign(clusters.apply(counts.keySet()),
-                new ConsumerPartitionAssignor.GroupSubscription(subscriptions)).groupAssignment();
+        Cluster cluster = clusters.apply(counts.keySet());
+        var group = new ConsumerPartitionAssignor.GroupSubscription(subscriptions);
+        var given = PluginCalls.call(assignor, () -> assignor.assign(cluster, group)).groupAssignment();
         var shares = new LinkedHashMap<String, Share>();
         for (Member each : members) {
             var its = given.get(each.memberId());
@@ -84,7 +87,8 @@ final class Programs implements Assignor {
 
     @Override
     public void assigned(Share share, int generation) {
-        assignor.onAssignment(new ConsumerPartitionAssignor.Assignment(share.partitions(),
-                share.userData() == null ? null : ByteBuffer.wrap(share.userData())), member.get());
+        var assignment = new ConsumerPartitionAssignor.Assignment(share.partitions(),
+                share.userData() == null ? null : ByteBuffer.wrap(share.userData()));
+        PluginCalls.run(assignor, () -> assignor.onAssignment(assignment, member.get()));
     }
 }

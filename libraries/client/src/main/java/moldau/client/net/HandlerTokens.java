@@ -28,19 +28,26 @@ final class HandlerTokens implements Bearer.Supplier {
     public synchronized byte[] firstMessage() {
         long nowMs = Time.SYSTEM.milliseconds();
         if (nowMs < staleAtMs) return message.clone();
+        try {
+            logIn(nowMs);
+        } catch (LoginException none) {
+            throw new Malformed(none.getMessage());
+        } catch (Throwable thrown) {
+            throw new Malformed(handler.getClass().getName() + " failed: " + thrown);
+        }
+        return message.clone();
+    }
+
+    /// The token is the program's code too, and so is asked here.
+    private void logIn(long nowMs) throws LoginException {
         var subject = new Subject();
         var module = new OAuthBearerLoginModule();
         module.initialize(subject, handler, Map.of(), Map.of());
-        try {
-            module.login();
-        } catch (LoginException none) {
-            throw new Malformed(none.getMessage());
-        }
+        module.login();
         module.commit();
         OAuthBearerToken token = subject.getPrivateCredentials(OAuthBearerToken.class).iterator().next();
         message = Bearer.message(token.value(),
                 subject.getPublicCredentials(SaslExtensions.class).iterator().next().map());
         staleAtMs = nowMs + (long) ((token.lifetimeMs() - nowMs) * usedShare);
-        return message.clone();
     }
 }

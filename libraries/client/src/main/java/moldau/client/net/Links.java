@@ -138,7 +138,7 @@ public final class Links implements AutoCloseable {
         links.nodePass = settings.given().get(NODE_PASS);
         try {
             links.network = links.security.network(world, settings);
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             links.close();
             throw e;
         }

@@ -54,6 +54,8 @@ record ProvidedMechanism(String name, String service, Map<String, Object> settin
                 return Subject.callAs(subject, () -> answer(challenge));
             } catch (CompletionException failed) {
                 throw new Malformed(name + " failed: " + reasons(failed.getCause()));
+            } catch (Throwable failed) {
+                throw new Malformed(name + " failed: " + failed);
             }
         }
 

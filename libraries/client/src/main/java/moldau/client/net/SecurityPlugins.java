@@ -101,7 +101,12 @@ final class SecurityPlugins {
 
             @Override
             public SSLEngine connecting(Endpoint to) {
-                return factory.createClientSslEngine(to.host(), to.port(), nameCheck);
+                try {
+                    return factory.createClientSslEngine(to.host(), to.port(), nameCheck);
+                } catch (Throwable thrown) {
+                    // This class fails the handshake. Any other would fail the event loop.
+                    throw new IllegalStateException(factory.getClass().getName() + " failed: " + thrown, thrown);
+                }
             }
         };
     }

@@ -72,7 +72,7 @@ final class GroupPoller implements Runnable, ConsumerRebalanceListener {
     private void orFail(Runnable step) {
         try {
             step.run();
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             handlers.fail(e);
         }
     }

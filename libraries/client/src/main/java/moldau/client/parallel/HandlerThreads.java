@@ -69,12 +69,12 @@ final class HandlerThreads {
         boolean isDone = false;
         try {
             isDone = attempt(held);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             fail(e);
         }
         try {
             ended(held, isDone);
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             // The records behind this one would wait for ever.
             fail(e);
         }

@@ -2,6 +2,7 @@ package moldau.client.producer;
 
 import java.util.List;
 import moldau.client.common.header.Headers;
+import moldau.client.config.PluginCalls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,12 +41,6 @@ final class Interceptors<K, V> implements AutoCloseable {
 
     @Override
     public void close() {
-        for (ProducerInterceptor<K, V> each : all) {
-            try {
-                each.close();
-            } catch (Exception e) {
-                LOG.warn("{} failed when it was closed", each.getClass().getName(), e);
-            }
-        }
+        all.forEach(PluginCalls::close);
     }
 }

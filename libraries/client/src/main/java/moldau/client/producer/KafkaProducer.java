@@ -37,6 +37,7 @@ import moldau.client.common.metrics.KafkaMetric;
 import moldau.client.common.serialization.Serializer;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.Given;
+import moldau.client.config.PluginCalls;
 import moldau.client.config.ProducerSettings;
 import moldau.client.consumer.ConsumerGroupMetadata;
 import moldau.client.consumer.OffsetAndMetadata;
@@ -47,8 +48,6 @@ import moldau.client.engine.producer.ProducerMetrics;
 import moldau.client.engine.producer.ProducerMetrics.Timed;
 import moldau.client.engine.producer.TransactionDriver;
 import moldau.client.engine.producer.TransactionFailure;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Serializes and sends records. A producer is thread-safe, and it is best to share one in the whole process.
 /// [moldau.client.Producer] is the same engine for raw bytes.
@@ -62,7 +61,6 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
     public static final String NETWORK_THREAD_PREFIX = "kafka-producer-network-thread";
     public static final String PRODUCER_METRIC_GROUP_NAME = "producer-metrics";
 
-    private static final Logger LOG = LoggerFactory.getLogger(KafkaProducer.class);
     private static final String PARTITIONER = ProducerConfig.PARTITIONER_CLASS_CONFIG;
     private static final String KEY_SERIALIZER = ProducerConfig.KEY_SERIALIZER_CLASS_CONFIG;
     private static final String VALUE_SERIALIZER = ProducerConfig.VALUE_SERIALIZER_CLASS_CONFIG;
@@ -132,9 +130,10 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
             metrics.watch(engine, settings.get(ProducerSettings.BUFFER_MEMORY));
             this.telemetry = new TelemetryPush(engine.links(), engine.leaders()::endpoints, registry,
                     settings.get(ConnectionSettings.ENABLE_METRICS_PUSH));
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             closeParts();
             throw switch (e) {
+                case Error error -> throw error;
                 case ConfigException wrong -> wrong;
                 case IllegalArgumentException wrong -> (ConfigException) new ConfigException(wrong.getMessage())
                         .initCause(wrong);
@@ -157,11 +156,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
 
     private void tellCluster(String clusterId) {
         for (ClusterResourceListener each : listeners) {
-            try {
-                each.onUpdate(new ClusterResource(clusterId));
-            } catch (RuntimeException e) {
-                LOG.warn("{} failed in onUpdate() for cluster {}", each.getClass().getName(), clusterId, e);
-            }
+            PluginCalls.tell(each, "onUpdate", () -> each.onUpdate(new ClusterResource(clusterId)));
         }
     }
 
@@ -186,11 +181,12 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         for (ProducerInterceptor<?, ?> each : given.all(INTERCEPTORS, ProducerInterceptor.class)) {
             @SuppressWarnings("unchecked")
             ProducerInterceptor<K, V> typed = (ProducerInterceptor<K, V>) each;
-            all.add(plug(typed, INTERCEPTORS));
+            all.add(typed);
         }
         if (all.isEmpty()) return null;
         var chain = new Interceptors<>(all);
         parts.push(chain);
+        for (var each : all) plug(each, INTERCEPTORS);
         return chain;
     }
 
@@ -239,10 +235,9 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
                     ? new KafkaException(e.getMessage(), e) : ProducerFailures.ofLookup(e));
         } catch (TransactionFailure e) {
             notSent(turn, pending, ProducerFailures.ofTransaction(e));
-        } catch (RuntimeException e) {
+        } catch (Exception e) {
             notSent(turn, pending, e);
         } catch (Throwable e) {
-            // An Error, or a checked exception from a language that does not check them.
             engine.withdrawn(turn);
             throw e;
         }
@@ -250,23 +245,26 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
     }
 
     /// The transaction hears of it first, then the program.
-    private void notSent(long turn, Pending pending, RuntimeException why) {
+    private void notSent(long turn, Pending pending, Exception why) {
         metrics.refused(why instanceof BufferExhaustedException);
-        if (why instanceof ApiException) {
-            engine.failed(turn, why);
-            pending.failed(why);
+        if (why instanceof ApiException failure) {
+            engine.failed(turn, failure);
+            pending.failed(failure);
             return;
         }
         engine.withdrawn(turn);
         pending.thrown(why);
-        throw why;
+        throw PluginCalls.rethrow(why);
     }
 
     private static <T> byte[] bytes(
             Serializer<T> serializer, String topic, Headers headers, T object, String part) {
         try {
             return serializer.serialize(topic, headers, object);
+        } catch (Refused | Unreachable e) {
+            throw PluginCalls.ofAnotherClient(serializer, e);
         } catch (ClassCastException e) {
+            if (object == null) throw e;
             throw new SerializationException("The " + part + " of a record for topic " + topic + " is a "
                     + object.getClass().getName() + ", which " + serializer.getClass().getName()
                     + " does not take; set another " + part + ".serializer", e);
@@ -275,7 +273,8 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
 
     private int partition(ProducerRecord<K, V> record, byte[] key, byte[] value) {
         Cluster cluster = engine.topics().clusterKnown(record.topic());
-        int chosen = partitioner.partition(record.topic(), record.key(), key, record.value(), value, cluster);
+        int chosen = PluginCalls.call(partitioner,
+                () -> partitioner.partition(record.topic(), record.key(), key, record.value(), value, cluster));
         if (chosen < 0) {
             throw new IllegalArgumentException(partitioner.getClass().getName() + " chose partition " + chosen
                     + " for topic " + record.topic() + ": partitions begin at 0");
@@ -415,7 +414,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         boolean wasInterrupted = Thread.currentThread().isInterrupted();
         telemetry.close();
         if (!engine.close(TimeUnit.MILLISECONDS.convert(timeout))) return;
-        Exception first = closeParts();
+        Throwable first = closeParts();
         if (!wasInterrupted && Thread.currentThread().isInterrupted()) {
             throw new InterruptException("close() was interrupted; what was not written by then has failed");
         }
@@ -425,16 +424,11 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
     }
 
     /// @return what the first one threw that failed; null if none did
-    private Exception closeParts() {
-        Exception first = null;
+    private Throwable closeParts() {
+        Throwable first = null;
         while (!parts.isEmpty()) {
-            AutoCloseable part = parts.pop();
-            try {
-                part.close();
-            } catch (Exception e) {
-                LOG.warn("{} failed when it was closed", part.getClass().getName(), e);
-                if (first == null) first = e;
-            }
+            Throwable thrown = PluginCalls.close(parts.pop());
+            if (first == null) first = thrown;
         }
         return first;
     }

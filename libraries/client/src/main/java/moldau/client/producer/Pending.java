@@ -74,12 +74,12 @@ final class Pending implements Future<RecordMetadata>, Receipt {
     }
 
     /// `send` throws, so the callback is not called; but interceptors have seen the record, and hear of its end.
-    void thrown(RuntimeException why) {
+    void thrown(Exception why) {
         note(why);
         if (interceptors != null) interceptors.told(metadata(), why, headers);
     }
 
-    private void note(RuntimeException failure) {
+    private void note(Exception failure) {
         partition = new TopicPartition(topic, wanted);
         why = failure;
         sized(-1, -1);
@@ -89,12 +89,16 @@ final class Pending implements Future<RecordMetadata>, Receipt {
     private void tell(int outcome) {
         RecordMetadata metadata = interceptors == null && callback == null ? null : metadata();
         try {
-            try {
-                if (interceptors != null) interceptors.told(metadata, why, headers);
-            } finally {
-                // Also after an Error of an interceptor, which goes on to fail the producer.
-                if (callback != null) callback.onCompletion(metadata, why);
-            }
+            if (interceptors != null) interceptors.told(metadata, why, headers);
+        } finally {
+            // Also after an Error of an interceptor, which goes on to fail the producer.
+            callBack(metadata, outcome);
+        }
+    }
+
+    private void callBack(RecordMetadata metadata, int outcome) {
+        try {
+            if (callback != null) callback.onCompletion(metadata, why);
         } catch (Exception | AssertionError e) {
             // It is nobody's business but the program's: the records behind this one have callbacks, too. Any other
             // Error says that the JVM or the class path is broken, and fails the producer.

@@ -11,6 +11,7 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -23,19 +24,25 @@ final class Migrated {
     private Migrated() {}
 
     /// @param dir where it is made
-    static <T> T of(Class<T> kind, Class<? extends T> program, Path dir)
+    /// @param parts further classes of the program; it reaches all others only as far as they are public
+    static <T> T of(Class<T> kind, Class<? extends T> program, Path dir, Class<?>... parts)
             throws IOException, ReflectiveOperationException {
-        String name = program.getName().replace('.', '/') + ".java";
-        Path source = dir.resolve("src").resolve(name);
-        Files.createDirectories(source.getParent());
-        Files.copy(Path.of("src/test/java").resolve(name), source);
-        migrate(dir);
         Path classes = Files.createDirectories(dir.resolve("classes"));
-        int outcome = ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-nowarn",
-                "-cp", System.getProperty("java.class.path"), "-d", classes.toString(), source.toString());
+        var arguments = new ArrayList<>(List.of("-proc:none", "-nowarn",
+                "-cp", System.getProperty("java.class.path"), "-d", classes.toString(), copy(program, dir)));
+        for (Class<?> each : parts) arguments.add(copy(each, dir));
+        migrate(dir);
+        int outcome = ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new));
         assertEquals(0, outcome, "the migrated program does not compile");
         return kind.cast(new Own(classes.toUri().toURL()).loadClass(program.getName())
                 .getDeclaredConstructor().newInstance());
+    }
+
+    private static String copy(Class<?> type, Path dir) throws IOException {
+        String name = type.getName().replace('.', '/') + ".java";
+        Path source = dir.resolve("src").resolve(name);
+        Files.createDirectories(source.getParent());
+        return Files.copy(Path.of("src/test/java").resolve(name), source).toString();
     }
 
     /// Runs a step of the twin as its own program would, in which names of classes mean its classes.
@@ -65,7 +72,7 @@ final class Migrated {
         }
 
         @Override
-        protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
             boolean isOwn = findResource(name.replace('.', '/') + ".class") != null;
             if (!isOwn) return super.loadClass(name, resolve);
             Class<?> loaded = findLoadedClass(name);

@@ -214,6 +214,17 @@ public class TypedConsumerTest {
         assertEquals(1_000, committed());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void unsubscribeMakesNoAutomaticCommit(String protocol) throws Exception {
+        try (var consumer = open(protocol, "enable.auto.commit", true, "auto.commit.interval.ms", 3_600_000)) {
+            consumer.subscribe(List.of("t"));
+            read(consumer, 10);
+            consumer.unsubscribe();
+        }
+        assertEquals(Map.of(), admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get());
+    }
+
     @Test
     void aConsumerThatHasLeftKeepsItsGenerationUntilItAssignsItself() {
         try (var consumer = open("classic")) {

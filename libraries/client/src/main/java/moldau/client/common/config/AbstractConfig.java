@@ -237,7 +237,7 @@ public class AbstractConfig {
             // A list that a program gave may hold classes as well as their names.
             for (Object named : (List<?>) classNames) made.add(made(named, t, settings));
             return made;
-        } catch (RuntimeException failed) {
+        } catch (Throwable failed) {
             made.forEach(NamedClass::closeQuietly);
             throw failed;
         }
@@ -253,7 +253,7 @@ public class AbstractConfig {
         try {
             if (made instanceof Configurable configurable) configurable.configure(settings);
             return made;
-        } catch (RuntimeException failed) {
+        } catch (Throwable failed) {
             NamedClass.closeQuietly(made);
             throw failed;
         }

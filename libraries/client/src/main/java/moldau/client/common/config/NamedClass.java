@@ -3,7 +3,7 @@ package moldau.client.common.config;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Map;
 import moldau.client.common.KafkaException;
-import org.slf4j.LoggerFactory;
+import moldau.client.config.PluginCalls;
 
 /// Loads a class that a program names in its own settings, such as a serde or a handler. Only clients and Streams use
 /// it, because they run inside that program. Brokers do not.
@@ -81,10 +81,6 @@ public final class NamedClass {
 
     /// Closes a plug-in if it is closeable. A failure is logged and ignored.
     public static void closeQuietly(Object plugin) {
-        try {
-            if (plugin instanceof AutoCloseable closeable) closeable.close();
-        } catch (Exception failed) {
-            LoggerFactory.getLogger(NamedClass.class).warn("{} failed to close.", plugin.getClass(), failed);
-        }
+        PluginCalls.close(plugin);
     }
 }

@@ -17,7 +17,7 @@ import moldau.client.common.MetricName;
 import moldau.client.common.MetricNameTemplate;
 import moldau.client.common.metrics.Sensor.RecordingLevel;
 import moldau.client.common.utils.Time;
-import org.slf4j.LoggerFactory;
+import moldau.client.config.PluginCalls;
 
 /// A registry of metrics and of the sensors that feed them. Threads may share it.
 ///
@@ -72,9 +72,14 @@ public final class Metrics implements Closeable {
         this.config = defaultConfig;
         this.time = time;
         this.reporters = new CopyOnWriteArrayList<>(reporters);
-        for (MetricsReporter reporter : reporters) {
-            reporter.contextChange(metricsContext);
-            reporter.init(new ArrayList<>());
+        try {
+            for (MetricsReporter reporter : reporters) {
+                reporter.contextChange(metricsContext);
+                reporter.init(new ArrayList<>());
+            }
+        } catch (Throwable failed) {
+            reporters.forEach(PluginCalls::close);
+            throw failed;
         }
         expiry = !enableExpiration ? null : Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("SensorExpiryThread").factory());
@@ -267,26 +272,20 @@ public final class Metrics implements Closeable {
     /// @return the metric that has the name already, or null
     synchronized KafkaMetric registerMetric(KafkaMetric metric) {
         KafkaMetric there = metrics.putIfAbsent(metric.metricName(), metric);
-        if (there == null) tell(reporter -> reporter.metricChange(metric));
+        if (there == null) tell("metricChange", reporter -> reporter.metricChange(metric));
         return there;
     }
 
     /// Removes a metric and returns it, or null if there was none.
     public synchronized KafkaMetric removeMetric(MetricName metricName) {
         KafkaMetric removed = metrics.remove(metricName);
-        if (removed != null) tell(reporter -> reporter.metricRemoval(removed));
+        if (removed != null) tell("metricRemoval", reporter -> reporter.metricRemoval(removed));
         return removed;
     }
 
     /// A reporter that fails stops neither the others nor the client.
-    private void tell(java.util.function.Consumer<MetricsReporter> news) {
-        for (MetricsReporter reporter : reporters) {
-            try {
-                news.accept(reporter);
-            } catch (RuntimeException failed) {
-                LoggerFactory.getLogger(Metrics.class).error("The reporter {} failed.", reporter.getClass(), failed);
-            }
-        }
+    private void tell(String method, java.util.function.Consumer<MetricsReporter> news) {
+        for (MetricsReporter reporter : reporters) PluginCalls.tell(reporter, method, () -> news.accept(reporter));
     }
 
     public synchronized void addReporter(MetricsReporter reporter) {
@@ -317,7 +316,7 @@ public final class Metrics implements Closeable {
     @Override
     public void close() {
         if (expiry != null) expiry.close();
-        tell(MetricsReporter::close);
+        reporters.forEach(PluginCalls::close);
     }
 
     /// Removes the sensors that have been idle for too long.

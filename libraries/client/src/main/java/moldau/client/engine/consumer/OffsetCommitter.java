@@ -14,6 +14,7 @@ import moldau.base.Endpoint;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
+import moldau.client.config.PluginCalls;
 import moldau.client.consumer.CommitFailedException;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.ConsumerContext;
@@ -49,6 +50,7 @@ public final class OffsetCommitter {
     /// Whether sending waits for a search or a backoff.
     private boolean isHeldUp;
     private volatile boolean isClosing;
+    private Throwable thrownAtClose;
 
     public OffsetCommitter(
             ConsumerContext context, CoordinatorFinder coordinator, GroupMember member, RecordFetcher fetcher) {
@@ -70,6 +72,14 @@ public final class OffsetCommitter {
     /// @throws Refused if the group refuses: it may have given the partitions to others
     /// @throws Unreachable if the coordinator is not reached in time
     public void commit(Map<TopicPartition, OffsetAndMetadata> offsets, long deadlineMs, Runnable check) {
+        RuntimeException failure = tryToCommit(offsets, deadlineMs, check);
+        if (failure != null) throw failure;
+    }
+
+    /// Does what [#commit] does, but throws only what the check or the callback of an earlier commit throws.
+    ///
+    /// @return why the commit failed, or null
+    RuntimeException tryToCommit(Map<TopicPartition, OffsetAndMetadata> offsets, long deadlineMs, Runnable check) {
         Commit commit = add(offsets, deadlineMs, null);
         long number = count();
         boolean areAllDone;
@@ -77,14 +87,16 @@ public final class OffsetCommitter {
             // As in Kafka's consumer, a wakeup that came earlier ends the wait, but the commit has been sent.
             check.run();
             areAllDone = await(() -> queue.areDone(number), deadlineMs, check);
+        } catch (Unreachable interrupted) {
+            return interrupted;
         } finally {
             synchronized (queue) {
                 queue.giveUp(commit);
             }
         }
         tell(number);
-        if (commit.failure != null) throw commit.failure;
-        if (!areAllDone) throw new Unreachable("the coordinator has not answered earlier commits in time");
+        if (commit.failure != null || areAllDone) return commit.failure;
+        return new Unreachable("the coordinator has not answered earlier commits in time");
     }
 
     /// Commits without waiting.
@@ -145,11 +157,29 @@ public final class OffsetCommitter {
         isTelling = true;
         try {
             for (Commit each = nextToTell(number); each != null; each = nextToTell(number)) {
-                if (each.failure == null && !each.offsets.isEmpty()) listener.accept(each.offsets);
-                if (each.callback != null) each.callback.accept(each.failure);
+                if (isClosing) tellAtClose(each);
+                else tell(each);
             }
         } finally {
             isTelling = wasTelling;
+        }
+    }
+
+    private void tell(Commit commit) {
+        try {
+            if (commit.failure == null && !commit.offsets.isEmpty()) listener.accept(commit.offsets);
+        } finally {
+            if (commit.callback != null) commit.callback.accept(commit.failure);
+        }
+    }
+
+    /// No later call could run the other callbacks, the rebalance listener or the last commit, so a failure waits.
+    private void tellAtClose(Commit commit) {
+        try {
+            tell(commit);
+        } catch (Throwable thrown) {
+            if (thrownAtClose == null) thrownAtClose = thrown;
+            else if (thrown != thrownAtClose) thrownAtClose.addSuppressed(thrown);
         }
     }
 
@@ -164,12 +194,14 @@ public final class OffsetCommitter {
         isClosing = true;
     }
 
-    /// Fails what is still on its way, and tells of all.
+    /// Fails what is still on its way, and tells of all. It throws what the first callback threw since closing began.
     public void close() {
+        beginClosing();
         synchronized (queue) {
             queue.abandon(unansweredAtClose());
         }
         tell();
+        if (thrownAtClose != null) throw PluginCalls.rethrow(thrownAtClose);
     }
 
     private static CommitFailedException unansweredAtClose() {

@@ -5,13 +5,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import moldau.client.RebalanceListener;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
-import moldau.client.Unreachable;
 import moldau.client.common.errors.InterruptException;
 import moldau.client.common.errors.WakeupException;
 import moldau.client.config.ConsumerSettings;
-import moldau.client.consumer.CommitFailedException;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.ConsumerObserver.Timed;
 import moldau.client.engine.group.HeldPartitions;
@@ -93,8 +90,8 @@ public final class PartitionHandover implements HeldPartitions {
         Set<TopicPartition> gone = owned();
         gone.removeAll(aimed);
         hasRevoked |= !gone.isEmpty();
-        if (!gone.isEmpty()) revoke(gone, nowMs() + COMMIT_MS_MAX);
-        else if (unannounced.isEmpty()) commitAndWait(nowMs() + COMMIT_MS_MAX);
+        if (!gone.isEmpty() || unannounced.isEmpty()) commitAndWait(nowMs() + COMMIT_MS_MAX);
+        if (!gone.isEmpty()) revoke(gone);
         // The listener may have unsubscribed.
         if (target != aimed) return;
         for (ReadPosition each : fetcher.assign(aimed)) {
@@ -109,20 +106,19 @@ public final class PartitionHandover implements HeldPartitions {
 
     @Override
     public void giveUp() {
-        giveUp(nowMs() + COMMIT_MS_MAX);
+        forgetTarget();
+        commitAndWait(nowMs() + COMMIT_MS_MAX);
+        giveUpWithoutCommit();
     }
 
-    /// As above.
-    ///
-    /// @param deadlineMs of the automatic commit
-    public void giveUp(long deadlineMs) {
+    /// Revokes all partitions, and leaves it to the listener whether to commit.
+    void giveUpWithoutCommit() {
         forgetTarget();
         Set<TopicPartition> all = owned();
-        if (!all.isEmpty()) revoke(all, deadlineMs);
+        if (!all.isEmpty()) revoke(all);
     }
 
-    private void revoke(Set<TopicPartition> gone, long deadlineMs) {
-        commitAndWait(deadlineMs);
+    private void revoke(Set<TopicPartition> gone) {
         boolean keeps = false;
         try {
             timed(Timed.PARTITIONS_REVOKED, () -> listener.revoked(new TreeSet<>(gone)));
@@ -191,13 +187,9 @@ public final class PartitionHandover implements HeldPartitions {
     }
 
     /// If the consumer commits by itself, does so now.
-    public void commitAndWait(long deadlineMs) {
+    void commitAndWait(long deadlineMs) {
         if (!autoCommits || owned().isEmpty()) return;
-        try {
-            committer.commit(fetcher.positions(), deadlineMs, () -> { });
-        } catch (Refused | Unreachable | CommitFailedException e) {
-            noteFailure(e);
-        }
+        noteFailure(committer.tryToCommit(fetcher.positions(), deadlineMs, () -> { }));
     }
 
     /// Records may be read twice: that is what committing by itself promises.

@@ -21,6 +21,7 @@ import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
+import moldau.client.config.PluginCalls;
 import moldau.client.consumer.InvalidOffsetException;
 import moldau.client.consumer.NoOffsetForPartitionException;
 import moldau.client.consumer.OffsetAndMetadata;
@@ -238,10 +239,7 @@ public final class RecordFetcher {
             if (taken > before) observer.consumed(each.partition, taken - before, each.takeBytesRead());
             else if (each.position() > from && taker instanceof PositionTaker moves) moves.advanced(each.partition);
             tellStanding(each);
-            if (obstacle != null && taken == 0) {
-                if (obstacle instanceof Error error) throw error;
-                throw (RuntimeException) obstacle;
-            }
+            if (obstacle != null && taken == 0) throw PluginCalls.rethrow(obstacle);
             if (obstacle != null) return taken;
             if (taken == countMax) {
                 lastRead = each.partition;
@@ -526,7 +524,8 @@ public final class RecordFetcher {
             reading.add(batches);
             return batches;
         } else if (error == Errors.OFFSET_OUT_OF_RANGE) {
-            if (reading.hasChunk()) return null;
+            // The position of a paused partition stays as it is. It is fetched again when it is resumed.
+            if (reading.hasChunk() || reading.paused) return null;
             // Another replica may lack what its leader has.
             if (reading.near != ReadPosition.NOBODY) {
                 holdBack(reading, Errors.message(error));

@@ -185,7 +185,7 @@ public final class TelemetryPush implements AutoCloseable {
     private static double read(Metric metric) {
         try {
             return metric.metricValue() instanceof Number number ? number.doubleValue() : Double.NaN;
-        } catch (RuntimeException e) {
+        } catch (Throwable e) {
             LOG.warn("Metric {} cannot be read, and is not pushed", metric.metricName(), e);
             return Double.NaN;
         }

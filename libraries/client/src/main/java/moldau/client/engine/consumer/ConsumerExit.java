@@ -1,0 +1,105 @@
+package moldau.client.engine.consumer;
+
+import java.time.Duration;
+import java.util.List;
+import moldau.client.config.ConnectionSettings;
+import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
+import moldau.client.engine.ConsumerContext;
+import moldau.client.engine.group.CommitIdentity;
+import moldau.client.engine.group.GroupMember;
+import moldau.client.net.Links;
+
+/// How a consumer leaves its group and closes. All steps run even if the thread is interrupted or the program's code
+/// throws.
+public final class ConsumerExit {
+    /// How long to wait for the group to hear that the member has gone.
+    private static final long LEAVE_MS_MAX = 3_000;
+    /// Enough for the last commit and for leaving.
+    public static final Duration TIMEOUT = Duration.ofMillis(PartitionHandover.COMMIT_MS_MAX + LEAVE_MS_MAX);
+
+    private final ConsumerContext context;
+    private final ConsumerParts parts;
+    private final Links links;
+    private final GroupMember member;
+    private boolean isClosing;
+    private boolean isClosed;
+
+    public ConsumerExit(ConsumerContext context, ConsumerParts parts) {
+        this.context = context;
+        this.parts = parts;
+        this.links = context.links();
+        this.member = parts.member();
+    }
+
+    public boolean isClosed() {
+        return isClosed;
+    }
+
+    /// There is no automatic commit: programs unsubscribe before they close so that records which they have polled and
+    /// not processed are read again.
+    public void unsubscribe() {
+        leave(GroupMembershipOperation.DEFAULT, links.nowMs() + TIMEOUT.toMillis());
+    }
+
+    private void leave(GroupMembershipOperation how, long deadlineMs) {
+        parts.lastMembership().note();
+        try {
+            if (member.isSubscribed()) release(deadlineMs);
+        } finally {
+            parts.subscription().forget();
+            parts.added().forget();
+            parts.fetching().assign(List.of());
+            if (member.isSubscribed()) member.unsubscribe(how, Math.min(deadlineMs, links.nowMs() + LEAVE_MS_MAX));
+        }
+    }
+
+    private void release(long deadlineMs) {
+        try {
+            if (member.identity() == CommitIdentity.OUT) parts.handover().lose();
+            else parts.handover().giveUpWithoutCommit();
+        } finally {
+            // Commits that nobody waits for count only while the member is in the group.
+            if (member.isSubscribed()) parts.commits().awaitAll(deadlineMs);
+        }
+    }
+
+    /// @param timeout for all steps together; at most `request.timeout.ms` is used
+    public void close(Duration timeout, GroupMembershipOperation how) {
+        if (isClosed || isClosing) return;
+        isClosing = true;
+        boolean wasInterrupted = Thread.interrupted();
+        long msMax = wasInterrupted ? LEAVE_MS_MAX : context.settings().get(ConnectionSettings.REQUEST_TIMEOUT_MS);
+        long deadlineMs = links.nowMs() + Math.min(timeout.toMillis(), msMax);
+        parts.commits().beginClosing();
+        try {
+            if (links.failure().hasHappened()) {
+                // Nothing can be sent any more. The group removes the member when its session ends.
+                if (member.isSubscribed()) parts.handover().lose();
+                return;
+            }
+            if (member.identity() != CommitIdentity.OUT) parts.handover().commitAndWait(deadlineMs);
+            if (member.isSubscribed()) leave(how, deadlineMs);
+            parts.commits().awaitAll(deadlineMs);
+        } finally {
+            wasInterrupted |= Thread.interrupted();
+            try {
+                closeInGroup();
+            } finally {
+                if (wasInterrupted) Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /// Closes without committing or leaving the group.
+    public void closeInGroup() {
+        if (isClosed) return;
+        isClosed = true;
+        member.close();
+        try {
+            parts.commits().close();
+        } finally {
+            parts.fetching().close();
+            links.close();
+        }
+    }
+}
