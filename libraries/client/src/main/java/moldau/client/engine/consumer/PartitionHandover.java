@@ -111,6 +111,17 @@ public final class PartitionHandover implements HeldPartitions {
         giveUpWithoutCommit();
     }
 
+    @Override
+    public void keepOnly(Collection<String> topics) {
+        Set<String> kept = Set.copyOf(topics);
+        if (target != null) target.removeIf(each -> !kept.contains(each.topic()));
+        Set<TopicPartition> gone = owned();
+        gone.removeIf(each -> kept.contains(each.topic()));
+        if (gone.isEmpty()) return;
+        commitAndWait(nowMs() + COMMIT_MS_MAX);
+        revoke(gone);
+    }
+
     /// Revokes all partitions, and leaves it to the listener whether to commit.
     void giveUpWithoutCommit() {
         forgetTarget();

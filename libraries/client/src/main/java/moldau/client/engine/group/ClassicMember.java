@@ -66,6 +66,8 @@ public final class ClassicMember implements GroupMember {
     private int attempt;
     private Supplier<List<String>> wanted = List::of;
     private List<String> topics = List.of();
+    /// False if a supplier names the topics at each join, so that they are not known before.
+    private boolean hasFixedTopics;
     private boolean ticking;
     /// Null unless this member leads.
     private ClassicLeader leader;
@@ -127,6 +129,7 @@ public final class ClassicMember implements GroupMember {
         assignors.clear();
         assignors.add(only);
         wanted = topics;
+        hasFixedTopics = false;
         subscribed = true;
         rejoin();
     }
@@ -142,6 +145,7 @@ public final class ClassicMember implements GroupMember {
         if (!Set.copyOf(now).equals(Set.copyOf(this.topics))) rejoin();
         this.topics = now;
         wanted = () -> now;
+        hasFixedTopics = true;
         subscribed = true;
     }
 
@@ -231,7 +235,7 @@ public final class ClassicMember implements GroupMember {
         if (hasLost) drop();
         // The member stays in its generation while the listener runs: heartbeats go on, and commits are taken.
         boolean isToJoin = locked(() -> membership.isToJoin(links.nowMs()));
-        if (isToJoin && !isCooperative()) held.giveUp();
+        if (isToJoin) giveUpForJoin();
         if (isToJoin && generation() >= 0 && held.awaitsCommits()) return;
         Step step = decide(() -> membership.polled(links.nowMs(), isToJoin && subscribed && !hasLost));
         if (step == Step.Plain.JOIN) rebalanceBegunMs = links.nowMs();
@@ -241,6 +245,12 @@ public final class ClassicMember implements GroupMember {
         leading.watch(wanted, () -> {
             if (leader == leading) rejoin();
         });
+    }
+
+    /// A cooperative member that joined with partitions of former topics would need a second rebalance to release them.
+    private void giveUpForJoin() {
+        if (!isCooperative()) held.giveUp();
+        else if (hasFixedTopics) held.keepOnly(topics);
     }
 
     private void drop() {

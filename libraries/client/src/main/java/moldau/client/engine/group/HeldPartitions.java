@@ -17,6 +17,9 @@ public interface HeldPartitions {
     /// Gives up all, with a last chance to commit.
     void giveUp();
 
+    /// Does what [#giveUp] does, but keeps the partitions of these topics.
+    void keepOnly(Collection<String> topics);
+
     /// Drops all, for others may read them already.
     void lose();
 
