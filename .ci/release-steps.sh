@@ -29,6 +29,9 @@ swarm() { # NUMBER SEEDS
   ./moldau simulate swarm --from "0x${HASH:0:14}" --seeds "$2" --threads "$(nproc)"
 }
 
+# The first seed follows from the step's hash, as a swarm's does.
+client_twins() { .ci/test system ClientTwinsTest -Dtwins.seeds=300 -Dtwins.from="0x${HASH:0:12}"; }
+
 soak() { # PREVIOUS_COMMIT
   local previous=$RESULTS/previous-$1
   [ -d "$previous" ] || git clone --quiet --no-checkout . "$previous" || return
@@ -63,6 +66,7 @@ else
   skip promises 'there is no ../shared/promises'
 fi
 step apache-tests 'mvn -B -ntp -Pkafka-tests' "${product[@]}" tests/apache
+step client-twins client_twins "${product[@]}" tests/system
 for number in $(seq -w $SWARMS); do
   step "swarm-$number" "swarm $number $SEEDS_IN_A_SWARM" "${simulated[@]}"
 done

@@ -1,0 +1,135 @@
+package moldau.trials.clients;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
+import moldau.trials.tools.LoneNode;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Runs [RandomCalls] with Apache Kafka's clients and with ours on one node, and compares what they saw.
+///
+/// `-Dtwins.seeds=N` runs so many seeds, from `-Dtwins.from=SEED` on.
+@Tag("long")
+@Tag("libraries")
+class ClientTwinsTest {
+    private static final int SEEDS = Integer.getInteger("twins.seeds", 8);
+    private static final long FROM = Long.decode(System.getProperty("twins.from", "1"));
+    /// Most of a run is spent waiting for heartbeats.
+    private static final int SEEDS_AT_ONCE = 8;
+    private static final int POLL_INTERVAL_MS = 4_000;
+    private static final int LINES_SHOWN = 14;
+    private static final Map<String, String> NODE = Map.of("group.initial.rebalance.delay.ms", "0",
+            "group.consumer.heartbeat.interval.ms", "100", "group.consumer.min.heartbeat.interval.ms", "100",
+            "group.consumer.assignment.interval.ms", "0", "transaction.state.log.num.partitions", "3",
+            "auto.create.topics.enable", "false", "moldau.loops", "2");
+
+    private final ExecutorService sides = Executors.newCachedThreadPool();
+    private final AtomicInteger runs = new AtomicInteger();
+    private final AtomicInteger compared = new AtomicInteger();
+    private final AtomicInteger repeated = new AtomicInteger();
+    private BiFunction<TwinStage, Long, List<String>> twin;
+    private Admin admin;
+    private moldau.client.Admin wire;
+
+    private record Seen(List<String> lines, boolean hasStalled) {}
+
+    @Test
+    void theManualHasEveryDifferenceThatIsExcused() throws IOException {
+        String page = Files.readString(Path.of("../../docs/reference/differences.md"));
+        for (var each : ListedDifference.ALL) assertTrue(page.contains("| " + each.situation()), each.situation());
+    }
+
+    @Test
+    @Timeout(value = 2, unit = TimeUnit.HOURS)
+    @SuppressWarnings("unchecked")
+    void bothClientsSeeTheSame(@TempDir Path dir) throws Exception {
+        twin = Migrated.of(BiFunction.class, RandomCalls.class, dir.resolve("twin"),
+                CallLog.class, TwinGroup.class, TwinConsumer.class, TwinProducer.class);
+        var failed = new ArrayList<Long>();
+        try (var node = new LoneNode(dir.resolve("node"), NODE);
+                var apaches = Admin.create(Map.of("bootstrap.servers", node.address(), "retry.backoff.ms", 10));
+                var ours = moldau.client.Admin.open(Map.of("bootstrap.servers", node.address()));
+                sides; var seeds = Executors.newFixedThreadPool(SEEDS_AT_ONCE)) {
+            admin = apaches;
+            wire = ours;
+            admin.createTopics(List.of(new NewTopic(TwinStage.PROBE, 1, (short) 1))).all().get();
+            var all = new ArrayList<Callable<Boolean>>();
+            for (int i = 0; i < SEEDS; i++) {
+                long seed = FROM + i;
+                all.add(() -> agree(seed));
+            }
+            List<Future<Boolean>> results = seeds.invokeAll(all);
+            for (int i = 0; i < SEEDS; i++) if (!results.get(i).get()) failed.add(FROM + i);
+        }
+        System.out.printf("%d seeds from %d: %d differ; %d results compared; %d runs repeated after a stall; %s CPU%n",
+                SEEDS, FROM, failed.size(), compared.get(), repeated.get(),
+                ProcessHandle.current().info().totalCpuDuration().orElseThrow());
+        assertEquals(List.of(), failed, "seeds that differ; repeat one with -Dtwins.from=SEED -Dtwins.seeds=1");
+    }
+
+    /// A difference is excused only if a consumer has measured that it came near its poll interval unasked. The seed is
+    /// then run with a longer one.
+    private boolean agree(long seed) throws InterruptedException, ExecutionException {
+        for (int pollIntervalMs = POLL_INTERVAL_MS;; pollIntervalMs *= 2) {
+            int interval = pollIntervalMs;
+            Future<Seen> later = sides.submit(() -> Migrated.run(twin, () -> run(twin, seed, interval)));
+            Seen apaches = run(new RandomCalls(), seed, interval);
+            Seen ours = later.get();
+            int same = countSame(apaches.lines(), ours.lines());
+            if (same == apaches.lines().size() && same == ours.lines().size()) {
+                compared.addAndGet(same);
+                return true;
+            }
+            if (!apaches.hasStalled() && !ours.hasStalled() || interval >= 8 * POLL_INTERVAL_MS) {
+                System.out.println(report(seed, apaches.lines(), ours.lines(), same));
+                return false;
+            }
+            repeated.incrementAndGet();
+        }
+    }
+
+    private Seen run(BiFunction<TwinStage, Long, List<String>> program, long seed, int pollIntervalMs) {
+        try (var stage = new TwinStage(admin, wire.links(), "run" + runs.incrementAndGet() + "x", pollIntervalMs)) {
+            return new Seen(program.apply(stage, seed), stage.hasStalled());
+        }
+    }
+
+    private static int countSame(List<String> apaches, List<String> ours) {
+        int same = 0;
+        while (same < Math.min(apaches.size(), ours.size()) && agree(apaches.get(same), ours.get(same))) same++;
+        return same;
+    }
+
+    private static boolean agree(String apaches, String ours) {
+        if (ours.startsWith("the program failed")) return false;
+        return apaches.equals(ours)
+                || ListedDifference.ALL.stream().anyMatch(each -> each.explains().test(apaches, ours));
+    }
+
+    private static String report(long seed, List<String> apaches, List<String> ours, int same) {
+        var lines = new ArrayList<>(List.of("Seed " + seed + " differs in result " + same + ":"));
+        for (int i = 0; i < same; i++) if (i < 2 || i >= same - LINES_SHOWN) lines.add("          " + ours.get(i));
+        lines.add("  Apache: " + (same < apaches.size() ? apaches.get(same) : "nothing more"));
+        lines.add("  Moldau: " + (same < ours.size() ? ours.get(same) : "nothing more"));
+        return String.join("\n", lines);
+    }
+}
