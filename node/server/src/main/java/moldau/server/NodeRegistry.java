@@ -3,6 +3,7 @@ package moldau.server;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import moldau.base.settings.Secret;
 import moldau.broker.Node;
 import moldau.broker.api.SchemaIds;
@@ -73,8 +74,8 @@ final class NodeRegistry implements SchemaIds.Source {
     }
 
     /// Imports the schemas of the registry at `url`, for a mirror.
-    CompletableFuture<?> importFrom(String url) {
-        return CompletableFuture.runAsync(
-                () -> SchemaImport.run(new RemoteRegistry(url), store()), Thread.ofVirtual().name("registry")::start);
+    CompletableFuture<?> importFrom(String url, Predicate<String> follows) {
+        return CompletableFuture.runAsync(() -> SchemaImport.run(new RemoteRegistry(url), store(), follows),
+                Thread.ofVirtual().name("registry")::start);
     }
 }

@@ -42,7 +42,7 @@ final class AccessCopier {
     CompletableFuture<Void> copy(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
         boolean withAcls = mirror.copies().contains("acls");
         return CompletableFuture.allOf(withAcls ? acls(mirror, source, notes) : Steps.done(),
-                withAcls ? users(source, notes) : Steps.done(),
+                withAcls ? users(mirror, source, notes) : Steps.done(),
                 mirror.copies().contains("quotas") ? quotas(mirror, source, notes) : Steps.done());
     }
 
@@ -50,9 +50,7 @@ final class AccessCopier {
         return source.askAny(AclChanges.ALL, DescribeAclsResponse.class).thenCompose(answer -> {
             var present = new LinkedHashSet<Acl>();
             target.image().acls().each((_, acl) -> present.add(acl));
-            var choice = new TopicChoice(mirror, target);
-            List<String> coming = source.topicNames().stream()
-                    .filter(each -> choice.selects(each) && target.outline(each) == null).toList();
+            List<String> coming = new TopicChoice(mirror, target).coming(source.topicNames());
             AclChanges changes = AclChanges.of(
                     mirror, answer, new AclChanges.Here(target, coming, authorizer, present), seenAcls, notes);
             return Steps.inChunks(changes.created(), AT_ONCE, chunk -> create(chunk, notes))
@@ -114,16 +112,24 @@ final class AccessCopier {
     }
 
     /// Hosted services have users of their own and may not answer, which is no problem.
-    private CompletableFuture<Void> users(SourceCluster source, MirrorNotes notes) {
+    private CompletableFuture<Void> users(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
         // Both null and an empty list ask for all users, but Apache Kafka never sends its refusal of a null.
         var request = new DescribeUserScramCredentialsRequest(List.of());
         return Steps.noting(source.askAny(request, DescribeUserScramCredentialsResponse.class).thenAccept(answer -> {
             MirrorFailure.check(answer.errorCode(), "the source refuses to list them");
-            var users = new TreeSet<String>();
-            for (var each : answer.results()) users.add(each.user());
-            target.image().scrams().each((key, _) -> users.remove(key.user()));
-            if (users.isEmpty()) return;
-            notes.notCopied("SCRAM users, whose secrets cannot be read. Create them here: " + MirrorNotes.some(users));
+            var theirs = new TreeSet<String>();
+            for (var each : answer.results()) theirs.add(each.user());
+            var ours = new TreeSet<String>();
+            target.image().scrams().each((key, _) -> ours.add(key.user()));
+            noteOthers("SCRAM users, whose secrets cannot be read. Create them here: ", theirs, ours, notes);
+            if (!mirror.isFailback()) return;
+            noteOthers("the removal of SCRAM users that only this cluster has. Remove those that were revoked: ",
+                    ours, theirs, notes);
         }), why -> notes.notCopied("SCRAM users, if there are any: " + why));
+    }
+
+    private static void noteOthers(String text, Set<String> users, Set<String> except, MirrorNotes notes) {
+        List<String> others = users.stream().filter(each -> !except.contains(each)).toList();
+        if (!others.isEmpty()) notes.notCopied(text + MirrorNotes.some(others));
     }
 }

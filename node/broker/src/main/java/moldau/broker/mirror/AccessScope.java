@@ -14,11 +14,11 @@ import moldau.wire.acl.ResourceType;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.TopicMirror;
 
-/// Tells the ACLs that a mirror may change from those that applications of this cluster rely on.
+/// Tells the ACLs and subjects that a mirror may change from those that applications of this cluster rely on.
 ///
 /// A topic's ACL names its topics. The ACL of a group or of a transactional id does not, so its principal decides: one
 /// that has an ACL on a writable topic is an application of this cluster.
-final class AccessScope {
+public final class AccessScope {
     private static final String EVERYBODY = "User:*";
 
     private final MirrorDefinition mirror;
@@ -45,7 +45,8 @@ final class AccessScope {
     /// application's.
     ///
     /// @param coming the topics that the mirror is about to create
-    static AccessScope of(MirrorDefinition mirror, LocalTopics local, Collection<String> coming, Collection<Acl> acls) {
+    public static AccessScope of(
+            MirrorDefinition mirror, LocalTopics local, Collection<String> coming, Collection<Acl> acls) {
         Pattern selected = Pattern.compile(mirror.topics());
         var mirrored = new ArrayList<>(coming);
         var writable = new ArrayList<String>();
@@ -68,6 +69,14 @@ final class AccessScope {
     /// Whether any application may use this cluster.
     boolean isShared() {
         return !writable.isEmpty();
+    }
+
+    /// Whether the deletions and the compatibility level of a subject follow the source. In a cluster in use, they do
+    /// only for the subjects that are named after the mirror's topics. Any thread may ask.
+    ///
+    /// @param subject empty for the registry as a whole
+    public boolean follows(String subject) {
+        return !isShared() || mirrored.contains(subject.replaceFirst("^:[^:]*:", "").replaceFirst("-(key|value)$", ""));
     }
 
     /// Whether creating or deleting `acl` could change what an application of this cluster may do.

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import moldau.base.Allowance;
 import moldau.base.Loop;
 import moldau.base.metrics.Metric;
@@ -28,13 +29,15 @@ public final class MirrorBoard {
     private volatile List<MirrorReport.Note> notes = List.of();
     private volatile Map<String, String> registries = Map.of();
     private final Map<String, Allowance> throttles = new HashMap<>();
-    private volatile SchemaImporter importer = _ -> CompletableFuture.failedFuture(
+    private volatile SchemaImporter importer = (_, _) -> CompletableFuture.failedFuture(
             new IllegalStateException("this broker has no schema registry"));
 
     /// The schema registry is no part of the broker, so whoever has one lends it.
     public interface SchemaImporter {
         /// Must not block. The message of a failure is shown to the operator.
-        CompletableFuture<?> importFrom(String url);
+        ///
+        /// @param follows see [AccessScope#follows]
+        CompletableFuture<?> importFrom(String url, Predicate<String> follows);
     }
 
     public void importSchemasBy(SchemaImporter lent) {
@@ -42,9 +45,9 @@ public final class MirrorBoard {
     }
 
     /// Imports schemas, and completes on `loop`.
-    CompletableFuture<Void> importSchemas(String url, Loop loop) {
+    CompletableFuture<Void> importSchemas(String url, Predicate<String> follows, Loop loop) {
         var done = new CompletableFuture<Void>();
-        importer.importFrom(url).whenComplete((_, failure) -> loop.insist(() -> {
+        importer.importFrom(url, follows).whenComplete((_, failure) -> loop.insist(() -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (cause == null) done.complete(null);
             else done.completeExceptionally(new MirrorFailure("cannot import schemas: " + cause.getMessage()));

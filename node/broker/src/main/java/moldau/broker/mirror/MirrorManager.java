@@ -33,6 +33,7 @@ final class MirrorManager {
     private final Shard shard;
     private final Guard guard;
     private final MirrorBoard board;
+    private final TargetCluster target;
     private final Function<MirrorDefinition, SourceCluster> connector;
     private final TopicCopier topics;
     private final GroupCopier groups;
@@ -53,6 +54,7 @@ final class MirrorManager {
     MirrorManager(Shard shard, Guard guard, Settings node, MirrorBoard board, TargetCluster target,
             Function<MirrorDefinition, SourceCluster> connector) {
         this.board = board;
+        this.target = target;
         this.shard = shard;
         this.guard = guard;
         this.connector = connector;
@@ -115,7 +117,13 @@ final class MirrorManager {
     private CompletableFuture<Void> copyAccess(MirrorDefinition mirror, MirrorNotes said) {
         return CompletableFuture.allOf(access.copy(mirror, source, said), groups.checkRights(mirror, source, said),
                 topics.findHidden(mirror, source, said),
-                mirror.registry() == null ? Steps.done() : board.importSchemas(mirror.registry(), shard.loop()));
+                mirror.registry() == null ? Steps.done() : importSchemas(mirror));
+    }
+
+    private CompletableFuture<Void> importSchemas(MirrorDefinition mirror) {
+        List<String> coming = new TopicChoice(mirror, target).coming(source.topicNames());
+        return board.importSchemas(
+                mirror.registry(), AccessScope.of(mirror, target, coming, List.of())::follows, shard.loop());
     }
 
     private CompletableFuture<Void> promote(MirrorDefinition mirror, MirrorNotes said) {

@@ -1,6 +1,8 @@
 package moldau.broker.mirror;
 
 import com.google.re2j.Pattern;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import moldau.wire.batch.ConditionalBatch;
 import moldau.wire.mirror.MirrorDefinition;
@@ -33,6 +35,11 @@ public final class TopicChoice {
 
     private boolean selects(Offer topic) {
         return !topic.isInternal() && selects(topic.name());
+    }
+
+    /// Returns those of the source's topics that the mirror is about to create.
+    public List<String> coming(Collection<String> topics) {
+        return topics.stream().filter(each -> selects(each) && local.outline(each) == null).toList();
     }
 
     /// Whether the topic belongs to the mirror, whether or not it exists here.

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import moldau.registry.json.JsonFields;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.rule.SubjectSettings;
@@ -20,6 +21,7 @@ import moldau.registry.store.Subjects;
 public final class SchemaImport {
     private final RegistryClient source;
     private final Destination here;
+    private final Predicate<String> follows;
 
     /// Where the changes go.
     private interface Destination {
@@ -61,28 +63,31 @@ public final class SchemaImport {
         }
     }
 
-    private SchemaImport(Registry source, Destination here) {
+    private SchemaImport(Registry source, Destination here, Predicate<String> follows) {
         this.source = new RegistryClient(source);
         this.here = here;
+        this.follows = follows;
     }
 
+    /// @param follows whether a subject that exists here, or [SubjectNames#ALL], gets the source's deletions and level.
+    ///     The others only get the versions that they lack.
     /// @throws RegistryError if the source fails, or if an id or a version means another schema here
-    public static void run(Registry source, SchemaStore store) {
+    public static void run(Registry source, SchemaStore store, Predicate<String> follows) {
         store.current();
-        new SchemaImport(source, new Stored(store)).all();
+        new SchemaImport(source, new Stored(store), follows).all();
     }
 
     /// Returns what [#run] would import, and changes nothing.
     ///
     /// @throws RegistryError as [#run] does
-    public static List<String> missing(Registry source, SchemaStore store) {
+    public static List<String> missing(Registry source, SchemaStore store, Predicate<String> follows) {
         var listed = new Listed(store.current());
-        new SchemaImport(source, listed).all();
+        new SchemaImport(source, listed, follows).all();
         return listed.changes;
     }
 
     private void all() {
-        level(SubjectNames.ALL);
+        if (follows.test(SubjectNames.ALL)) level(SubjectNames.ALL);
         for (String subject : source.subjects()) subject(subject);
     }
 
@@ -90,6 +95,7 @@ public final class SchemaImport {
         List<Integer> live = live(subject);
         List<Integer> all = source.versions(subject, true);
         if (all.isEmpty()) return;
+        boolean isFollowed = follows.test(subject) || here.known().versions(subject, true).isEmpty();
         // The newest version is read every time, so that one that was registered here is noticed.
         int newest = live.isEmpty() ? all.getLast() : live.getLast();
         SubjectVersion theirNewest = source.version(subject, Integer.toString(newest));
@@ -98,15 +104,16 @@ public final class SchemaImport {
         boolean readsAll = ourNewest == null || !ourNewest.guid().equals(theirNewest.guid());
         for (int number : all) {
             SubjectVersion ours = here.known().version(subject, number);
-            if (ours != null && ours.isDeleted() != live.contains(number) && number != newest && !readsAll) continue;
+            boolean isDeleted = ours == null || isFollowed ? !live.contains(number) : ours.isDeleted();
+            if (ours != null && ours.isDeleted() == isDeleted && number != newest && !readsAll) continue;
             SubjectVersion theirs = number == newest ? theirNewest : source.version(subject, Integer.toString(number));
-            var wanted = new SubjectVersion(subject, number, theirs.id(), theirs.definition(), !live.contains(number),
+            var wanted = new SubjectVersion(subject, number, theirs.id(), theirs.definition(), isDeleted,
                     theirs.guid(), SchemaRecord.UNTIMED);
             if (records(here.known(), wanted).isEmpty()) continue;
             here.change((wanted.isDeleted() ? "deleted " : "") + "version " + number + " of subject " + subject
                     + " with schema id " + wanted.id(), now -> new Ruling<>(records(now, wanted), true));
         }
-        if (!live.isEmpty()) level(subject);
+        if (!live.isEmpty() && isFollowed) level(subject);
     }
 
     private List<Integer> live(String subject) {

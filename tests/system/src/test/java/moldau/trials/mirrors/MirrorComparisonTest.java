@@ -22,6 +22,8 @@ import java.util.zip.CRC32C;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rest.RemoteRegistry;
 import moldau.server.Server;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.junit.jupiter.api.AfterEach;
@@ -44,6 +46,7 @@ class MirrorComparisonTest {
     Path home;
     private final MirrorNodes nodes = new MirrorNodes();
     private Server old;
+    private Server copy;
     private MirrorSide source;
     private MirrorSide target;
 
@@ -55,7 +58,8 @@ class MirrorComparisonTest {
     private void start(Map<String, String> atSource) throws Exception {
         old = nodes.start(home.resolve("source"), "", atSource);
         source = new MirrorSide(old.bootstrapServers());
-        target = new MirrorSide(nodes.start(home.resolve("target"), "", AUTHORIZER).bootstrapServers());
+        copy = nodes.start(home.resolve("target"), "", AUTHORIZER);
+        target = new MirrorSide(copy.bootstrapServers());
         source.moldau("topic", "create", "orders", "-p", "1").orFail();
     }
 
@@ -111,6 +115,7 @@ class MirrorComparisonTest {
         target.awaitStatus("not copied: quotas, unless --copy names them");
         target.awaitStatus("orders-0 copying 0 3 3");
         List<String> release = List.of("make topic _schemas writable", "make topic orders writable", "end mirror old");
+        await(() -> "all topics", () -> target.moldau("mirror", "verify", "old").exit() == 0);
         await(() -> "all that was listed", () -> dryRun("mirror promote old").equals(release));
         assertEquals(List.of("User:shop billing", "User:shop orders"), aclsHere());
         assertFalse(target.moldau("quota", "ls").orFail().contains("other"));
@@ -182,6 +187,29 @@ class MirrorComparisonTest {
         assertFails("left out: version 1 of subject int-value with schema id 2", "mirror verify old");
         assertFails("left out: ACL DENY READ on TOPIC orders for User:intern", "mirror verify old");
         target.moldau("mirror", "verify", "old", "--accept-left-out").orFail();
+    }
+
+    @Test
+    void theNextMirrorLeavesTheSubjectsOfAMovedApplicationAlone() throws Exception {
+        start(Map.of());
+        source.moldau("topic", "create", "string", "-p", "1").orFail();
+        register(old, "string");
+        String from = " --from " + source.address() + " --schemas-from " + old.consoleAddress().orElseThrow();
+        target.moldau(("mirror create first --topics string" + from).split(" ")).orFail();
+        target.moldau("mirror", "promote", "first", "--still", "0s").orFail();
+        var theirs = new RegistryClient(new RemoteRegistry(old.consoleAddress().orElseThrow()));
+        var ours = new RegistryClient(new RemoteRegistry(copy.consoleAddress().orElseThrow()));
+        ours.setLevel("", "FULL");
+        theirs.delete("string-value", null, false);
+        int later = register(old, "int");
+
+        target.moldau(("mirror create second --topics orders" + from).split(" ")).orFail();
+        target.moldau("mirror", "promote", "second", "--still", "0s").orFail();
+
+        assertEquals(List.of(1), ours.versions("string-value", false));
+        assertEquals("FULL", ours.level("string-value"));
+        assertEquals(later, ours.version("int-value", "1").id());
+        assertEquals(theirs.level("int-value"), ours.level("int-value"));
     }
 
     @Test

@@ -103,8 +103,9 @@ public final class MirrorCommand {
             }
             if (!status.topics().isEmpty()) {
                 String plan = "This deletes the mirror and its copies of " + String.join(", ", status.topics()) + ".";
+                if (status.definition().isFailback()) plan += " They may hold records that the source never had.";
                 if (!Session.isConfirmed(terminal, given, plan)) return Exit.FAILED;
-                deleteTopics(admin, status.definition());
+                deleteTopics(terminal, admin, status.definition());
             }
             admin.alterConfigs(Admin.BROKER, "", MirrorStatus.settings(admin).keySet().stream()
                     .filter(key -> key.startsWith(MirrorDefinition.key(name, "")))
@@ -115,8 +116,11 @@ public final class MirrorCommand {
     }
 
     /// A running mirror would create the topics again.
-    private static void deleteTopics(Admin admin, MirrorDefinition mirror) {
+    private static void deleteTopics(Terminal terminal, Admin admin, MirrorDefinition mirror) {
         if (mirror.phase().copies()) MirrorStatus.move(admin, mirror, MirrorPhase.PAUSED);
-        MirrorSwitch.awaitPause(admin, mirror.name()).topics().forEach(admin::deleteTopic);
+        for (String each : MirrorSwitch.awaitPause(admin, mirror.name()).topics()) {
+            admin.deleteTopic(each);
+            say(terminal, "deleted topic " + each);
+        }
     }
 }

@@ -58,6 +58,7 @@ final class MirrorComparison {
         List<Result> results = records.compare(local, topics, Set.of());
         PlanFindings rest = MirrorPlan.of(
                 source, target, mirror, local, registry == null ? status.registry() : registry);
+        rest.expectAllTopics();
         if (!mirror.phase().isOver()) rest.addOfBrokers(status.notes());
         return new Outcome(results, rest);
     }
@@ -87,8 +88,8 @@ final class MirrorComparison {
     /// Returns the topics that the mirror copies, or has copied until its promotion.
     private SortedSet<String> topics(MirrorStatus status, ClusterTopics local) {
         MirrorDefinition mirror = status.definition();
-        var topics = new TreeSet<>(status.topics());
-        topics.retainAll(local.names());
+        var topics = new TreeSet<>(local.names());
+        topics.removeIf(each -> !mirror.name().equals(local.setting(each, TopicMirror.NAME)));
         if (!mirror.phase().isOver()) return topics;
         var choice = new TopicChoice(mirror, local);
         for (MetadataResponse.Topic each : source.topics()) {

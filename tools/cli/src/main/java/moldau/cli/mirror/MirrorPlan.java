@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import moldau.broker.mirror.AccessScope;
 import moldau.broker.mirror.HiddenTopics;
 import moldau.broker.mirror.SourceSettings;
 import moldau.broker.mirror.TopicChoice;
@@ -56,8 +57,7 @@ final class MirrorPlan {
         }
         var access = new AccessPlan(source, target, mirror, local, found);
         if (mirror.copies().contains("acls")) {
-            List<String> coming = plan.copied.stream().filter(each -> local.outline(each) == null).toList();
-            found.attempt("the ACLs", () -> access.acls(coming, plan.brokerSetting("authorizer.class.name")));
+            found.attempt("the ACLs", () -> access.acls(plan.coming(), plan.brokerSetting("authorizer.class.name")));
         }
         if (mirror.copies().contains("quotas")) found.attempt("the quotas", access::quotas);
         if (registry != null || mirror.registry() != null) found.attempt("the schemas", () -> plan.schemas(registry));
@@ -67,6 +67,10 @@ final class MirrorPlan {
     static TopicChoice.Offer offer(MetadataResponse.Topic topic) {
         return new TopicChoice.Offer(topic.name(), topic.topicId().isZero() ? "" : topic.topicId().toString(),
                 topic.isInternal(), topic.partitions().size());
+    }
+
+    private List<String> coming() {
+        return choice.coming(copied);
     }
 
     private String brokerSetting(String key) {
@@ -120,9 +124,9 @@ final class MirrorPlan {
 
     private void create(TopicChoice.Offer topic, Map<String, String> settings) {
         copied.add(topic.name());
-        found.newTopic(topic.name(), "create topic " + topic.name() + " and copy its records: partitions="
-                + topic.partitions()
-                + settings.entrySet().stream().map(each -> ", " + each).collect(Collectors.joining()));
+        String all = "partitions=" + topic.partitions()
+                + settings.entrySet().stream().map(each -> ", " + each).collect(Collectors.joining());
+        found.newTopic(topic.name(), "create topic " + topic.name() + " and copy its records: " + all);
     }
 
     private boolean continues(String topic, SourceSettings theirs) {
@@ -162,7 +166,7 @@ final class MirrorPlan {
         String remedy = "add --schemas-from with the URL and the credentials of the source's registry";
         boolean brokersCompare = mirror.registry() != null && mirror.phase().copies();
         try {
-            if (registry != null) missing(SchemaImport.missing(new RemoteRegistry(registry), store()));
+            if (registry != null) importFrom(new RemoteRegistry(registry));
             else if (!brokersCompare) found.notCompared("the schemas", remedy);
         } catch (RegistryError e) {
             boolean lacksLogin = e.code() == RegistryError.NOT_LOGGED_IN && !registry.contains("@");
@@ -172,11 +176,9 @@ final class MirrorPlan {
         }
     }
 
-    private SchemaStore store() {
-        return new SchemaStore(() -> target);
-    }
-
-    private void missing(List<String> schemas) {
+    private void importFrom(RemoteRegistry registry) {
+        List<String> schemas = SchemaImport.missing(
+                registry, new SchemaStore(() -> target), AccessScope.of(mirror, local, coming(), List.of())::follows);
         if (mirror.registry() == null) {
             schemas.forEach(found.notes::leftOut);
             return;

@@ -14,6 +14,7 @@ import moldau.client.Admin;
 import moldau.status.MirrorStatus;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
+import moldau.wire.mirror.MirrorProgress;
 
 /// `moldau mirror promote`.
 ///
@@ -96,6 +97,9 @@ final class MirrorPromote {
     private int dryRun(MirrorStatus status, MirrorComparison comparison) {
         MirrorComparison.Outcome outcome = comparison.everything(status);
         var changes = new ArrayList<>(outcome.rest().changes());
+        for (MirrorProgress each : status.partitions()) {
+            if (each.lag() > 0) changes.add("copy the last " + each.lag() + " offsets of " + each.name());
+        }
         changes.addAll(ReleasePlan.of(admin, status));
         MirrorCommand.printDryRun(terminal, changes);
         print(outcome);

@@ -38,7 +38,6 @@ final class MirrorVerify {
     }
 
     private static int print(Terminal terminal, MirrorComparison.Outcome outcome, boolean acceptsLeftOut) {
-        if (outcome != null) outcome.rest().expectAllTopics();
         if (outcome == null || outcome.records().isEmpty() && outcome.rest().isComplete()) {
             throw Failure.of(Exit.NOT_FOUND, MirrorCommand.FAILED, "the mirror has no such topic to compare");
         }
