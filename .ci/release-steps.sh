@@ -19,6 +19,8 @@ commands_in_the_manual() {
   awk '/^```/ { shell = ($0 == "```sh"); next } shell' README.md docs/get-started/{quickstart,install}.md
 }
 
+commands_of_a_move() { grep -hE '^ *\./moldau |^## ' docs/operate/{mirroring,standby}.md; }
+
 # These directories lie outside the clone, so git does not know their files.
 files_in() { [ ! -d "$1" ] || (cd "$1" && find . -type f -print0 | LC_ALL=C sort -z | xargs -0 cksum); }
 
@@ -82,6 +84,7 @@ step soak "soak $PREVIOUS_RELEASE" "${product[@]}" tests/system
 step month '.ci/test system MonthOfUse' "${product[@]}" tests/system
 step delayed-jobs '.ci/test system DelayedJobsTest -Djobs=200000 -Djobs.partitions=12 -Djobs.seconds=60 -Djobs.late.ms=2000' \
   "${product[@]}" tests/system
+step move '.ci/test system MoveByTheManual' "${product[@]}" tests/system @commands_of_a_move
 step planted-bugs '.ci/test system PlantedBugsTest -Dplanted.count=200' "${product[@]}" tests/system tests/simulator
 step slow-readers '.ci/test system SlowReadersTest -Dreaders=1000 -Dreaders.seconds=20 -Dreaders.p99.ms=1000' \
   "${product[@]}" tests/system

@@ -56,7 +56,7 @@ class MirrorFromApacheTest {
 
     @Test
     void applicationsMoveWithTheirOffsets() throws Exception {
-        try (var apache = new ApacheSource(home.resolve("apache"));
+        try (var apache = new ApacheSource(home.resolve("apache"), 2, 1);
                 var node = NodeProcess.in(Files.createDirectory(home.resolve("moldau"))).start()) {
             var source = new MirrorSide(apache.address());
             var target = new MirrorSide(node.bootstrap());
