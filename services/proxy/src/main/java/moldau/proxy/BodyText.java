@@ -3,6 +3,7 @@ package moldau.proxy;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,17 @@ import java.util.Arrays;
 /// Checks the encoding of text, and accepts the byte order marks with which Windows programs save it.
 final class BodyText {
     private BodyText() {}
+
+    /// @param charset what the sender has named
+    static byte[] asUtf8(byte[] body, Charset charset) {
+        if (charset.equals(StandardCharsets.UTF_8) || charset.equals(StandardCharsets.US_ASCII)) return asUtf8(body);
+        try {
+            return asUtf8(charset.newDecoder().decode(ByteBuffer.wrap(body)).toString()
+                    .getBytes(StandardCharsets.UTF_8));
+        } catch (CharacterCodingException e) {
+            throw new ProxyError(ProxyError.BAD_REQUEST, "the body is not valid " + charset + "; send it as UTF-8");
+        }
+    }
 
     /// @return the text in UTF-8, without a byte order mark
     /// @throws ProxyError if the body is neither UTF-8 nor marked as UTF-16

@@ -162,8 +162,7 @@ final class ConsumerInstance {
 
     /// Responds with the next records. If that fails, the consumer goes back to the first of them.
     void sendRecords(ProxyCall call) throws IOException {
-        EmbeddedFormat accepted = EmbeddedFormat.inHeader(call.http().header("Accept"), ProxyError.WRONG_FORMAT);
-        if (accepted != null && accepted != format) {
+        if (!format.isAcceptedBy(call.http().header("Accept"))) {
             throw new ProxyError(ProxyError.WRONG_FORMAT, "this consumer needs Accept: " + format.mediaType());
         }
         if (!isSubscribed && consumer().assignment().isEmpty()) {

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
@@ -16,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
-import moldau.http.Call;
 import moldau.http.HttpListener;
 import moldau.proxy.JsonSlice.Members;
 import moldau.registry.json.PlainJson;
@@ -108,17 +106,9 @@ final class ConsumerRoutes implements AutoCloseable {
             if (earlier == null) return new ConsumerInstance(call, given, dialect, slots);
             throw new ProxyError(ProxyError.NAME_IN_USE, "the group already has a consumer named " + id);
         });
+        String origin = advertised.isEmpty() ? call.origin() : advertised;
         call.reply(PlainJson.object("instance_id", id, "base_uri",
-                origin(call.http()) + "/consumers/" + encoded(name.group) + "/instances/" + encoded(id)));
-    }
-
-    /// The address as the caller sees it. It is only sent back, so the caller's headers can be believed.
-    private String origin(Call http) {
-        if (!advertised.isEmpty()) return advertised;
-        List<String> schemes = http.headerValues("X-Forwarded-Proto");
-        List<String> hosts = http.headerValues("X-Forwarded-Host");
-        return (schemes.isEmpty() ? http.scheme() : schemes.getFirst()) + "://" + (hosts.isEmpty()
-                ? Objects.requireNonNullElse(http.header("Host"), "localhost:" + http.port()) : hosts.getFirst());
+                origin + "/consumers/" + encoded(name.group) + "/instances/" + encoded(id)));
     }
 
     private static String encoded(String part) {

@@ -2,6 +2,7 @@ package moldau.proxy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,6 +35,12 @@ enum EmbeddedFormat {
         return found.find() ? named(found.group(1), errorCode) : null;
     }
 
+    /// Whether a header `Accept` names this format among others, or names none.
+    boolean isAcceptedBy(String header) {
+        List<String> named = MEDIA_TYPE.matcher(header == null ? "" : header).results().map(it -> it.group(1)).toList();
+        return named.isEmpty() || named.stream().anyMatch(each -> named(each, ProxyError.WRONG_FORMAT) == this);
+    }
+
     String label() {
         return name().toLowerCase(Locale.ROOT);
     }
@@ -47,6 +54,7 @@ enum EmbeddedFormat {
         assert schemaType == null : this;
         if (data.isNull()) return null;
         if (this == JSON) return CompactJson.of(data);
+        if (!data.isString()) throw new ProxyError(ProxyError.BAD_REQUEST, label() + " data must be a string");
         if (this == TEXT) return data.string().getBytes(StandardCharsets.UTF_8);
         try {
             return Base64.getDecoder().decode(data.string().replace("\n", "").replace("\r", ""));

@@ -21,9 +21,18 @@ final class MetadataRoutes {
                 call.caller().admin().describeCluster().brokers().stream().map(each -> each.brokerId()).toList()));
     }
 
-    static void clusters(ProxyCall call, String clusterId) throws IOException {
-        call.reply(PlainJson.object("kind", "KafkaClusterList",
-                "data", List.of(PlainJson.object("kind", "KafkaCluster", "cluster_id", clusterId))));
+    /// Generated clients refuse a cluster without its links, although the routes behind them are not served.
+    static void clusters(ProxyCall call, String path, String clusterId) throws IOException {
+        String self = call.origin() + path + "/" + clusterId;
+        Map<String, Object> cluster = PlainJson.object("kind", "KafkaCluster", "metadata",
+                PlainJson.object("self", self, "resource_name", "crn:///kafka=" + clusterId), "cluster_id", clusterId);
+        for (String each : List.of("acls", "brokers", "broker-configs", "consumer-groups", "topics")) {
+            cluster.put(each.replace('-', '_'), Map.of("related", self + "/" + each));
+        }
+        cluster.put("partition_reassignments", Map.of("related", self + "/topics/-/partitions/-/reassignment"));
+        Map<String, Object> page = PlainJson.object("self", call.origin() + path);
+        page.put("next", null);
+        call.reply(PlainJson.object("kind", "KafkaClusterList", "metadata", page, "data", List.of(cluster)));
     }
 
     static void topics(ProxyCall call) throws IOException {

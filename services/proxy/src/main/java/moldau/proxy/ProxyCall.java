@@ -3,10 +3,15 @@ package moldau.proxy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import moldau.http.Call;
 import moldau.http.Callers;
 import moldau.http.ServiceMemory.Charge;
@@ -20,6 +25,9 @@ record ProxyCall(Call http, ProxyCaller caller, Callers addresses) {
     static final long TIMEOUT_MS_MAX = 30_000;
 
     private static final Duration BODY_TIME_MAX = Duration.ofMinutes(1);
+    private static final Pattern CHARSET = Pattern.compile("(?i);\\s*charset=\"?([^\\s;\"]+)");
+    private static final Pattern V2_READS =
+            Pattern.compile("/brokers/?|/consumers/.*|/topics(/[^/]+(/partitions(/.*)?)?)?/?");
 
     Charge charge() {
         return http.charge();
@@ -61,6 +69,24 @@ record ProxyCall(Call http, ProxyCaller caller, Callers addresses) {
         return header == null ? "" : header.split(";", -1)[0].strip().toLowerCase(Locale.ROOT);
     }
 
+    /// The encoding that the request names for its body.
+    Charset charset() {
+        Matcher named = CHARSET.matcher(String.valueOf(http.header("Content-Type")));
+        try {
+            return named.find() ? Charset.forName(named.group(1)) : StandardCharsets.UTF_8;
+        } catch (IllegalArgumentException e) {
+            throw new ProxyError(ProxyError.BAD_REQUEST, "the charset of the Content-Type is unknown");
+        }
+    }
+
+    /// The address of this proxy as the caller sees it. It is only sent back, so the caller's headers can be believed.
+    String origin() {
+        List<String> schemes = http.headerValues("X-Forwarded-Proto");
+        List<String> hosts = http.headerValues("X-Forwarded-Host");
+        return (schemes.isEmpty() ? http.scheme() : schemes.getFirst()) + "://" + (hosts.isEmpty()
+                ? Objects.requireNonNullElse(http.header("Host"), "localhost:" + http.port()) : hosts.getFirst());
+    }
+
     InputStream input() {
         String encoding = http.header("Content-Encoding");
         if (encoding == null || encoding.equalsIgnoreCase("identity")) return http.input();
@@ -98,7 +124,7 @@ record ProxyCall(Call http, ProxyCaller caller, Callers addresses) {
     /// Reads the body as one object. An empty body has no fields.
     JsonSlice.Members members() throws IOException {
         byte[] body = bytes();
-        JsonSlice value = body.length == 0 ? JsonSlice.NULL : JsonSlice.of(BodyText.asUtf8(body));
+        JsonSlice value = body.length == 0 ? JsonSlice.NULL : JsonSlice.of(BodyText.asUtf8(body, charset()));
         return value.isNull() ? new JsonSlice.Members(Map.of()) : value.members();
     }
 
@@ -114,9 +140,11 @@ record ProxyCall(Call http, ProxyCaller caller, Callers addresses) {
         http.with("Cache-Control", "no-store").send(status, type, body);
     }
 
-    /// Callers that use the proxy's own media types get one back.
+    /// Callers that use the proxy's own media types get one back. So do those who read by API v2 and name no type.
     static String responseType(Call http) {
         String named = http.header("Accept") + " " + http.header("Content-Type");
-        return !named.contains("vnd.kafka") ? JSON : named.contains("v1+json") ? V2.replace("v2", "v1") : V2;
+        if (named.contains("vnd.kafka")) return named.contains("v1+json") ? V2.replace("v2", "v1") : V2;
+        return !named.contains(JSON) && !http.method().equals("POST") && V2_READS.matcher(http.path()).matches()
+                ? V2 : JSON;
     }
 }

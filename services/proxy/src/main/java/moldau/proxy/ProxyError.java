@@ -29,6 +29,7 @@ final class ProxyError extends RuntimeException {
     static final int INVALID_CONSUMER_SETTING = 42204;
     static final int INVALID_SCHEMA = 42205;
     static final int NO_SUCH_SCHEMA = 42207;
+    static final int INVALID_BATCH = 42208;
     static final int TOO_MANY = 429;
     static final int BROKER_FAILED = 50002;
     static final int BROKER_MAY_RECOVER = 50003;

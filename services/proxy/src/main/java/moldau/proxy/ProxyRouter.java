@@ -35,8 +35,9 @@ final class ProxyRouter {
         return routes;
     }
 
+    /// Clients of Confluent's API may end any path with a slash.
     void add(String method, String path, Responder responder) {
-        addPublic(method, path, call -> {
+        Answerer answerer = call -> {
             // The listener answers HEAD like GET, which would take records and send none.
             if (!call.method().equals(method)) throw new ProxyError(405, "use the method " + method);
             if (!requests.tryAcquire()) {
@@ -48,7 +49,9 @@ final class ProxyRouter {
             } finally {
                 requests.release();
             }
-        });
+        };
+        addPublic(method, path, answerer);
+        addPublic(method, path + "/", answerer);
     }
 
     private ProxyCaller caller(Call call) throws InterruptedException {

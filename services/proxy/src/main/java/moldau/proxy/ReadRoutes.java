@@ -48,7 +48,8 @@ final class ReadRoutes {
             try (var _ = slots.take(call.caller().user());
                     var reading = new TopicReading(call, query.partitions, http.query("offset", "earliest"))) {
                 collect(reading, query.writer(call, reading), page, limit, timeout);
-                behind = ",\"next\":\"" + reading.cursor() + "\",\"end\":" + reading.isAtEnd() + "}";
+                behind = ",\"next\":\"" + reading.cursor() + "\",\"end\":" + reading.isAtEnd()
+                        + (reading.heldBack() == 0 ? "" : ",\"held_back\":" + reading.heldBack()) + "}";
             }
             page.send(http, ProxyCall.JSON, "{\"records\":", behind);
         }

@@ -35,22 +35,44 @@ record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchem
     /// @param id -1 for none; `version` and `text` are null for none
     static RegisteredSchema named(RegistryClient registry, String subject, SchemaType type, int id, String version,
             String text) {
-        if ((id >= 0 ? 1 : 0) + (version != null ? 1 : 0) + (text != null ? 1 : 0) > 1) {
-            throw new ProxyError(ProxyError.BAD_REQUEST, "name a schema by only one of its id, version and text");
-        }
-        if (text != null && type == null) throw new ProxyError(ProxyError.BAD_REQUEST, "a schema needs a type");
+        checkNaming(type, id, version, text);
         RegisteredSchema schema;
         try {
             schema = text != null ? ofText(registry, subject, type, text) : id >= 0 ? inSubject(registry, id, subject)
                     : ofVersion(registry, subject, version == null ? RegistryClient.LATEST : version);
         } catch (RegistryError e) {
-            if (e.code() == RegistryError.INVALID_SCHEMA) throw ProxyError.of(e).as(ProxyError.INVALID_SCHEMA);
-            if (e.status() != RegistryError.NO_PATH && e.status() != ProxyError.CONFLICT) throw e;
-            throw ProxyError.of(e).as(ProxyError.NO_SUCH_SCHEMA).at("subject " + subject);
+            throw explained(e, "subject " + subject);
         }
         if (type == null || SchemaType.named(schema.type) == type) return schema;
         throw new ProxyError(ProxyError.BAD_REQUEST, "schema " + schema.id + " has the type " + schema.type + ", not "
                 + type);
+    }
+
+    /// The schema that [#named] will find, for a subject that depends on it. Nothing is registered.
+    static ParsedSchema beforeSubject(RegistryClient registry, SchemaType type, int id, String version, String text) {
+        checkNaming(type, id, version, text);
+        if (id < 0 && text == null) {
+            throw new ProxyError(ProxyError.BAD_REQUEST, "a subject by the record's name needs schema_id or schema");
+        }
+        try {
+            return registry.parse(text == null ? registry.byId(id, "") : definition(type, text),
+                    SubjectNames.USUAL_CONTEXT);
+        } catch (RegistryError e) {
+            throw explained(e, "the schema");
+        }
+    }
+
+    private static void checkNaming(SchemaType type, int id, String version, String text) {
+        if ((id >= 0 ? 1 : 0) + (version != null ? 1 : 0) + (text != null ? 1 : 0) > 1) {
+            throw new ProxyError(ProxyError.BAD_REQUEST, "name a schema by only one of its id, version and text");
+        }
+        if (text != null && type == null) throw new ProxyError(ProxyError.BAD_REQUEST, "a schema needs a type");
+    }
+
+    private static RuntimeException explained(RegistryError e, String place) {
+        if (e.code() == RegistryError.INVALID_SCHEMA) return ProxyError.of(e).as(ProxyError.INVALID_SCHEMA);
+        if (e.status() != RegistryError.NO_PATH && e.status() != ProxyError.CONFLICT) return e;
+        return ProxyError.of(e).as(ProxyError.NO_SUCH_SCHEMA).at(place);
     }
 
     private static RegisteredSchema inSubject(RegistryClient registry, int id, String subject) {
@@ -65,9 +87,12 @@ record RegisteredSchema(int id, String type, SubjectVersion version, ParsedSchem
 
     /// Registers the schema, unless the subject has it already.
     private static RegisteredSchema ofText(RegistryClient registry, String subject, SchemaType type, String text) {
+        return of(registry, registry.register(subject, definition(type, text), false, Map.of()));
+    }
+
+    private static SchemaDefinition definition(SchemaType type, String text) {
         if (text.length() > JSON_BYTES_MAX) throw new ProxyError(ProxyError.TOO_LARGE, "the schema exceeds 1 MiB");
-        var definition = new SchemaDefinition(type.name(), text, List.of(), null, null);
-        return of(registry, registry.register(subject, definition, false, Map.of()));
+        return new SchemaDefinition(type.name(), text, List.of(), null, null);
     }
 
     private static RegisteredSchema of(RegistryClient registry, SubjectVersion version) {

@@ -74,7 +74,7 @@ public final class RestProxy implements AutoCloseable {
         // Clients of Confluent's hosted service put `/kafka` before the path.
         for (String clusters : List.of("/v3/clusters", "/kafka/v3/clusters")) {
             String records = clusters + "/{cluster}/topics/{topic}/records";
-            router.add("GET", clusters, call -> MetadataRoutes.clusters(call, clusterId(setup)));
+            router.add("GET", clusters, call -> MetadataRoutes.clusters(call, clusters, clusterId(setup)));
             router.add("POST", records, call -> new V3Produce(call, clusterId(setup), setup.createsTopics).stream());
             router.add("POST", records + ":batch",
                     call -> new V3Produce(call, clusterId(setup), setup.createsTopics).batch());
@@ -83,7 +83,9 @@ public final class RestProxy implements AutoCloseable {
 
     private static void addPublic(ProxyRouter router, Setup setup) {
         router.addPublic("OPTIONS", "/*", Call::noContent);
-        router.addPublic("GET", "/", call -> ProxyCall.reply(call, 200, Map.of()));
+        for (String method : List.of("GET", "POST")) {
+            router.addPublic(method, "/", call -> ProxyCall.reply(call, 200, Map.of()));
+        }
         router.addPublic("GET", "/healthy", Call::noContent);
         router.addPublic("GET", "/ready", call -> {
             clusterId(setup);

@@ -161,11 +161,14 @@ final class TopicProduce {
 
     /// @param part `key` or `value`
     private static RegisteredSchema envelopeSchema(ProxyCall call, Members body, EmbeddedFormat format, String part) {
-        if (format.schemaType == null) return null;
         String subject = call.topic() + "-" + part;
         int id = (int) body.number(part + "_schema_id", -1, Integer.MAX_VALUE);
         String text = body.text(part + "_schema", null);
         if (id < 0 && text == null) return null;
+        if (format.schemaType == null) {
+            throw new ProxyError(ProxyError.INVALID, "a schema needs a Content-Type such as "
+                    + EmbeddedFormat.AVRO.mediaType() + ", because the format " + format.label() + " has none");
+        }
         return RegisteredSchema.named(call.caller().schemas(), subject, format.schemaType, id, null, text);
     }
 
@@ -197,7 +200,9 @@ final class TopicProduce {
             for (Result each : results) write(json, each, withNulls, isEnvelope);
             json.writeEndArray();
             if (keys != null) json.writeNumberProperty("key_schema_id", keys.id());
+            else if (withNulls && isEnvelope) json.writeNullProperty("key_schema_id");
             if (values != null) json.writeNumberProperty("value_schema_id", values.id());
+            else if (withNulls && isEnvelope) json.writeNullProperty("value_schema_id");
             json.writeEndObject().writeRaw('\n');
         });
     }

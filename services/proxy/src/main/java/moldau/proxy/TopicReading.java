@@ -25,6 +25,7 @@ final class TopicReading implements AutoCloseable {
     private final String topic;
     private final SortedMap<Integer, Long> next = new TreeMap<>();
     private final Map<TopicPartition, Admin.Position> ends;
+    private final long heldBack;
     private final RecordReader reader;
 
     /// @param wanted numbers of partitions, separated by commas; null for all
@@ -38,7 +39,10 @@ final class TopicReading implements AutoCloseable {
         if (operations >= 0 && (operations & 1 << AclOperation.READ.code()) == 0) {
             throw new ProxyError(ProxyError.FORBIDDEN, "you need the Read permission on the topic " + topic);
         }
+        // These are asked for first, so that records that come meanwhile do not seem to be held back.
+        Map<TopicPartition, Long> written = admin.offsets(partitions, Admin.LATEST);
         ends = admin.offsets(partitions.stream().collect(Collectors.toMap(each -> each, _ -> Admin.LATEST)), COMMITTED);
+        heldBack = partitions.stream().mapToLong(it -> Math.max(0, written.get(it) - ends.get(it).offset())).sum();
         begin(admin, partitions, from);
         reader = new RecordReader(call.http().memory(), call.consumerSettings(Map.of("isolation.level",
                 "read_committed", "auto.offset.reset", "earliest", "metadata.max.age.ms", "30000")));
@@ -126,6 +130,11 @@ final class TopicReading implements AutoCloseable {
             if (next.get(each.getKey().partition()) < each.getValue().offset()) return false;
         }
         return true;
+    }
+
+    /// How many offsets an open transaction kept from readers when the request began.
+    long heldBack() {
+        return heldBack;
     }
 
     String cursor() {

@@ -3,6 +3,7 @@ package moldau.proxy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,20 +13,22 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 import moldau.client.Event;
 import moldau.http.Refusal;
 import moldau.proxy.JsonSlice.Members;
 import moldau.proxy.RecordWrite.Result;
 import moldau.registry.format.JsonSpelling;
+import moldau.registry.format.SchemaType;
 import moldau.registry.json.PlainJson;
+import moldau.registry.rest.RegistryClient;
 
 /// One produce request of Confluent's API v3. Each record gets a report of its own, in the order of the records.
 final class V3Produce {
     private static final List<String> SCHEMA_FIELDS =
             List.of("subject", "subject_name_strategy", "schema_id", "schema_version", "schema");
     private static final int BATCH_ENTRIES_MAX = 1_000;
+    private static final int ID_LENGTH_MAX = 80;
     private static final int SCHEMAS_MAX = 16;
     /// After the brokers or the registry have failed to respond, records are refused at once for this time. Otherwise
     /// every few records of a long body would wait for a timeout of their own.
@@ -34,6 +37,9 @@ final class V3Produce {
     /// A key or a value, and what its report says of it.
     private record Part(byte[] bytes, Map<String, Object> report) {}
 
+    /// @param schema null if the subject does not exist, and need not
+    private record Subject(String name, RegisteredSchema schema) {}
+
     /// @param failure null if the record was passed on to be sent
     private record Pending(Part key, Part value, ProxyError failure) {}
 
@@ -41,7 +47,7 @@ final class V3Produce {
     private final String clusterId;
     private final RecordWrite write;
     private final List<Pending> pending = new ArrayList<>();
-    private final Map<List<Object>, Optional<RegisteredSchema>> schemas = new HashMap<>();
+    private final Map<List<Object>, Subject> schemas = new HashMap<>();
     /// What records get until `pausedUntilNanos`; null if nothing has failed.
     private ProxyError paused;
     private long pausedUntilNanos;
@@ -58,6 +64,7 @@ final class V3Produce {
     /// The body may go on for ever. What has arrived is written and reported before more is read.
     void stream() throws IOException, InterruptedException {
         InputStream in = call.input();
+        Charset charset = call.charset();
         var frames = new ObjectFrames();
         call.charge().add(ProxyCall.READ_BYTES);
         long ownBytes = call.charge().held();
@@ -68,14 +75,15 @@ final class V3Produce {
             int count = in.read(piece);
             isOver = count < 0;
             try {
-                if (isOver && (frames.unfinishedBytes() > 0 || out == null)) {
+                if (isOver && frames.unfinishedBytes() > 0) {
                     throw new ProxyError(ProxyError.BAD_REQUEST, "the body ends before a JSON object is complete");
                 }
+                if (isOver && out == null) throw new ProxyError(ProxyError.INVALID, "the body is empty");
                 if (isOver) break;
                 if (frames.unfinishedBytes() == 0) objectBeganNanos = System.nanoTime();
                 ProxyCall.checkPace(objectBeganNanos);
                 call.charge().add((long) count * BodyLimits.COPIES);
-                frames.add(piece, count, object -> add(() -> JsonSlice.of(BodyText.asUtf8(object)).members()));
+                frames.add(piece, count, object -> add(() -> JsonSlice.of(BodyText.asUtf8(object, charset)).members()));
             } catch (ProxyError | Refusal e) {
                 if (out == null && pending.isEmpty()) throw e;
                 pending.add(new Pending(null, null, ProxyError.of(e)));
@@ -97,16 +105,18 @@ final class V3Produce {
         var ids = new ArrayList<String>();
         call.members().only("entries").required("entries").eachItem(each -> {
             if (ids.size() == BATCH_ENTRIES_MAX) {
-                throw new ProxyError(ProxyError.TOO_LARGE, "a batch may have at most " + ids.size() + " entries");
+                throw new ProxyError(ProxyError.INVALID_BATCH, "a batch may have at most " + ids.size() + " entries");
             }
             Members entry = each.members();
-            entry.required("id");
-            if (ids.contains(entry.text("id", ""))) {
-                throw new ProxyError(ProxyError.INVALID, "two entries have the id " + entry.get("id"));
+            String id = entry.text("id", "");
+            if (id.isEmpty() || id.length() > ID_LENGTH_MAX || ids.contains(id)) {
+                throw new ProxyError(ProxyError.INVALID_BATCH, "entry " + (ids.size() + 1) + " needs an id of its own,"
+                        + " of 1 to " + ID_LENGTH_MAX + " characters");
             }
-            ids.add(entry.text("id", ""));
+            ids.add(id);
             add(() -> entry);
         });
+        if (ids.isEmpty()) throw new ProxyError(ProxyError.INVALID_BATCH, "the array entries is empty");
         var successes = new ArrayList<Object>();
         var failures = new ArrayList<Object>();
         Iterator<String> id = ids.iterator();
@@ -123,6 +133,9 @@ final class V3Produce {
         try {
             if (paused != null && System.nanoTime() - pausedUntilNanos < 0) throw paused;
             Members record = reading.get().only("id", "partition_id", "headers", "key", "value", "timestamp");
+            if (record.text("partition_id", "").matches("-\\d+")) {
+                throw new ProxyError(ProxyError.NO_PARTITION, "partition_id must not be negative");
+            }
             Part key = part(record, "key");
             Part value = part(record, "value");
             write.add((int) record.number("partition_id", Event.ANY, Integer.MAX_VALUE),
@@ -132,6 +145,8 @@ final class V3Produce {
         } catch (RuntimeException e) {
             ProxyError failure = ProxyError.of(e);
             if (failure == null) throw e;
+            // In this API, a record that is not understood is a bad request.
+            if (failure.code() == ProxyError.INVALID) failure = failure.as(ProxyError.BAD_REQUEST);
             // The proxy's own refusals have not waited for anything.
             if (!(e instanceof ProxyError || e instanceof Refusal)) pauseIfUnavailable(failure);
             pending.add(new Pending(null, null, failure));
@@ -149,7 +164,6 @@ final class V3Produce {
         if (!record.has(name)) return new Part(null, null);
         Members part = record.get(name).members()
                 .only("type", "data", "subject", "subject_name_strategy", "schema_id", "schema_version", "schema");
-        if (!part.all().containsKey("data")) throw new ProxyError(ProxyError.INVALID, name + " needs the field data");
         boolean namesSchema = SCHEMA_FIELDS.stream().anyMatch(part::has);
         EmbeddedFormat format =
                 part.has("type") ? EmbeddedFormat.named(part.text("type", ""), ProxyError.BAD_REQUEST) : null;
@@ -157,15 +171,12 @@ final class V3Produce {
             if (!namesSchema) return withoutSchema(part, format);
             throw new ProxyError(ProxyError.BAD_REQUEST, "a schema needs the type AVRO, JSONSCHEMA or PROTOBUF");
         }
-        if (!part.has("subject") && !part.text("subject_name_strategy", "TOPIC_NAME").equals("TOPIC_NAME")) {
-            throw new ProxyError(ProxyError.INVALID, "only the strategy TOPIC_NAME is supported; name the subject");
-        }
-        String subject = part.text("subject", call.topic() + "-" + name);
-        RegisteredSchema schema = schema(part, subject, format, format != null || namesSchema).orElse(null);
+        Subject subject = subject(part, name, format, format != null || namesSchema);
+        RegisteredSchema schema = subject.schema;
         if (schema == null) return withoutSchema(part, EmbeddedFormat.JSON);
         byte[] bytes = schema.encode(part.get("data"), JsonSpelling.STANDARD, call.charge());
         return new Part(bytes, PlainJson.object("type", schema.type().equals("JSON") ? "JSONSCHEMA" : schema.type(),
-                "subject", subject, "schema_id", schema.id(), "schema_version", schema.version().version(),
+                "subject", subject.name, "schema_id", schema.id(), "schema_version", schema.version().version(),
                 "size", bytes == null ? 0 : bytes.length));
     }
 
@@ -177,18 +188,26 @@ final class V3Produce {
 
     /// @param format null if the request names none
     /// @param isRequired false if the request has only `data`, which is plain JSON in a topic without a subject
-    private Optional<RegisteredSchema> schema(Members part, String subject, EmbeddedFormat format, boolean isRequired) {
+    private Subject subject(Members part, String partName, EmbeddedFormat format, boolean isRequired) {
+        if (part.has("subject") && part.has("subject_name_strategy")) {
+            throw new ProxyError(ProxyError.BAD_REQUEST, "give either subject or subject_name_strategy, not both");
+        }
+        SubjectStrategy strategy = SubjectStrategy.named(part.text("subject_name_strategy", "TOPIC_NAME"));
+        String usual = part.text("subject", call.topic() + "-" + partName);
+        SchemaType type = format == null ? null : format.schemaType;
         int id = (int) part.number("schema_id", -1, Integer.MAX_VALUE);
         String version = part.text("schema_version", null);
         String text = part.text("schema", null);
         if (schemas.size() > SCHEMAS_MAX) schemas.clear();
-        return schemas.computeIfAbsent(Arrays.asList(subject, id, version, text, format, isRequired), _ -> {
+        return schemas.computeIfAbsent(Arrays.asList(usual, strategy, id, version, text, type, isRequired), _ -> {
+            RegistryClient registry = call.caller().schemas();
+            String name = strategy == SubjectStrategy.TOPIC_NAME ? usual
+                    : strategy.subject(call.topic(), RegisteredSchema.beforeSubject(registry, type, id, version, text));
             try {
-                return Optional.of(RegisteredSchema.named(call.caller().schemas(), subject,
-                        format == null ? null : format.schemaType, id, version, text));
+                return new Subject(name, RegisteredSchema.named(registry, name, type, id, version, text));
             } catch (ProxyError e) {
                 if (isRequired || e.code() != ProxyError.NO_SUCH_SCHEMA) throw e;
-                return Optional.empty();
+                return new Subject(name, null);
             }
         });
     }

@@ -117,6 +117,11 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
+    public String recordName() {
+        return schema.getType() == Schema.Type.RECORD ? schema.getFullName() : null;
+    }
+
+    @Override
     public boolean hasField(String name) {
         return schema.getType() == Schema.Type.RECORD && schema.getField(name) != null;
     }

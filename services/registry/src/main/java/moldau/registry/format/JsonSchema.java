@@ -165,6 +165,11 @@ final class JsonSchema implements ParsedSchema {
     }
 
     @Override
+    public String recordName() {
+        return tree instanceof Map<?, ?> map && map.get("title") instanceof String title ? title : null;
+    }
+
+    @Override
     public boolean hasField(String name) {
         return JsonKeywords.of(tree).map("properties").containsKey(name);
     }

@@ -57,6 +57,9 @@ public interface ParsedSchema {
         return whyUnreadable(writer);
     }
 
+    /// The full name of its record or first message, or its title; null if it has none.
+    String recordName();
+
     /// Whether its outermost record, object or messages have a field of this name.
     boolean hasField(String name);
 

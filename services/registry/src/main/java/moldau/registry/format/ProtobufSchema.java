@@ -102,6 +102,11 @@ final class ProtobufSchema implements ParsedSchema {
     }
 
     @Override
+    public String recordName() {
+        return messages.keySet().stream().findFirst().orElse(null);
+    }
+
+    @Override
     public boolean hasField(String name) {
         return file.getMessageTypes().stream().anyMatch(each -> each.findFieldByName(name) != null);
     }

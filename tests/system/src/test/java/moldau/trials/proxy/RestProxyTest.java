@@ -17,6 +17,9 @@ import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
+import moldau.client.common.serialization.StringSerializer;
+import moldau.client.producer.KafkaProducer;
+import moldau.client.producer.ProducerRecord;
 import moldau.server.EndpointRefused;
 import moldau.server.Server;
 import moldau.trials.nodes.FreePort;
@@ -56,7 +59,8 @@ class RestProxyTest {
         return Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                 "log.dirs", home.resolve(directory).toString(), "moldau.http.listeners", "",
                 "moldau.rest.listeners", address, "moldau.rest.origins", SHOP, "moldau.durability", "replicated",
-                "auto.create.topics.enable", "false", "broker.session.timeout.ms", "60000");
+                "auto.create.topics.enable", "false", "broker.session.timeout.ms", "60000",
+                "transaction.state.log.num.partitions", "1");
     }
 
     @AfterAll
@@ -185,7 +189,7 @@ class RestProxyTest {
 
         String other = create("other-tickets", 1);
         assertEquals("42207", user.post(other, "{'value_schema_id':" + id + records, avro).text("error_code"));
-        for (String each : List.of("42207 'schema_id':" + id, "42207 'type':'AVRO'", "422 'shema_id':1",
+        for (String each : List.of("42207 'schema_id':" + id, "42207 'type':'AVRO'", "400 'shema_id':1",
                 "400 'schema_id':1,'schema_version':1", "42205 'type':'AVRO','schema':'{'",
                 "400 'type':'PROTOBUF','subject':'tickets-value'")) {
             String[] parts = each.split(" ");
@@ -193,6 +197,78 @@ class RestProxyTest {
                     .text("error_code"), each);
         }
         assertEquals("0", user.get(other + "/partitions/0/offsets").text("end_offset"));
+    }
+
+    @Test
+    void aSubjectMayBeNamedAfterItsRecord() throws IOException {
+        create("named", 1);
+        Map<String, String> schemas = Map.of(
+                "AVRO", "{'type':'record','name':'shop.AVRO','fields':[{'name':'n','type':'int'}]}",
+                "JSONSCHEMA", "{'type':'object','title':'shop.JSONSCHEMA'}",
+                "PROTOBUF", "syntax = 'proto3'; package shop; message PROTOBUF { int32 n = 1; }");
+        for (String type : schemas.keySet()) {
+            String schema = "'type':'" + type + "','schema':'" + schemas.get(type).replace("'", "\\'") + "'";
+            String rest = ",'data':{'n':1},'subject_name_strategy':'";
+
+            Reply first = user.post(v3("named"), "{'key':{" + schema + rest + "TOPIC_RECORD_NAME'},'value':{" + schema
+                    + rest + "RECORD_NAME'}}");
+            Reply second = user.post(v3("named"),
+                    "{'value':{'schema_id':" + first.at("value", "schema_id") + rest + "RECORD_NAME'}}");
+
+            assertEquals(List.of("named-shop." + type, "shop." + type, "shop." + type),
+                    List.of(first.at("key", "subject"), first.at("value", "subject"), second.at("value", "subject")));
+        }
+    }
+
+    @Test
+    void version3AnswersAsItsSpecificationSays() throws IOException {
+        String topic = create("specified", 1);
+        String records = v3("specified");
+        for (String each : List.of("200 {}", "200 {'key':{'type':'BINARY'}}", "400 {'records':{}}",
+                "400 {'key':{'type':'STRING','data':1}}", "400 {'key':{'type':'BINARY','subject':'s'}}",
+                "400 {'key':{'subject':'s','subject_name_strategy':'TOPIC_NAME'}}", "40402 {'partition_id':-1}",
+                "400 {'key':{'subject_name_strategy':'RECORD_NAME','schema_version':1}}", "400 {'timestamp':'now'}")) {
+            String[] parts = each.split(" ");
+            assertEquals(parts[0], user.post(records, parts[1]).expect(200).text("error_code"), each);
+        }
+        for (String entries : List.of("", "{'id':'a'},{'id':'a'}", "{}", "{'id':'" + "a".repeat(81) + "'}")) {
+            assertEquals("42208", user.post(records + ":batch", "{'entries':[" + entries + "]}").text("error_code"));
+        }
+        user.post(records, "").expect(422);
+        user.post(records, "{}", "Content-Type: application/json; charset=nonsense").expect(400);
+        // These are the two bytes of an é in UTF-8.
+        user.post(records, "{'value':{'type':'STRING','data':'é'}}", "Content-Type: application/json;charset=latin1");
+
+        assertEquals("[null,null,'Ã©']", user.get(topic + "/records").column("value", "records"));
+        assertTrue(user.get("/v3/clusters").text("data", 0, "topics", "related").endsWith("/topics'"));
+    }
+
+    @Test
+    void version2HasItsOwnMediaTypeAndIgnoresNoSchema() throws IOException {
+        String topic = create("lenient", 1);
+
+        assertTrue(user.get("/topics/").expect(200).head().contains("application/vnd.kafka.v2+json"));
+        assertTrue(user.get(topic, "Accept: application/json").expect(200).head().contains("application/json"));
+        assertTrue(user.get(topic + "/records").expect(200).head().contains("application/json"));
+        user.post(topic, "{'value_schema_id':1,'records':[{'value':1}]}", V2_JSON).expect(422);
+        assertTrue(user.post(topic + "/", "{'records':[{'value':1}]}", V2_JSON).body().contains("schema_id\":null"));
+    }
+
+    @Test
+    void aPageSaysWhatAnOpenTransactionHoldsBack() throws IOException {
+        String topic = create("undecided", 1);
+        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", server.bootstrapServers(),
+                "transactional.id", "slow"), new StringSerializer(), new StringSerializer())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("undecided", "1"));
+            producer.flush();
+            user.post(topic, "2").expect(200);
+
+            Reply page = user.get(topic + "/records");
+
+            assertEquals("[] 2", page.text("records") + " " + page.text("held_back"));
+        }
     }
 
     @Test
