@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import moldau.base.settings.Settings;
 import moldau.broker.Node;
@@ -23,6 +24,7 @@ import moldau.http.HttpListener;
 import moldau.http.Logins;
 import moldau.http.Routes;
 import moldau.http.ServiceContext;
+import moldau.proxy.RestProxy;
 import moldau.server.client.NodeConnection;
 import moldau.server.watch.NodeWatch;
 import org.slf4j.Logger;
@@ -253,6 +255,10 @@ final class HttpEndpoints implements AutoCloseable {
     /// Of the pages; null if there are none.
     String address() {
         return address;
+    }
+
+    Optional<String> restAddress() {
+        return parts.stream().filter(RestProxy.class::isInstance).map(it -> ((RestProxy) it).address()).findFirst();
     }
 
     @Override

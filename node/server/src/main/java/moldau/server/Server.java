@@ -175,6 +175,11 @@ public final class Server implements AutoCloseable {
         return Optional.ofNullable(endpoints == null ? null : endpoints.address());
     }
 
+    /// Where its REST proxy is, if it has one.
+    public synchronized Optional<String> restAddress() {
+        return endpoints == null ? Optional.empty() : endpoints.restAddress();
+    }
+
     /// Stops it in good order: leaderships are handed over and logs are synced. Only the first call does anything.
     @Override
     public synchronized void close() {

@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -13,15 +17,20 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.client.TopicPartition;
 import moldau.client.common.serialization.StringSerializer;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.server.Server;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -60,7 +69,7 @@ class DataCommandsTest {
     private static Said say(String input, String... words) {
         var all = new ArrayList<>(List.of(words));
         all.addAll(List.of("-b", server.bootstrapServers()));
-        return Said.of(input, all);
+        return Said.of(input, all, Map.of("XDG_STATE_HOME", directory.resolve("state").toString()));
     }
 
     private static String ok(String input, String... words) {
@@ -217,6 +226,111 @@ class DataCommandsTest {
     }
 
     @Test
+    void anExportKeepsBytesNullsReturnsAndHeaders() {
+        fill("exact", """
+                {"keyBase64":"/w==","value":{"a":"x\\r\\ny","b":null},"headers":[{"key":"h","valueBase64":"AP8="}]}
+                {"keyBase64":"/g==","value":{"a":"\u2003x"}}
+                {"key":"\\\\xff","valueBase64":"eyJhIjoi/yJ9"}
+                {"key":"0xff","value":{"a":"nul\\u0000"," b":1,"2026":-0.0}}
+                {"key":"","value":""}
+                {"key":"gone","value":null}
+                """, "--json");
+
+        fill("exact-again", read("exact", "-o", "csv"), "--csv");
+
+        assertEquals(read("exact", "-o", "json"), read("exact-again", "-o", "json").replace("exact-again", "exact"));
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("services")
+    void anImportThatStoppedGoesOnWithoutDoubles() {
+        ok("", "topic", "create", "resumed", "-p", "2", "-c", "max.message.bytes=100000");
+        var random = new Random(1);
+        String noise = random.ints(400_000, 'a', 'z').mapToObj(Character::toString).collect(Collectors.joining());
+        int count = 101_000;
+        String rows = IntStream.range(0, count).mapToObj(i -> i / 2 + "," + (i == count - 500 ? noise : "x") + "\n")
+                .collect(Collectors.joining("", "id,note\n", ""));
+        String[] command = {"produce", "resumed", "--csv", "-z", "lz4", "--key-column", "id"};
+
+        // Only the brokers know the size of compressed records.
+        Said stopped = say(rows, command);
+        Said changed = say(rows.replace(noise, "x").replace("\n7,x", "\n7,y"), command);
+        Said resumed = say(rows.replace(noise, "x"), command);
+
+        assertTrue(stopped.exit() == Exit.FAILED && stopped.err().contains("run it again"), stopped.err());
+        assertTrue(changed.exit() == Exit.FAILED && changed.err().contains("have changed"), changed.err());
+        assertTrue(resumed.exit() == Exit.OK && resumed.err().contains("resumed an import"), resumed.err());
+        assertEquals("n,least,most\n" + count / 2 + ",2,2\n",
+                sql("select count(*) n, min(c) least, max(c) most from (select count(*) c from resumed group by id)"));
+        // A finished import is forgotten, so an input that begins alike is no continuation of it.
+        assertEquals(Exit.OK, say("id,note\n0,x\n", command).exit());
+        assertEquals("n\n3\n", sql("select count(*) n from resumed where _key = '0'"));
+    }
+
+    @Test
+    void aFileOfJsonLinesIsCheckedAsAWholeAndAStreamIsWarnedOfRetention() throws IOException {
+        ok("", "topic", "create", "week", "-p", "1", "-c", "retention.ms=604800000");
+        String lines = "{\"value\":1}\n{\"value\":2,\"timestamp\":1000}\n";
+
+        Said file = say("", "produce", "week", "--json", Files.writeString(directory.resolve("old"), lines).toString());
+        String written = read("week");
+        Said stream = say(lines, "produce", "week", "--json");
+
+        assertEquals(List.of(Exit.FAILED, "", Exit.OK), List.of(file.exit(), written, stream.exit()));
+        for (Said each : List.of(file, stream)) assertTrue(each.err().contains("line 2: retention"), each.err());
+    }
+
+    @Test
+    void anExportSaysWhichOffsetsAreDeleted() {
+        fill("trimmed", "a\nb\nc\n");
+        try (Admin admin = Admin.open(server.clientSettings())) {
+            admin.deleteRecords(Map.of(new TopicPartition("trimmed", 0), 2L));
+        }
+
+        Said said = say("", "consume", "trimmed", "-o", "0", "--exit");
+
+        assertEquals("c\n% trimmed-0: offsets 0 to 1 are deleted\n", said.out() + said.err());
+    }
+
+    @Test
+    void anExportThatRetentionOvertakesSaysWhatItMissed() {
+        fill("overtaken", ("x".repeat(1_000) + "\n").repeat(200), "-X", "batch.size=1");
+        var err = new ByteArrayOutputStream();
+        try (Admin admin = Admin.open(server.clientSettings())) {
+            var out = new OutputStream() {
+                private boolean isTrimmed;
+
+                @Override
+                public void write(int ignored) {
+                    if (!isTrimmed) admin.deleteRecords(Map.of(new TopicPartition("overtaken", 0), 199L));
+                    isTrimmed = true;
+                }
+            };
+
+            assertEquals(Exit.OK, Main.run(new Terminal(InputStream.nullInputStream(), new PrintStream(out),
+                    new PrintStream(err), Map.of(), false, false, false), List.of("consume", "overtaken", "-o", "start",
+                    "--exit", "-X", "max.partition.fetch.bytes=1", "-b", server.bootstrapServers())));
+        }
+        assertTrue(err.toString(StandardCharsets.UTF_8).endsWith(" to 198 are deleted\n"), err.toString());
+    }
+
+    @Test
+    void nanosecondsAndLongNumbersAreKeptOrSaidToBeCut() {
+        fill("precise", """
+                {"seen":"2026-03-01T12:00:00.123456789Z","big":18446744073709551615,"n":9007199254740993}
+                {"seen":"2026-03-01T12:00:01Z","big":1,"n":0.5}
+                """);
+
+        Said cut = say("", "sql", "select max(seen)::date d, max(n) n, sum(big) b from precise", "-o", "csv");
+
+        assertEquals("seen\n2026-03-01 12:00:00.123456789+00\n", sql("select seen from precise where big > 1"));
+        assertEquals("d,n,b\n2026-03-01,9007199254740992.0,18446744073709551616\n", cut.out(), cut.err());
+        assertTrue(cut.err().contains("\"seen\" is cut to microseconds") && cut.err().contains("\"n\" is DOUBLE"));
+        ok("", "sql", "from precise", "--file", directory.resolve("precise.parquet").toString());
+    }
+
+    @Test
     @EnabledOnOs(OS.LINUX)
     void aResultThatFindsTheDiskFullIsAnErrorInEachFormat() throws IOException {
         Path full = Files.createSymbolicLink(directory.resolve("full"), Path.of("/dev/full"));
@@ -280,6 +394,9 @@ class DataCommandsTest {
             assertEquals("_value\ncommitted\n", sql("select _value from bids"));
             String remark = say("", "sql", "select count(*) from bids").err();
             assertTrue(remark.contains("an open transaction holds them back"), remark);
+            Said export = say("", "consume", "bids", "--from-beginning", "--exit", "-o", "csv", "--columns", "_value");
+            assertEquals("_value\ncommitted\n", export.out());
+            assertTrue(export.err().contains("an open transaction holds them back"), export.err());
         }
     }
 

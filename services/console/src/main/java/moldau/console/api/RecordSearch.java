@@ -66,7 +66,7 @@ final class RecordSearch {
         // A binary number as a key looks as if it named a schema, so a missing permission for keys is ignored.
         if (key instanceof Decoded.Unanswered it && it.why().status() >= 500) unanswered = it.why();
         if (value instanceof Decoded.Unanswered it) unanswered = it.why();
-        return new RecordFields(RecordDecoder.searchable(record, key, value), reader::need);
+        return RecordFields.of(record, key, value, reader::need);
     }
 
     boolean wantsAll() {

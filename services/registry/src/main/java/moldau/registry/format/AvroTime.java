@@ -1,5 +1,6 @@
 package moldau.registry.format;
 
+import java.math.BigInteger;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -43,8 +44,10 @@ final class AvroTime {
             if (name.equals("date")) return LocalDate.parse(text).toEpochDay();
             if (name.startsWith("time-")) return units(0, LocalTime.parse(text).toNanoOfDay(), unit(name));
             if (!name.contains("timestamp-")) return null;
-            OffsetDateTime at = name.startsWith("local-") ? LocalDateTime.parse(text).atOffset(ZoneOffset.UTC)
-                    : OffsetDateTime.parse(text);
+            // Databases and spreadsheets put a space before the time of day.
+            String iso = text.replace(' ', 'T');
+            OffsetDateTime at = name.startsWith("local-") ? LocalDateTime.parse(iso).atOffset(ZoneOffset.UTC)
+                    : OffsetDateTime.parse(iso);
             return units(at.toEpochSecond(), at.getNano(), unit(name));
         } catch (DateTimeException | ArithmeticException e) {
             return null;
@@ -52,7 +55,10 @@ final class AvroTime {
     }
 
     private static Long units(long seconds, long nanos, long unit) {
-        return nanos % unit != 0 ? null : Math.addExact(Math.multiplyExact(seconds, NANOS / unit), nanos / unit);
+        if (nanos % unit != 0) return null;
+        // The whole seconds of the earliest times are beyond the range of a long.
+        return BigInteger.valueOf(seconds).multiply(BigInteger.valueOf(NANOS / unit))
+                .add(BigInteger.valueOf(nanos / unit)).longValueExact();
     }
 
     /// In nanoseconds.

@@ -102,8 +102,10 @@ public final class PlainJson {
         };
     }
 
-    private static BigDecimal number(String text) {
+    /// As `BigDecimal` reads a number, except that `-0.0` keeps its sign.
+    public static BigDecimal number(String text) {
         var number = new BigDecimal(text);
+        if (number.signum() == 0 && number.scale() > 0 && text.startsWith("-")) number = new NegativeZero(number);
         if (Math.abs((long) number.scale()) <= EXPONENT_MAX) return number;
         throw new IllegalArgumentException("the exponent of " + text + " exceeds " + EXPONENT_MAX);
     }

@@ -1,24 +1,33 @@
 package moldau.registry.record;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// The columns in which records are exported: the records' own parts, and then the outermost fields of their values.
-/// The column `_value` holds each value that has no place in those.
+/// Three more are added when a record needs them to be imported as it is: `_value` for a value that its fields do not
+/// give back, `_nulls` for the names of the fields that are null and not missing, and `_headers`.
 public final class CsvColumns {
     public static final String TIMESTAMP = "_timestamp";
     public static final String PARTITION = "_partition";
     public static final String OFFSET = "_offset";
     public static final String KEY = "_key";
     public static final String VALUE = "_value";
-    private static final Set<String> RESERVED = Set.of(TIMESTAMP, PARTITION, OFFSET, KEY, VALUE);
+    public static final String NULLS = "_nulls";
+    public static final String HEADERS = "_headers";
+    private static final Set<String> RESERVED = Set.of(TIMESTAMP, PARTITION, OFFSET, KEY, VALUE, NULLS, HEADERS);
     private static final int COLUMNS_MAX = 1_000;
 
     private final Map<String, FieldPath> columns = new LinkedHashMap<>();
+    /// Those of `_value`, `_nulls` and `_headers` that are needed, which come last.
+    private final Set<String> additions = new TreeSet<>(Comparator.reverseOrder());
     private final boolean isChosen;
     private long nameChars;
 
@@ -36,12 +45,17 @@ public final class CsvColumns {
 
     /// Adds the columns that this record needs. All calls come before [#header].
     public void widen(RecordFields record) {
-        if (isChosen || isInFields(record)) return;
+        if (isChosen) return;
         for (String each : record.names()) {
-            if (RESERVED.contains(each) || columns.size() >= COLUMNS_MAX) continue;
+            if (!canBeColumn(each) || columns.size() >= COLUMNS_MAX) continue;
             if (columns.putIfAbsent(each, FieldPath.ofValue(each)) == null) nameChars += each.length();
         }
-        if (!isInFields(record)) columns.put(VALUE, FieldPath.of(VALUE));
+        additions.addAll(additions(record).keySet());
+    }
+
+    private static boolean canBeColumn(String name) {
+        return !RESERVED.contains(name) && !name.isEmpty() && name.equals(name.strip()) && name.indexOf('\r') < 0
+                && ExportedCell.keeps(name);
     }
 
     /// The length of all names that [#widen] has added.
@@ -49,32 +63,58 @@ public final class CsvColumns {
         return nameChars;
     }
 
+    /// The cells that the record needs beside its fields, by their columns.
+    private Map<String, Object> additions(RecordFields record) {
+        var cells = new HashMap<String, Object>();
+        if (isInFields(record)) {
+            List<String> nulls = record.names().stream().filter(each -> record.object().get(each) == null).toList();
+            if (!nulls.isEmpty()) cells.put(NULLS, nulls);
+        } else {
+            // An empty cell in this column shows that a row without fields is a tombstone.
+            cells.put(VALUE, ExportedBytes.of(record.exactValue()));
+        }
+        List<?> headers = ExportedBytes.ofHeaders(record.record().headers());
+        if (headers != null) cells.put(HEADERS, headers);
+        return cells;
+    }
+
     private boolean isInFields(RecordFields record) {
-        if (record.record().value() == null) return true;
         for (String each : record.names()) {
             if (RESERVED.contains(each) || !columns.containsKey(each)) return false;
         }
-        // A row with only empty cells stands for a tombstone.
-        return record.object().values().stream().anyMatch(Objects::nonNull);
+        return !record.isMoreThanItsFields() && record.object().values().stream().anyMatch(Objects::nonNull)
+                && ExportedCell.keeps(record.object());
     }
 
-    /// Whether the row of this record holds all of its value that was asked for.
+    /// Whether the row of this record holds all of it that was asked for.
     public boolean holds(RecordFields record) {
-        return isChosen || isInFields(record) || columns.containsKey(VALUE);
+        return isChosen || additions.containsAll(cells(record).keySet());
+    }
+
+    /// As [#additions], but `_value` stands in for a column `_nulls` that the header lacks.
+    private Map<String, Object> cells(RecordFields record) {
+        Map<String, Object> cells = additions(record);
+        if (!additions.contains(NULLS) && cells.remove(NULLS) != null) {
+            cells.put(VALUE, ExportedBytes.of(record.exactValue()));
+        }
+        return cells;
     }
 
     public String header() {
-        return CsvLine.of(List.copyOf(columns.keySet()));
+        return CsvLine.of(Stream.concat(columns.keySet().stream(), additions.stream()).toList());
     }
 
     public String row(RecordFields record) {
-        var cells = new ArrayList<>(columns.size());
+        var row = new ArrayList<>(columns.size());
         // An import recognizes an export by its offsets. No other reader has a use for marked texts.
         boolean isForImport = columns.containsKey(OFFSET);
         columns.forEach((name, path) -> {
-            Object cell = !isChosen && name.equals(VALUE) && isInFields(record) ? null : path.in(record);
-            cells.add(isForImport && !RESERVED.contains(name) ? ExportedCell.of(cell) : cell);
+            Object cell = name.equals(HEADERS) ? ExportedBytes.ofHeaders(record.record().headers())
+                    : path.exportedIn(record);
+            row.add(isForImport && !RESERVED.contains(name) ? ExportedCell.of(cell) : cell);
         });
-        return CsvLine.of(cells);
+        Map<String, Object> cells = additions.isEmpty() ? Map.of() : cells(record);
+        for (String each : additions) row.add(cells.get(each));
+        return CsvLine.of(row);
     }
 }

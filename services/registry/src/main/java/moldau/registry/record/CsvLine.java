@@ -9,7 +9,7 @@ import moldau.registry.json.PlainJson;
 public final class CsvLine {
     /// Spreadsheets take a cell that begins like this for a formula, unless an apostrophe comes first.
     private static final Pattern FORMULA = Pattern.compile("'*(?:[\\t\\r\\n]|\\s*[-=+@＝＋－＠])");
-    private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\\t\\r\\n]|^\\s|\\s$");
+    private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\\t\\r\\n]");
     /// Quotes tell a reader that this is a text, although it looks like another value.
     private static final Pattern LOOKS_TYPED = Pattern.compile("(?i)[−(]?[\\d.'’ \\u00a0\\u202f０-９．，]*"
             + "(?:(?<=\\d)e[-+]?\\d+)?[-)]?|true|false|null|\\\\N|#?N/A|NA|NaN");
@@ -35,7 +35,8 @@ public final class CsvLine {
 
     private static String cell(String text) {
         String safe = FORMULA.matcher(text).lookingAt() ? "'" + text : text;
-        boolean isPlain = !NEEDS_QUOTES.matcher(safe).find() && !LOOKS_TYPED.matcher(safe).matches();
+        boolean isPlain = !NEEDS_QUOTES.matcher(safe).find() && !LOOKS_TYPED.matcher(safe).matches()
+                && safe.strip().length() == safe.length();
         return isPlain ? safe : '"' + safe.replace("\"", "\"\"") + '"';
     }
 

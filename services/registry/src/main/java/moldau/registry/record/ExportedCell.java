@@ -1,6 +1,9 @@
 package moldau.registry.record;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import moldau.registry.json.PlainJson;
 
@@ -8,13 +11,34 @@ import moldau.registry.json.PlainJson;
 /// boolean. An apostrophe tells a text that holds JSON from an object or a list, because both may need quotes.
 public final class ExportedCell {
     private static final Pattern NUMBER = Pattern.compile("-?(?:0|[1-9]\\d{0,400})(?:\\.\\d{1,400})?");
+    /// Stands for bytes that are not UTF-8.
+    private static final char REPLACEMENT = '\ufffd';
 
     private ExportedCell() {}
 
     /// @param field as [PlainJson] represents values
     /// @return what [CsvLine] is to write
-    static Object of(Object field) {
-        return field instanceof String text && holdsStructure(text) ? "'" + text : field;
+    public static Object of(Object field) {
+        if (!(field instanceof String text)) return field;
+        // A zero byte would make the whole file binary data for most programs, and for the import.
+        return holdsStructure(text) ? "'" + text : text.replace('\0', REPLACEMENT);
+    }
+
+    /// Whether a cell gives this field back as it is.
+    static boolean keeps(Object field) {
+        return switch (field) {
+            case BigDecimal number -> isNumber(number.toPlainString());
+            case String text -> text.codePoints().noneMatch(each -> each == 0 || each == REPLACEMENT
+                    || Character.getType(each) == Character.SURROGATE);
+            case List<?> list -> list.stream().allMatch(ExportedCell::keeps);
+            case Map<?, ?> map -> keeps(List.copyOf(map.keySet())) && keeps(new ArrayList<>(map.values()));
+            case null, default -> true;
+        };
+    }
+
+    /// Whether the cell is a number as an export writes it.
+    public static boolean isNumber(String cell) {
+        return NUMBER.matcher(cell).matches();
     }
 
     /// The text of a cell, without the apostrophe that [#of] has added.
@@ -30,7 +54,7 @@ public final class ExportedCell {
         if (structure != null) return structure;
         if (isMarked) return text(cell);
         if (cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false")) return Boolean.valueOf(cell);
-        return cell.isEmpty() ? null : NUMBER.matcher(cell).matches() ? new BigDecimal(cell) : text(cell);
+        return cell.isEmpty() ? null : isNumber(cell) ? PlainJson.number(cell) : text(cell);
     }
 
     private static boolean holdsStructure(String text) {

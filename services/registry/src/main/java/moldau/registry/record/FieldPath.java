@@ -62,6 +62,17 @@ public final class FieldPath {
         };
     }
 
+    /// As [#in], but a whole key, value or header is written so that no byte of it is lost.
+    Object exportedIn(RecordFields fields) {
+        if (part == Part.HEADER) {
+            return fields.record().headers().stream().filter(each -> each.key().equals(inner)).findFirst()
+                    .map(each -> each.value() == null ? "" : ExportedBytes.of(ExportedBytes.copy(each.value())))
+                    .orElse(null);
+        }
+        if (inner != null || part != Part.KEY && part != Part.VALUE) return in(fields);
+        return ExportedBytes.of(part == Part.KEY ? fields.exactKey() : fields.exactValue());
+    }
+
     private String header(Received record) {
         for (Header each : record.headers()) {
             if (!each.key().equals(inner)) continue;

@@ -95,7 +95,7 @@ public final class RecordDecoder {
 
     /// The decoded record, for reading its fields.
     public RecordFields fields(Received record) {
-        return new RecordFields(searchable(record, key(record), value(record)), meter);
+        return RecordFields.of(record, key(record), value(record), meter);
     }
 
     /// The schema of the key or value that was decoded last; null if there is none.

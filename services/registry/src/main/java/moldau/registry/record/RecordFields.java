@@ -18,6 +18,9 @@ public final class RecordFields {
     private final MemoryMeter meter;
     private Object key = UNPARSED;
     private Object value = UNPARSED;
+    /// Null unless it was decoded; so is `decodedValue`.
+    private Decoded.Text decodedKey;
+    private Decoded.Text decodedValue;
 
     /// @param record as [RecordDecoder#searchable] returns it
     public RecordFields(Received record) {
@@ -28,6 +31,30 @@ public final class RecordFields {
     public RecordFields(Received record, MemoryMeter meter) {
         this.meter = meter;
         this.record = record;
+    }
+
+    /// The record with what was decoded of its key and value.
+    public static RecordFields of(Received record, Decoded key, Decoded value, MemoryMeter meter) {
+        var fields = new RecordFields(RecordDecoder.searchable(record, key, value), meter);
+        fields.decodedKey = key instanceof Decoded.Text it ? it : null;
+        fields.decodedValue = value instanceof Decoded.Text it ? it : null;
+        return fields;
+    }
+
+    /// The key as it is encoded again, with the names of the branches of its unions.
+    byte[] exactKey() {
+        return decodedKey == null ? record.key() : decodedKey.text().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// As [#exactKey].
+    byte[] exactValue() {
+        return decodedValue == null ? record.value() : decodedValue.text().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// Whether the value's fields would be encoded to another value than this one.
+    boolean isMoreThanItsFields() {
+        return decodedValue != null
+                && (!decodedValue.isStructure() || !decodedValue.text().equals(decodedValue.searched()));
     }
 
     public Received record() {

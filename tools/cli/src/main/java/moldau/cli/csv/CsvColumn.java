@@ -51,6 +51,10 @@ final class CsvColumn {
         this.declared = declared;
     }
 
+    Kind declaredKind() {
+        return declared.kind();
+    }
+
     void see(long line, String text) {
         if (declared.kind() != Kind.ANY && declared.kind() != Kind.NUMBER) return;
         String cell = plain(text);
@@ -143,7 +147,8 @@ final class CsvColumn {
         if (cell.isEmpty() || MISSING.contains(cell)) return null;
         if (kind == Kind.NUMBER && notation.accepts(cell)) return notation.parse(cell);
         // So many digits are otherwise an id, but a schema may ask for an unsigned number or a decimal.
-        if (kind == Kind.NUMBER && cell.matches("-?\\d{20,100}")) return notation.parse(cell);
+        if (kind == Kind.NUMBER && notation.acceptsAnyLength(cell)) return notation.parse(cell);
+        if (kind == Kind.NUMBER && cell.matches("-?Infinity")) return cell;
         if (kind == Kind.BOOLEAN && (isBoolean(cell) || cell.matches("[01]"))) {
             return cell.equals("1") || cell.equalsIgnoreCase("true");
         }

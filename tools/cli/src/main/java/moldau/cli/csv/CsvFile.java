@@ -1,6 +1,7 @@
 package moldau.cli.csv;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,16 +21,19 @@ import moldau.registry.format.FieldType.Kind;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.CsvColumns;
 import moldau.registry.record.CsvLine;
+import moldau.registry.record.ExportedBytes;
 import moldau.registry.record.ExportedCell;
+import moldau.wire.batch.Header;
 
 /// A CSV file whose rows become records. Opening it reads all of it, so that the types of its columns and most of its
 /// errors are known before a record is sent. Only one row at a time is in memory.
 ///
-/// A file that Moldau has exported is recognized by its column `_offset`. Its keys and timestamps are restored, and
-/// each of its cells shows its own type.
+/// A file that Moldau has exported is recognized by its column `_offset`. Its keys, timestamps and headers are
+/// restored, and each of its cells shows its own type.
 public final class CsvFile {
     private static final Pattern TOTALS =
             Pattern.compile("(?i)(grand )?(totals?|totale|totaal|sum|summe|gesamt|gesamtsumme|somme|suma):?");
+    private static final List<String> NOT_FINITE = List.of("NaN", "Infinity", "-Infinity");
     private static final FieldType UNDECLARED = new FieldType(Kind.ANY, false);
     private static final FieldType TEXT = new FieldType(Kind.TEXT, false);
     private static final List<String> NOT_FIELDS =
@@ -39,8 +43,8 @@ public final class CsvFile {
     ///
     /// @param key null for none
     /// @param timestampMs [Event#NOW] for none
-    /// @param value JSON; null for a tombstone
-    public record Entry(long line, String key, long timestampMs, String value) {}
+    /// @param value JSON, unless the row has a whole value; null for a tombstone
+    public record Entry(long line, byte[] key, long timestampMs, byte[] value, List<Header> headers) {}
 
     private final Path file;
     private final CsvEncoding encoding;
@@ -56,6 +60,11 @@ public final class CsvFile {
     private final int timeIndex;
     /// The column that holds a record's whole value; -1 if there is none.
     private final int valueIndex;
+    /// The columns that only an export has; -1 for each that is missing.
+    private final int offsetIndex;
+    private final int nullsIndex;
+    private final int headersIndex;
+    private final boolean emptyIsTombstone;
 
     private CsvFile(Path file, CsvEncoding encoding, CsvLayout layout, CsvOptions options,
             Map<String, FieldType> schema) {
@@ -63,7 +72,11 @@ public final class CsvFile {
         this.encoding = encoding;
         this.layout = layout;
         this.names = layout.names();
-        this.isExport = names.contains(CsvColumns.OFFSET);
+        this.offsetIndex = names.indexOf(CsvColumns.OFFSET);
+        this.isExport = offsetIndex >= 0;
+        this.nullsIndex = isExport ? names.indexOf(CsvColumns.NULLS) : -1;
+        this.headersIndex = isExport ? names.indexOf(CsvColumns.HEADERS) : -1;
+        this.emptyIsTombstone = options.emptyIsTombstone();
         this.hasSchema = !schema.isEmpty();
         this.keyIndex = index(options.keyColumn(), CsvColumns.KEY);
         this.timeIndex = index(options.timeColumn(), CsvColumns.TIMESTAMP);
@@ -84,6 +97,7 @@ public final class CsvFile {
     }
 
     private boolean isField(String name) {
+        if (name.equals(CsvColumns.NULLS) || name.equals(CsvColumns.HEADERS)) return !isExport;
         return name.equals(CsvColumns.VALUE) ? valueIndex < 0 : !NOT_FIELDS.contains(name);
     }
 
@@ -120,8 +134,14 @@ public final class CsvFile {
 
     private void settleTypes(CsvOptions options, Consumer<String> notice) throws IOException {
         var first = new ArrayList<CsvRow>(1);
+        var unclearTimes = new ArrayList<CsvRow>(1);
         CsvRow last = eachRow(row -> {
             if (first.isEmpty()) first.add(row);
+            if (timeIndex >= 0 && unclearTimes.isEmpty() && times.isUnclear(row.cells().get(timeIndex).strip())) {
+                unclearTimes.add(row);
+                notice.accept("line " + row.line() + " has a time that " + times.zone() + " repeats or skips when its"
+                        + " clocks change; such times get the offset from before the change");
+            }
             for (int i = 0; i < columns.size(); i++) {
                 if (!showsItsType(row, i)) columns.get(i).see(row.line(), row.cells().get(i));
             }
@@ -137,14 +157,22 @@ public final class CsvFile {
         for (CsvColumn each : columns) each.settle(given, isPointDecimal, notice);
     }
 
-    private boolean isMarkedAsText(CsvRow row, int index) {
-        return isExport && !hasSchema && row.quoted().get(index);
+    /// Quotes mark a text in an export, unless a program has saved it with quotes around every cell.
+    private boolean isQuotedAsText(CsvRow row, int index) {
+        return isExport && row.quoted().get(index) && !row.quoted().get(offsetIndex);
     }
 
     /// An export that a spreadsheet has saved with another separator may have decimal commas, and is read by columns.
+    /// Where a schema names the type, only the cells count that a column would read otherwise.
     private boolean showsItsType(CsvRow row, int index) {
-        return isExport && !hasSchema && !texts.contains(index)
-                && (layout.separator() == ',' || row.quoted().get(index));
+        if (!isExport || texts.contains(index) || layout.separator() != ',' && !row.quoted().get(index)) return false;
+        String cell = text(row, index);
+        return switch (columns.get(index).declaredKind()) {
+            case ANY -> true;
+            case TEXT -> cell.isEmpty() && isQuotedAsText(row, index);
+            case NUMBER -> ExportedCell.isNumber(cell) && !isQuotedAsText(row, index) || NOT_FINITE.contains(cell);
+            case BOOLEAN, STRUCTURE -> false;
+        };
     }
 
     /// How the file is read: its separator, its encoding, and the types of its columns.
@@ -180,7 +208,7 @@ public final class CsvFile {
     /// @return the last row; null if there is none
     private CsvRow eachRow(Consumer<CsvRow> reader) throws IOException {
         CsvRow last = null;
-        try (var rows = new CsvRows(encoding.open(file), layout.separator(), true)) {
+        try (var rows = new CsvRows(encoding.open(file), layout.separator(), true, isExport)) {
             for (CsvRow row; (row = rows.next()) != null; ) {
                 if (row.line() <= layout.header().line() || repeatsHeader(row)) continue;
                 if (row.cells().size() < names.size() || row.width() > names.size()) {
@@ -207,35 +235,69 @@ public final class CsvFile {
 
     /// Reads the rows again, in their order.
     public void forEach(Consumer<Entry> reader) throws IOException {
-        eachRow(row -> {
-            String key = keyIndex < 0 ? "" : text(row, keyIndex);
-            reader.accept(new Entry(row.line(), key.isEmpty() ? null : key, timestampMs(row), value(row)));
-        });
+        eachRow(row ->
+                reader.accept(new Entry(row.line(), whole(row, keyIndex), timestampMs(row), value(row), headers(row))));
     }
 
     private String text(CsvRow row, int index) {
         return isExport ? CsvLine.original(row.cells().get(index)) : row.cells().get(index);
     }
 
-    private String value(CsvRow row) {
-        if (valueIndex >= 0 && !text(row, valueIndex).isEmpty()) return text(row, valueIndex);
+    /// A whole key or value. In an export, quotes tell an empty one from null.
+    private byte[] whole(CsvRow row, int index) {
+        if (index < 0) return null;
+        String cell = text(row, index);
+        if (cell.isEmpty() && !isQuotedAsText(row, index)) return null;
+        return isExport && !isField(names.get(index)) ? ExportedBytes.bytes(cell)
+                : cell.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private byte[] value(CsvRow row) {
+        byte[] whole = whole(row, valueIndex);
+        if (whole != null) return whole;
         var fields = new LinkedHashMap<String, Object>();
+        List<?> nulls = nulls(row);
         for (int i = 0; i < columns.size(); i++) {
             if (!isField(names.get(i))) continue;
             String cell = text(row, i);
             Object value = showsItsType(row, i) ? ExportedCell.value(cell, hasTextMark(row, i))
                     : columns.get(i).value(row.line(), isExport ? ExportedCell.text(cell) : cell);
             // A field that is left out gets the schema's default.
-            if (value != null || !hasSchema && !isExport) fields.put(columns.get(i).name, value);
+            boolean isKept = value != null || !hasSchema && !isExport || nulls.contains(names.get(i));
+            if (isKept) fields.put(columns.get(i).name, value);
         }
-        if (!isExport || !fields.isEmpty()) return PlainJson.write(fields);
-        // Quotes tell an empty value from a tombstone, which would delete its key from a compacted topic.
-        return valueIndex >= 0 && isMarkedAsText(row, valueIndex) ? "" : null;
+        boolean isEmpty = isExport ? fields.isEmpty() : IntStream.range(0, names.size()).noneMatch(
+                i -> i != keyIndex && i != timeIndex && isField(names.get(i)) && !row.cells().get(i).isEmpty());
+        if (isEmpty && (emptyIsTombstone || isExport && valueIndex >= 0)) return null;
+        if (isEmpty && isExport) {
+            // A tombstone would delete its key from a compacted topic.
+            throw CsvProblems.at(row.line(), "the row has no fields, so it is a tombstone or a value that was left out")
+                    .hint("if it is a tombstone", "--tombstone")
+                    .hint("to export whole values", "add the column _value, as in select *, _value");
+        }
+        return PlainJson.write(fields).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// The names of the fields whose empty cells stand for null.
+    private List<?> nulls(CsvRow row) {
+        String cell = nullsIndex < 0 ? "" : text(row, nullsIndex);
+        if (cell.isEmpty()) return List.of();
+        if (ExportedCell.value(cell, false) instanceof List<?> list) return list;
+        throw CsvProblems.at(row.line(), CsvColumns.NULLS + " must be a list of names in JSON");
+    }
+
+    private List<Header> headers(CsvRow row) {
+        String cell = headersIndex < 0 ? "" : text(row, headersIndex);
+        try {
+            return cell.isEmpty() ? List.of() : ExportedBytes.headers(cell);
+        } catch (IllegalArgumentException e) {
+            throw CsvProblems.at(row.line(), CsvColumns.HEADERS + ": " + Printable.escape(e.getMessage()));
+        }
     }
 
     /// The text `-5` is exported with the apostrophe of a formula, and the number without it.
-    private static boolean hasTextMark(CsvRow row, int index) {
-        return row.quoted().get(index) || row.cells().get(index).startsWith("'");
+    private boolean hasTextMark(CsvRow row, int index) {
+        return isQuotedAsText(row, index) || row.cells().get(index).startsWith("'");
     }
 
     private long timestampMs(CsvRow row) {

@@ -10,8 +10,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import moldau.cli.terminal.Failure;
+import moldau.registry.record.CsvColumns;
 import moldau.registry.record.CsvLine;
 
 /// Where the table is in a file: what separates its cells, and which row has its column names.
@@ -25,6 +27,10 @@ record CsvLayout(char separator, CsvRow header) {
     /// Excel reads such a first line as the name of the separator.
     private static final String SEPARATOR_LINE = "sep=";
     private static final String NUMBER_OR_TIME = "[-+]?\\d[\\d.,:/T -]*Z?";
+    /// A column name as programs write it.
+    private static final Pattern NAME = Pattern.compile("[a-z][a-z_]*");
+    private static final Pattern DATED = Pattern.compile("(?i)\\d{4}-\\d\\d|\\d[./]\\d\\d?[./]\\d\\d"
+            + "|\\b(?:q[1-4]|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*)[ \\d,]* \\d{4}\\b");
 
     /// @param notice is told of lines that are skipped
     /// @return null if the file has no rows
@@ -83,7 +89,7 @@ record CsvLayout(char separator, CsvRow header) {
 
     private static List<CsvRow> sample(Reader text, char separator, int firstLine) throws IOException {
         var sample = new ArrayList<CsvRow>();
-        try (var rows = new CsvRows(text, separator, false)) {
+        try (var rows = new CsvRows(text, separator, false, false)) {
             long chars = 0;
             for (CsvRow row; sample.size() < SAMPLE_ROWS && chars < SAMPLE_CHARS && (row = rows.next()) != null; ) {
                 if (row.line() < firstLine) continue;
@@ -101,6 +107,8 @@ record CsvLayout(char separator, CsvRow header) {
     private static CsvRow findHeader(List<CsvRow> sample) {
         int usual = usualFilling(sample);
         for (CsvRow row : sample) {
+            // The fields of an export may have any names.
+            if (row.cells().contains(CsvColumns.OFFSET)) return row;
             boolean isComment = row.cells().getFirst().matches("(?s)#(\\s.*)?") && row.filled() != usual;
             if (isComment || usual > 1 && row.filled() <= Math.max(1, usual / 2)) continue;
             // Data frames leave the name of their index column empty.
@@ -109,9 +117,33 @@ record CsvLayout(char separator, CsvRow header) {
             for (String each : row.cells()) {
                 if (each.matches(NUMBER_OR_TIME)) throw noHeader(row, CsvProblems.quoted(each) + " looks like data");
             }
+            List<CsvRow> below = sample.subList(sample.indexOf(row) + 1, sample.size());
+            if (isTitleAbove(row, below)) {
+                throw CsvProblems.at(row.line(), "this row may be a title, or the column names")
+                        .hint("if it is a title", "--header-line " + below.getFirst().line())
+                        .hint("if it has the column names", "--header-line " + row.line());
+            }
             return row;
         }
         throw noHeader(sample.getFirst(), "it looks like a comment");
+    }
+
+    /// Whether a row that fills its columns is more likely a title than their names. Above a column of numbers, the
+    /// real names would be refused as a row of units, but above texts nothing else shows them.
+    private static boolean isTitleAbove(CsvRow row, List<CsvRow> below) {
+        if (below.size() < 2 || row.cells().size() < 2) return false;
+        if (!below.getFirst().cells().stream().allMatch(each -> each.matches("\\D+"))) return false;
+        long next = below.getFirst().line();
+        boolean standsApart = next > row.line() + 1 && below.get(1).line() == next + 1
+                && row.cells().stream().noneMatch(each -> each.contains("\n"));
+        boolean isLabel = row.cells().getFirst().endsWith(":") && !row.cells().getLast().endsWith(":");
+        boolean onlyNextHasNames = hasOnlyNames(below.getFirst()) && below.size() > 2 && !hasOnlyNames(row)
+                && below.stream().skip(1).flatMap(each -> each.cells().stream()).noneMatch(NAME.asMatchPredicate());
+        return standsApart || isLabel || onlyNextHasNames || row.cells().stream().anyMatch(DATED.asPredicate());
+    }
+
+    private static boolean hasOnlyNames(CsvRow row) {
+        return row.cells().stream().allMatch(NAME.asMatchPredicate());
     }
 
     /// The largest number of filled cells among the rows that have the most common number of cells.

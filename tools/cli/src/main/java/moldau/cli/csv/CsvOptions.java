@@ -13,14 +13,16 @@ import moldau.cli.options.Grammar;
 /// @param decimal the decimal separator; 0 if not given
 /// @param headerLine the number of the line with the column names; 0 if not given
 /// @param names the column names of a file that has none; empty if not given
+/// @param emptyIsTombstone whether a row with nothing but a key and a time is a tombstone
 public record CsvOptions(
         char separator, Charset charset, char decimal, int headerLine, List<String> names, String keyColumn,
-        String timeColumn, CsvTimes times, List<String> textColumns) {
+        String timeColumn, CsvTimes times, List<String> textColumns, boolean emptyIsTombstone) {
     private static final List<String> OPTIONS = List.of("--key-column", "--time-column", "--text-columns",
             "--columns", "--header-line", "--separator", "--decimal", "--charset", "--time-format", "--time-zone");
 
     public static Grammar addTo(Grammar grammar) {
-        return grammar.flag("--csv", "read CSV with a header, and send each row as a JSON object")
+        return grammar.flag("-Z,--tombstone", "send an empty value, or a row without fields, as null (a tombstone)")
+                .flag("--csv", "read CSV with a header, and send each row as a JSON object")
                 .value("--key-column", "name", "with --csv: the column that is also the key")
                 .value("--time-column", "name", "with --csv: the column that is also the timestamp")
                 .value("--time-format", "pattern", "with --time-column: such as 'dd.MM.yyyy HH:mm' (default: ISO 8601)")
@@ -42,7 +44,7 @@ public record CsvOptions(
         return new CsvOptions(separator(given), charset(given), decimal.isEmpty() ? 0 : decimal.equals("comma") ? ','
                 : '.', given.has("--header-line") ? given.integer("--header-line", 1, 1) : 0,
                 names(given, "--columns"), given.get("--key-column", null), given.get("--time-column", null),
-                CsvTimes.of(given), names(given, "--text-columns"));
+                CsvTimes.of(given), names(given, "--text-columns"), given.has("--tombstone"));
     }
 
     /// The names that an option lists with commas between them.

@@ -18,12 +18,14 @@ final class CsvRows implements Closeable {
     private static final int ROW_CHARS_MAX = 8 << 20;
     private static final int CELLS_MAX = 16_384;
 
-    private final Cells cells = new Cells();
+    private final Cells cells;
     private final CsvReader<CsvRow> reader;
     private final Iterator<CsvRow> rows;
 
     /// @param isStrict whether misplaced quotes are an error
-    CsvRows(Reader text, char separator, boolean isStrict) {
+    /// @param keepsReturns whether line breaks within a cell stay as they are, and do not all become LF
+    CsvRows(Reader text, char separator, boolean isStrict, boolean keepsReturns) {
+        cells = new Cells(keepsReturns);
         reader = CsvReader.builder().fieldSeparator(separator).maxBufferSize(CELL_CHARS_MAX)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE).missingFieldStrategy(FieldMismatchStrategy.IGNORE)
                 .trimWhitespacesAroundQuotes(separator > ' ' && isStrict)
@@ -53,9 +55,14 @@ final class CsvRows implements Closeable {
     }
 
     private static final class Cells extends AbstractBaseCsvCallbackHandler<CsvRow> {
+        private final boolean keepsReturns;
         private List<String> texts;
         private BitSet quoted;
         private long chars;
+
+        Cells(boolean keepsReturns) {
+            this.keepsReturns = keepsReturns;
+        }
 
         long line() {
             return getStartingLineNumber();
@@ -74,7 +81,7 @@ final class CsvRows implements Closeable {
             if (chars > ROW_CHARS_MAX || index >= CELLS_MAX) throw new CsvParseException("the row is too long");
             var text = new String(buffer, from, length);
             // A line break within a cell is the same whichever system has saved the file.
-            texts.add(isQuoted ? text.replace("\r\n", "\n").replace('\r', '\n') : text.strip());
+            texts.add(!isQuoted ? text.strip() : keepsReturns ? text : text.replace("\r\n", "\n").replace('\r', '\n'));
             quoted.set(index, isQuoted);
         }
 

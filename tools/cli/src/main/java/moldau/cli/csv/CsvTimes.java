@@ -3,6 +3,7 @@ package moldau.cli.csv;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -51,11 +52,24 @@ record CsvTimes(DateTimeFormatter format, ZoneId zone) {
             throw CsvProblems.at(line, where + " may be a date without separators or a number since 1970")
                     .hint("if it is a date", "--time-format " + "yyyyMMddHHmmss".substring(0, cell.length()));
         }
-        Instant time = format == null ? standard(cell) : formatted(cell);
+        Instant time = parse(cell);
         if (time != null && time.toEpochMilli() >= 0) return time.toEpochMilli();
         throw CsvProblems.at(line, where + " is not a time since 1970" + (format == null ? "" : " in that format"))
                 .hint("write times like", "2026-03-01, 2026-03-01 14:30 (UTC), 2026-03-01T14:30:00+01:00")
                 .hint("or describe them", "--time-format 'dd.MM.yyyy HH:mm' --time-zone Europe/Prague");
+    }
+
+    /// Whether the zone's clocks show this time twice or never, because they change for the summer or the winter.
+    boolean isUnclear(String cell) {
+        if (zone.getRules().isFixedOffset()) return false;
+        Instant inUtc = new CsvTimes(format, ZoneOffset.UTC).parse(cell);
+        return inUtc != null && !inUtc.equals(parse(cell))
+                && zone.getRules().getValidOffsets(LocalDateTime.ofInstant(inUtc, ZoneOffset.UTC)).size() != 1;
+    }
+
+    /// @return null if it is no time
+    private Instant parse(String cell) {
+        return format == null ? standard(cell) : formatted(cell);
     }
 
     private Instant standard(String cell) {

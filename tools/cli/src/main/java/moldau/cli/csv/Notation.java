@@ -2,6 +2,7 @@ package moldau.cli.csv;
 
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
+import moldau.registry.json.PlainJson;
 
 /// A way of writing numbers. Digits with a leading zero or plus sign are no number in either, because they are postal
 /// codes and phone numbers.
@@ -35,8 +36,13 @@ enum Notation {
         return number.matcher(cell).matches();
     }
 
+    /// Whether it is a number without separators of thousands, for a column that is known to hold numbers.
+    boolean acceptsAnyLength(String cell) {
+        return cell.matches("-?\\d{1,400}(?:[" + decimal + "]\\d{1,400})?(?:[eE][-+]?\\d{1,3})?");
+    }
+
     /// @param cell one that this accepts
     BigDecimal parse(String cell) {
-        return new BigDecimal(grouping.matcher(cell).replaceAll("").replace(decimal, '.').replace('−', '-'));
+        return PlainJson.number(grouping.matcher(cell).replaceAll("").replace(decimal, '.').replace('−', '-'));
     }
 }

@@ -3,6 +3,7 @@ package moldau.cli.sql;
 import java.io.StringWriter;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,6 +22,10 @@ import tools.jackson.core.json.JsonFactory;
 
 /// Takes the wanted fields out of JSON objects, and reads no further in each than it must. For one thread.
 final class FieldReader {
+    /// Programs print a double with up to so many digits, so only a number with more was meant to be exact.
+    static final int PRINTED_DIGITS_MAX = 17;
+    /// A double holds every number that is no longer than this.
+    private static final int EXACT_CHARS_MAX = 15;
     private static final JsonFactory JSON =
             JsonFactory.builder().disable(JsonFactory.Feature.CHARSET_DETECTION).build();
 
@@ -84,7 +89,7 @@ final class FieldReader {
     }
 
     private void widen(JsonParser parser, String name, ColumnType seen) {
-        if (seen == ColumnType.DECIMAL) known.widenFor(name, parser.getDecimalValue());
+        if (seen == ColumnType.DECIMAL) known.widenFor(name, new BigDecimal(parser.getString()));
         else known.widen(name, seen);
     }
 
@@ -102,12 +107,30 @@ final class FieldReader {
         return switch (type) {
             case BOOLEAN -> parser.getBooleanValue();
             case INTEGER -> isQuoted ? Long.parseLong(parser.getString()) : parser.getLongValue();
-            case REAL -> isQuoted ? Double.parseDouble(parser.getString()) : parser.getDoubleValue();
+            case REAL -> real(name, parser.getString());
             case DECIMAL -> decimal(column, new BigDecimal(parser.getString()));
-            case DATE, TIME -> ColumnType.micros(TimeText.parse(parser.getString()));
+            case DATE, TIME -> time(column, TimeText.parse(parser.getString()));
             default -> (parser.currentToken().isStructStart() ? copied(parser) : parser.getString())
                     .getBytes(StandardCharsets.UTF_8);
         };
+    }
+
+    private double real(String name, String text) {
+        double near = Double.parseDouble(text);
+        if (text.length() <= EXACT_CHARS_MAX) return near;
+        var exact = new BigDecimal(text);
+        boolean isWhole = exact.scale() == 0 && text.chars().allMatch(each -> each == '-' || Character.isDigit(each));
+        if (isWhole ? Double.isInfinite(near) || new BigDecimal(near).compareTo(exact) != 0
+                : exact.stripTrailingZeros().precision() > PRINTED_DIGITS_MAX) {
+            known.noteRounded(name);
+        }
+        return near;
+    }
+
+    private Long time(Column column, Instant time) {
+        Long cell = column.cell(time);
+        if (cell == null) known.widenFor(column);
+        return cell;
     }
 
     private byte[] decimal(Column column, BigDecimal number) {
@@ -122,9 +145,8 @@ final class FieldReader {
         return switch (parser.currentToken()) {
             case VALUE_NULL -> ColumnType.UNKNOWN;
             case VALUE_TRUE, VALUE_FALSE -> ColumnType.BOOLEAN;
-            // A whole number of more than 64 bits keeps all its digits only as a text.
             case VALUE_NUMBER_INT -> parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
-                    ? ColumnType.TEXT : ColumnType.INTEGER;
+                    ? ColumnType.DECIMAL : ColumnType.INTEGER;
             case VALUE_NUMBER_FLOAT -> ColumnType.REAL;
             case VALUE_STRING -> isNumber ? typeOfQuotedNumber(parser.getString()) : typeOfText(parser.getString());
             default -> ColumnType.JSON;
@@ -142,7 +164,8 @@ final class FieldReader {
             Long.parseLong(text);
             return ColumnType.INTEGER;
         } catch (NumberFormatException e) {
-            return ColumnType.TEXT;
+            // Protobuf's unsigned numbers have up to 20 digits.
+            return text.matches("\\d{19,20}") ? ColumnType.DECIMAL : ColumnType.TEXT;
         }
     }
 

@@ -54,7 +54,7 @@ final class FieldScanner {
         }
     }
 
-    private final ColumnType[] types;
+    private final Column[] columns;
     private final Map<String, Integer> positions;
     private final Set<String> expected;
     /// The fields of the previous record. Most records have the same ones in the same order, and need no look-up.
@@ -63,7 +63,7 @@ final class FieldScanner {
     /// @param positions the position in `wanted`, by field name
     /// @param expected the fields that have a column; null if other fields do not matter
     FieldScanner(List<Column> wanted, Map<String, Integer> positions, Set<String> expected) {
-        this.types = wanted.stream().map(Column::type).toArray(ColumnType[]::new);
+        this.columns = wanted.toArray(Column[]::new);
         this.positions = positions;
         this.expected = expected;
     }
@@ -84,7 +84,7 @@ final class FieldScanner {
             at = spaceEnd(json, stop, end);
             if (at == end || json[at] != ',' && json[at] != '}') return false;
             if (member.position != UNWANTED && cells[member.position] == null && json[start] != 'n') {
-                Object cell = cell(types[member.position], json, start, stop);
+                Object cell = cell(columns[member.position], json, start, stop);
                 if (cell == null) return false;
                 cells[member.position] = cell;
                 if (--missing == 0 && expected == null) return true;
@@ -108,13 +108,14 @@ final class FieldScanner {
     }
 
     /// @return null to give up
-    private static Object cell(ColumnType type, byte[] json, int start, int stop) {
+    private static Object cell(Column column, byte[] json, int start, int stop) {
+        ColumnType type = column.type();
         byte first = json[start];
         if (first == '"') {
             if (hasEscape(json, start, stop)) return null;
             return switch (type) {
                 case TEXT -> Arrays.copyOfRange(json, start + 1, stop - 1);
-                case DATE, TIME -> time(type, new String(json, start + 1, stop - start - 2, StandardCharsets.UTF_8));
+                case DATE, TIME -> time(column, new String(json, start + 1, stop - start - 2, StandardCharsets.UTF_8));
                 default -> null;
             };
         }
@@ -123,9 +124,9 @@ final class FieldScanner {
         return isNumeric && first != '{' && first != '[' ? number(type, json, start, stop) : null;
     }
 
-    private static Long time(ColumnType type, String text) {
+    private static Long time(Column column, String text) {
         Instant time = TimeText.parse(text);
-        return time == null || type == ColumnType.DATE && !TimeText.isDate(text) ? null : ColumnType.micros(time);
+        return time == null || column.type() == ColumnType.DATE && !TimeText.isDate(text) ? null : column.cell(time);
     }
 
     private static Object number(ColumnType type, byte[] json, int start, int stop) {
@@ -149,6 +150,7 @@ final class FieldScanner {
             if (type == ColumnType.INTEGER) return isNegative ? -digits : digits;
         }
         if (type == ColumnType.INTEGER) return null;
+        if (count > (decimals == 0 && !hasExponent ? DOUBLE_DIGITS_MAX : FieldReader.PRINTED_DIGITS_MAX)) return null;
         if (hasExponent || count > DOUBLE_DIGITS_MAX) {
             return Double.parseDouble(new String(json, start, stop - start, StandardCharsets.ISO_8859_1));
         }

@@ -5,7 +5,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -15,18 +14,34 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import moldau.base.Printable;
 import moldau.cli.terminal.Table;
+import moldau.registry.json.PlainJson;
+import moldau.registry.record.CsvColumns;
 import moldau.registry.record.CsvLine;
+import moldau.registry.record.ExportedCell;
+import org.duckdb.DuckDBChunkedResult;
+import org.duckdb.DuckDBDataChunkReader;
+import org.duckdb.DuckDBPreparedStatement;
 
 /// Writes the result of a [TopicQuery] as a table, as CSV, as JSON Lines or as Parquet.
 final class ResultWriter {
     /// A table is as wide as its widest cells, so a long result is printed as several tables.
     private static final int TABLE_ROWS = 1_000;
+    private static final int TABLE_CHARS = 2 << 20;
     /// DuckDB writes all values, so that they look the same in each format.
     private static final String AS_TEXT = "select columns(*)::varchar from " + TopicQuery.RESULT;
+    private static final String AS_JSON =
+            "select to_json(" + TopicQuery.RESULT + ")::varchar from " + TopicQuery.RESULT;
+
+    @FunctionalInterface
+    private interface RowTaker {
+        /// @param row has null for SQL's null
+        void take(String[] row) throws IOException;
+    }
 
     private final LockedDatabase database;
 
@@ -59,13 +74,11 @@ final class ResultWriter {
     }
 
     private void write(String format, OutputStream out) throws SQLException, IOException {
-        try (Statement statement = database.connection().createStatement()) {
-            switch (format) {
-                case "parquet" -> parquet(out);
-                case "json" -> json(statement, out);
-                case "csv" -> csv(statement, out);
-                default -> table(statement, out);
-            }
+        switch (format) {
+            case "parquet" -> parquet(out);
+            case "json" -> eachRow(AS_JSON, row -> println(out, row[0]));
+            case "csv" -> csv(out);
+            default -> table(out);
         }
     }
 
@@ -75,9 +88,22 @@ final class ResultWriter {
         Files.copy(file, out);
     }
 
-    private static void json(Statement statement, OutputStream out) throws SQLException, IOException {
-        ResultSet rows = statement.executeQuery("select to_json(" + TopicQuery.RESULT + ") from " + TopicQuery.RESULT);
-        while (rows.next()) println(out, rows.getString(1));
+    /// Takes one row at a time out of DuckDB's memory. A `ResultSet` would copy 2,048 rows to the heap, whatever their
+    /// size.
+    private void eachRow(String texts, RowTaker taker) throws SQLException, IOException {
+        try (var statement = (DuckDBPreparedStatement) database.connection().prepareStatement(texts);
+                DuckDBChunkedResult result = statement.query()) {
+            while (result.nextChunk()) {
+                DuckDBDataChunkReader chunk = result.chunk();
+                for (long row = 0; row < chunk.rowCount(); row++) {
+                    var cells = new String[(int) chunk.columnCount()];
+                    for (int i = 0; i < cells.length; i++) {
+                        cells[i] = chunk.vector(i).isNull(row) ? null : chunk.vector(i).getString(row);
+                    }
+                    taker.take(cells);
+                }
+            }
+        }
     }
 
     private record Heading(String name, String type, boolean isNumber) {
@@ -86,45 +112,73 @@ final class ResultWriter {
         }
 
         /// The value of a cell, as [CsvLine] wants it.
-        Object typed(String text) {
+        ///
+        /// @param isForImport whether the result looks like an export, whose texts are marked
+        Object typed(String text, boolean isForImport) {
             if (text == null) return null;
+            boolean isField = !name.equals(CsvColumns.KEY) && !name.equals(CsvColumns.VALUE);
+            if (isForImport && isField && type.equals("VARCHAR")) return ExportedCell.of(text);
             if (type.equals("BOOLEAN")) return Boolean.valueOf(text);
-            return isNumber && Character.isDigit(text.charAt(text.length() - 1)) ? new BigDecimal(text) : text;
+            return isNumber && Character.isDigit(text.charAt(text.length() - 1)) ? PlainJson.number(text) : text;
         }
     }
 
-    private static List<Heading> headings(Statement statement) throws SQLException {
+    private List<Heading> headings() throws SQLException {
         var headings = new ArrayList<Heading>();
-        ResultSet columns = statement.executeQuery("describe " + TopicQuery.RESULT);
-        while (columns.next()) headings.add(new Heading(columns.getString(1), columns.getString(2)));
+        try (Statement statement = database.connection().createStatement()) {
+            ResultSet columns = statement.executeQuery("describe " + TopicQuery.RESULT);
+            while (columns.next()) headings.add(new Heading(columns.getString(1), columns.getString(2)));
+        }
         return headings;
     }
 
-    private static void csv(Statement statement, OutputStream out) throws SQLException, IOException {
-        List<Heading> headings = headings(statement);
-        println(out, CsvLine.of(headings.stream().map(Heading::name).toList()));
-        for (ResultSet rows = statement.executeQuery(AS_TEXT); rows.next(); ) {
+    private void csv(OutputStream out) throws SQLException, IOException {
+        List<Heading> headings = headings();
+        List<String> names = headings.stream().map(Heading::name).toList();
+        boolean isForImport = names.contains(CsvColumns.OFFSET);
+        println(out, CsvLine.of(names));
+        eachRow(AS_TEXT, row -> {
             var cells = new ArrayList<>();
-            for (Heading each : headings) cells.add(each.typed(rows.getString(cells.size() + 1)));
+            for (Heading each : headings) cells.add(each.typed(row[cells.size()], isForImport));
             println(out, CsvLine.of(cells));
-        }
+        });
     }
 
-    private static void table(Statement statement, OutputStream out) throws SQLException, IOException {
-        String[] names = headings(statement).stream().map(each -> Printable.escape(each.name)).toArray(String[]::new);
-        var table = new Table(names);
-        long count = 0;
-        for (ResultSet rows = statement.executeQuery(AS_TEXT); rows.next(); count++) {
-            if (count > 0 && count % TABLE_ROWS == 0) {
+    private void table(OutputStream out) throws SQLException, IOException {
+        var tables = new Tables(headings().stream().map(it -> Printable.escape(it.name)).toArray(String[]::new), out);
+        eachRow(AS_TEXT, tables);
+        print(out, tables.table);
+    }
+
+    /// Prints a table whenever it is full.
+    private static final class Tables implements RowTaker {
+        private final String[] names;
+        private final OutputStream out;
+        private Table table;
+        private long rows;
+        private long widest;
+
+        Tables(String[] names, OutputStream out) {
+            this.names = names;
+            this.out = out;
+            this.table = new Table(names);
+        }
+
+        @Override
+        public void take(String[] row) throws IOException {
+            Arrays.setAll(row, i -> Objects.requireNonNullElse(row[i], "NULL"));
+            long width = Arrays.stream(row).mapToLong(String::length).sum();
+            if (rows == TABLE_ROWS || rows * Math.max(widest, width) > TABLE_CHARS) {
                 print(out, table);
                 println(out, "");
                 table = new Table(names);
+                rows = 0;
+                widest = 0;
             }
-            var cells = new Object[names.length];
-            for (int i = 0; i < cells.length; i++) cells[i] = Objects.requireNonNullElse(rows.getString(i + 1), "NULL");
-            table.row(cells);
+            table.row((Object[]) row);
+            rows++;
+            widest = Math.max(widest, width);
         }
-        print(out, table);
     }
 
     /// A `PrintStream` would hide that the disk is full.

@@ -60,6 +60,25 @@ record SyntaxTree(Map<?, ?> parts) {
                 .anyMatch(each -> column.equalsIgnoreCase((String) each));
     }
 
+    /// Whether this query at most shows a column as it is, and neither computes nor compares anything with it.
+    boolean onlyShows(String column) {
+        SyntaxTree select = child("node");
+        if (!select.is("SELECT_NODE") || !select.child("from_table").is("BASE_TABLE")
+                || all().filter(each -> each.is("SELECT_NODE")).count() > 1) {
+            return false;
+        }
+        List<SyntaxTree> shown = select.list("select_list").stream()
+                .filter(each -> each.is("STAR") || each.is("COLUMN_REF") && each.text("alias").isEmpty()).toList();
+        Stream<SyntaxTree> uses = all().filter(each -> each.is("STAR") || each.is("COLUMN_REF") && each.values(
+                "column_names").stream().anyMatch(name -> bare((String) name).equalsIgnoreCase(bare(column))));
+        return uses.allMatch(use -> shown.stream().anyMatch(each -> each.parts == use.parts));
+    }
+
+    /// A column gets underscores at its end if its name is taken.
+    private static String bare(String name) {
+        return name.replaceFirst("_+$", "");
+    }
+
     /// The text of a query that selects this expression.
     String asQuery(LockedDatabase database) throws SQLException {
         var select = PlainJson.object("type", "SELECT_NODE", "cte_map", Map.of(), "select_list", List.of(parts),

@@ -1,11 +1,14 @@
 package moldau.cli.sql;
 
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import moldau.base.Printable;
 import moldau.registry.record.CsvColumns;
@@ -17,6 +20,12 @@ final class TopicColumns {
     static final int FIELDS_MAX = 1_000;
     /// DuckDB's limit, for the digits before and after the point together.
     static final int DECIMAL_DIGITS_MAX = 38;
+    /// The scales of times.
+    private static final int MICROS = 6;
+    private static final int NANOS = 9;
+    /// What 64 bits of nanoseconds can hold.
+    private static final Instant NANOS_MIN = Instant.parse("1678-01-01T00:00:00Z");
+    private static final Instant NANOS_MAX = Instant.parse("2262-01-01T00:00:00Z");
 
     /// The parts that every record has, in the order of their columns.
     enum Own {
@@ -37,7 +46,8 @@ final class TopicColumns {
     }
 
     /// @param own null for a field of the value
-    /// @param scale the places after the point, if the type is [ColumnType#DECIMAL]
+    /// @param scale the places after the point of a [ColumnType#DECIMAL]. For a [ColumnType#TIME] it is 0 until a value
+    ///     has nanoseconds, and then says whether they are kept or cut.
     record Column(String name, ColumnType type, Own own, int scale) {
         Column(String name, ColumnType type, Own own) {
             this(name, type, own, 0);
@@ -45,6 +55,22 @@ final class TopicColumns {
 
         boolean holds(BigDecimal number) {
             return fits(number, scale);
+        }
+
+        /// @return null if the column is too narrow for the time
+        Long cell(Instant time) {
+            if (scale == NANOS) return time.isBefore(NANOS_MIN) || time.isAfter(NANOS_MAX) ? null : nanos(time);
+            return scale == 0 && time.getNano() % 1_000 != 0 ? null : ColumnType.micros(time);
+        }
+
+        private static Long nanos(Instant time) {
+            return time.getEpochSecond() * 1_000_000_000 + time.getNano();
+        }
+
+        /// The expression that makes this column of what its reader gives.
+        String converted(String carrier) {
+            boolean hasNanos = type == ColumnType.TIME && scale == NANOS;
+            return hasNanos ? "make_timestamp_ns(" + carrier + ")::timestamptz_ns" : type.converted(carrier, scale);
         }
     }
 
@@ -55,13 +81,18 @@ final class TopicColumns {
     private boolean hasWidened;
     private boolean isCut;
     private final Map<Own, ColumnType> chosen;
+    private final Predicate<String> mayKeepNanos;
+    /// The columns of doubles in which a number has lost digits.
+    private final Set<String> rounded = new TreeSet<>();
 
     TopicColumns() {
-        this(Own.KEY.type, Own.VALUE.type);
+        this(Own.KEY.type, Own.VALUE.type, _ -> false);
     }
 
     /// @param key the type of the column of whole keys; so is `value`
-    TopicColumns(ColumnType key, ColumnType value) {
+    /// @param mayKeepNanos whether the query only shows a field. DuckDB has few functions for nanoseconds.
+    TopicColumns(ColumnType key, ColumnType value, Predicate<String> mayKeepNanos) {
+        this.mayKeepNanos = mayKeepNanos;
         chosen = Map.of(Own.KEY, key, Own.VALUE, value);
     }
 
@@ -91,6 +122,37 @@ final class TopicColumns {
         if (!fits(number, scale)) widen(field, ColumnType.TEXT);
     }
 
+    /// Makes room for a time that the column does not hold: by nanoseconds, or else by cutting them. Called by any
+    /// thread.
+    synchronized void widenFor(Column column) {
+        if (fields.get(column.name) != ColumnType.TIME && fields.get(column.name) != ColumnType.DATE) return;
+        boolean keeps = column.scale == 0 && scales.getOrDefault(column.name, 0) != MICROS
+                && mayKeepNanos.test(column.name);
+        scales.put(column.name, keeps ? NANOS : MICROS);
+        hasWidened = true;
+    }
+
+    /// Called by any thread.
+    synchronized void noteRounded(String field) {
+        rounded.add(field);
+    }
+
+    /// Explains each of these fields that has lost digits in its column.
+    synchronized List<String> explainInexact(Predicate<String> isUsed) {
+        var lines = new ArrayList<String>();
+        fields.forEach((field, type) -> {
+            if (!isUsed.test(field)) return;
+            String name = Printable.escape(LockedDatabase.identifier(field));
+            String text = "(_value->>" + Printable.escape(LockedDatabase.literal(field)) + ")";
+            if (type == ColumnType.TIME && scales.getOrDefault(field, 0) == MICROS) {
+                lines.add(name + " is cut to microseconds; " + text + "::timestamptz_ns has its nanoseconds");
+            } else if (type == ColumnType.REAL && rounded.contains(field)) {
+                lines.add(name + " is DOUBLE, which rounds some of its numbers; " + text + " has their digits");
+            }
+        });
+        return lines;
+    }
+
     private static boolean fits(BigDecimal number, int scale) {
         long wholeDigits = Math.max(0, (long) number.precision() - number.scale());
         return number.scale() <= scale && wholeDigits + scale <= DECIMAL_DIGITS_MAX;
@@ -117,7 +179,8 @@ final class TopicColumns {
             boolean hasNumbers = type == ColumnType.REAL;
             String name = Printable.escape(LockedDatabase.identifier(field));
             lines.add(name + " is compared and sorted as text, because only some of its values are "
-                    + (hasNumbers ? "numbers of up to 64 bits" : "times") + "; try_cast(" + name + " as "
+                    + (hasNumbers ? "numbers of up to " + DECIMAL_DIGITS_MAX + " digits" : "times")
+                    + "; try_cast(" + name + " as "
                     + (hasNumbers ? "double" : "timestamptz") + ") converts them, and gives NULL for the rest");
         });
         return lines;

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import moldau.base.Printable;
 import moldau.cli.terminal.Exit;
@@ -17,7 +18,7 @@ import moldau.cli.terminal.Spelling;
 final class TopicQuery {
     /// No topic can have this name.
     static final String RESULT = "\"the result\"";
-    private static final int RUNS_MAX = 5;
+    private static final int RUNS_MAX = 7;
 
     private final LockedDatabase database;
     private final TopicSource source;
@@ -74,7 +75,8 @@ final class TopicQuery {
         var tables = new ArrayList<TopicTable>();
         for (List<SyntaxTree> places : references.values()) {
             String topic = topic(places, topics, query);
-            if (topic != null) tables.add(new TopicTable(source, topic, new ScanBounds(database, query, places)));
+            if (topic == null) continue;
+            tables.add(new TopicTable(source, topic, new ScanBounds(database, query, places), query));
         }
         return tables;
     }
@@ -110,8 +112,9 @@ final class TopicQuery {
                 remarks.add(table.topic + ": values that are not JSON objects and cannot be decoded to one: "
                         + scan.unstructured() + "; their fields are NULL, and _value has their text");
             }
-            table.columns.explainMixed(field -> scan.used().stream().anyMatch(each -> each.name().equals(field)))
-                    .forEach(each -> remarks.add(table.topic + ": " + each));
+            Predicate<String> isUsed = field -> scan.used().stream().anyMatch(each -> each.name().equals(field));
+            table.columns.explainMixed(isUsed).forEach(each -> remarks.add(table.topic + ": " + each));
+            table.columns.explainInexact(isUsed).forEach(each -> remarks.add(table.topic + ": " + each));
             table.remarks(scan).forEach(each -> remarks.add(table.topic + ": " + each));
             if (scan.deleted() > 0) {
                 remarks.add(table.topic + ": offsets that were deleted while the query ran, and are missing from its"

@@ -103,7 +103,8 @@ final class TopicSource {
     }
 
     /// The columns that the topic has before any of its records is read.
-    TopicColumns columns(String topic) {
-        return new TopicColumns(ColumnType.of(choices.key(topic)), ColumnType.of(choices.value(topic)));
+    TopicColumns columns(String topic, SyntaxTree query) {
+        return new TopicColumns(ColumnType.of(choices.key(topic)), ColumnType.of(choices.value(topic)),
+                query::onlyShows);
     }
 }

@@ -33,11 +33,11 @@ final class TopicTable {
     /// The name in SQL of each column that was declared last.
     private final Map<Column, String> names = new LinkedHashMap<>();
 
-    TopicTable(TopicSource source, String topic, ScanBounds bounds) {
+    TopicTable(TopicSource source, String topic, ScanBounds bounds, SyntaxTree query) {
         this.source = source;
         this.topic = topic;
         this.bounds = bounds;
-        this.columns = source.columns(topic);
+        this.columns = source.columns(topic, query);
         this.latest = source.latestSchema(topic);
         TopicSource.Extent whole = source.whole(topic);
         this.slices = source.within(whole.decided(), bounds);
@@ -96,7 +96,7 @@ final class TopicTable {
             names.put(each, name);
             boolean isOnRequest = each.own() == Own.HEADERS || each.own() == Own.VALUE && !fields.isEmpty();
             if (isOnRequest && !query.mentions(name)) continue;
-            selected.add(each.type().converted("c" + i, each.scale()) + " as " + LockedDatabase.identifier(name));
+            selected.add(each.converted("c" + i) + " as " + LockedDatabase.identifier(name));
         }
         database.execute("create or replace temporary view " + LockedDatabase.identifier(topic) + " as select "
                 + String.join(", ", selected) + " from " + function + "()");

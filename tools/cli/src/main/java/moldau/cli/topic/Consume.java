@@ -19,8 +19,10 @@ import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.RebalanceListener;
 import moldau.client.Received;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.registry.rule.RegistryError;
+import moldau.wire.Errors;
 
 /// `moldau consume TOPIC...`: prints events, from an offset on or as a member of a group.
 public final class Consume {
@@ -47,7 +49,7 @@ public final class Consume {
                 .value("-g,--group", "group", "join this consumer group, and continue at its committed offsets")
                 .value("--share", "group", "join this share group, which delivers each record to one of its members")
                 .value("-f,--format", "format", "the output format, such as '%t %p %o %k %v\\n'")
-                .flag("--committed", "read only committed records (isolation.level=read_committed)")), words);
+                .flag("--committed", "read only committed records (isolation.level=read_committed), as -o csv does")), words);
         if (given == null) return Exit.OK;
         check(given);
         Wanted wanted = Wanted.parse(given.words(), given.grammar());
@@ -106,6 +108,8 @@ public final class Consume {
         }
         var settings = new HashMap<String, String>();
         Session.choose(settings, given, "--committed", "isolation.level", "read_committed");
+        // A table has no place to say that a row was aborted.
+        if (given.all("--output").contains("csv")) cluster.prefer("isolation.level", "read_committed");
         try (Stopping stopping = Stopping.onSignal()) {
             var reading = new Reading(terminal, printer, stopping, max);
             if (given.has("--group")) asMember(reading, given, cluster, wanted, span, settings);
@@ -126,10 +130,17 @@ public final class Consume {
         }
         Map<TopicPartition, Long> from = new TreeMap<>(Span.offsets(admin, partitions, span.from()));
         Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
-        cluster.prefer(OFFSET_RESET, "earliest");
+        // A read with an end looks complete, so it resets by itself and says what it has missed.
+        boolean hasEnd = span.to() != null || given.has("--exit");
+        reading.resetsByItself = hasEnd && !cluster.settings().containsKey(OFFSET_RESET);
+        cluster.prefer(OFFSET_RESET, hasEnd ? "none" : "earliest");
         try (Consumer consumer = cluster.consumer(settings);
                 Waiting _ = Waiting.tell(reading.terminal, consumer::waitingFor)) {
             Map<TopicPartition, Long> to = to(given, admin, consumer, partitions, span);
+            if (to != null && span.to() == null) reading.explainEnds(to, ends);
+            if (to != null && span.from() instanceof Span.Point.At(long asked)) {
+                from.forEach((each, first) -> reading.explainDeleted(each, asked, first));
+            }
             if (to != null) from.entrySet().removeIf(each -> each.getValue() >= to.get(each.getKey()));
             if (from.isEmpty()) return;
             consumer.assign(from.keySet());
@@ -190,7 +201,10 @@ public final class Consume {
                 return;
             }
             while (!isMember[0] && reading.goesOn()) reading.poll(consumer, JOINING_WAIT);
-            reading.until(consumer, consumer.endOffsets(consumer.assignment()));
+            Map<TopicPartition, Long> ends = cluster.admin().offsets(List.copyOf(consumer.assignment()), Admin.LATEST);
+            Map<TopicPartition, Long> to = consumer.endOffsets(consumer.assignment());
+            reading.explainEnds(to, ends);
+            reading.until(consumer, to);
         }
     }
 
@@ -201,6 +215,7 @@ public final class Consume {
         private final Stopping stopping;
         private long left;
         private Map<TopicPartition, Long> from = Map.of();
+        private boolean resetsByItself;
 
         Reading(Terminal terminal, RecordPrinter printer, Stopping stopping, long max) {
             this.terminal = terminal;
@@ -218,6 +233,40 @@ public final class Consume {
             terminal.err().println(line);
         }
 
+        /// @param written the ends of the partitions, as they were before `to` was asked for
+        void explainEnds(Map<TopicPartition, Long> to, Map<TopicPartition, Long> written) {
+            to.forEach((each, end) -> {
+                if (end >= written.getOrDefault(each, end)) return;
+                say("% " + each + ": offsets " + end + " to " + (written.get(each) - 1) + " are left out, because an"
+                        + " open transaction holds them back");
+            });
+        }
+
+        void explainDeleted(TopicPartition partition, long wanted, long first) {
+            if (wanted < first) say("% " + partition + ": offsets " + wanted + " to " + (first - 1) + " are deleted");
+        }
+
+        private List<Received> next(Consumer consumer) {
+            try {
+                return consumer.poll(WAIT);
+            } catch (Refused e) {
+                if (!resetsByItself || e.code() != Errors.OFFSET_OUT_OF_RANGE) throw e;
+                reset(consumer);
+                return List.of();
+            }
+        }
+
+        private void reset(Consumer consumer) {
+            Map<TopicPartition, Long> ends = consumer.admin().offsets(List.copyOf(consumer.assignment()), Admin.LATEST);
+            consumer.beginningOffsets(consumer.assignment()).forEach((each, first) -> {
+                long position = consumer.position(each);
+                if (position >= first && position <= ends.get(each)) return;
+                explainDeleted(each, position, first);
+                if (position > first) say("% " + each + " has lost its end, and is read again from its beginning");
+                consumer.seek(each, first);
+            });
+        }
+
         boolean goesOn() {
             return left > 0 && !stopping.isAsked();
         }
@@ -229,7 +278,7 @@ public final class Consume {
         /// @param to where to stop in each partition; null to go on
         void until(Consumer consumer, Map<TopicPartition, Long> to) {
             while (goesOn() && !isAt(consumer, to)) {
-                List<Received> records = consumer.poll(WAIT);
+                List<Received> records = next(consumer);
                 if (records.isEmpty()) Output.endIfUnread();
                 print(consumer, records, to);
             }

@@ -26,16 +26,14 @@ final class CsvExport {
         this.columns = names.isEmpty() ? new CsvColumns() : new CsvColumns(names);
     }
 
-    /// @param record decoded
-    void print(Received record) {
-        var fields = new RecordFields(record);
+    void print(RecordFields fields) {
         if (held == null) {
             printRow(fields);
             return;
         }
         columns.widen(fields);
         held.add(fields);
-        heldBytes += length(record.key()) + length(record.value());
+        heldBytes += length(fields.record().key()) + length(fields.record().value());
         if (held.size() == HELD_MAX || heldBytes > HELD_BYTES_MAX) flush();
     }
 
@@ -56,8 +54,8 @@ final class CsvExport {
         if (hasWarned || columns.holds(fields)) return;
         hasWarned = true;
         Received record = fields.record();
-        terminal.err().println("% the value at offset " + record.offset() + " of " + record.topic() + "-"
+        terminal.err().println("% the record at offset " + record.offset() + " of " + record.topic() + "-"
                 + record.partition() + " has parts that the first records did not have, and they are left out; name"
-                + " all columns with --columns, where _value is the whole value");
+                + " all columns with --columns, where _value is the whole value and _headers has the headers");
     }
 }

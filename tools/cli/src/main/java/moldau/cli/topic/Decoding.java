@@ -9,9 +9,11 @@ import moldau.cli.session.ReadAsOptions;
 import moldau.cli.session.RegistryOption;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Received;
+import moldau.registry.json.MemoryMeter;
 import moldau.registry.record.Decoded;
 import moldau.registry.record.ReadAs;
 import moldau.registry.record.RecordDecoder;
+import moldau.registry.record.RecordFields;
 import moldau.registry.record.Where;
 
 /// `--decode`, `--key-as`, `--value-as` and `--where` of `moldau consume`. A search sees records decoded; they are
@@ -21,11 +23,11 @@ final class Decoding {
     private static final int WARNINGS_MAX = 10;
 
     /// @param isKeyJson whether the key was decoded to an object or a list; so with `isValueJson`
-    record Printed(Received record, boolean isKeyJson, boolean isValueJson) {}
+    /// @param fields null if nothing was decoded
+    record Printed(Received record, boolean isKeyJson, boolean isValueJson, RecordFields fields) {}
 
     private final PrintStream err;
     private final boolean decodes;
-    private final boolean isForColumns;
     private final boolean isSearch;
     /// Null where nothing is asked for.
     private final RecordDecoder decoder;
@@ -36,8 +38,7 @@ final class Decoding {
 
     Decoding(Terminal terminal, Arguments given, ClusterClients cluster) {
         err = terminal.err();
-        isForColumns = given.all("--output").contains("csv");
-        decodes = given.has("--decode") || isForColumns;
+        decodes = given.has("--decode") || given.all("--output").contains("csv");
         choices = ReadAsOptions.of(given);
         isSearch = given.has("--where");
         boolean isAsked = decodes || isSearch || !choices.equals(ReadAsOptions.NONE);
@@ -67,7 +68,7 @@ final class Decoding {
 
     /// @return null if it is not wanted
     Printed apply(Received record) {
-        if (decoder == null) return new Printed(record, false, false);
+        if (decoder == null) return new Printed(record, false, false, null);
         ReadAs keyAs = choices.key(record.topic());
         ReadAs valueAs = choices.value(record.topic());
         decoder.readAs(keyAs, valueAs);
@@ -75,12 +76,11 @@ final class Decoding {
         boolean printsValue = decodes || valueAs != null;
         Decoded key = printsKey || isSearch ? checked(decoder.key(record), record, "key") : null;
         Decoded value = printsValue || isSearch ? checked(decoder.value(record), record, "value") : null;
-        Received searchable = RecordDecoder.searchable(record, key, value);
-        if (!wanted.test(searchable)) return null;
-        if (isForColumns) return new Printed(searchable, isJson(key), isJson(value));
+        RecordFields fields = RecordFields.of(record, key, value, MemoryMeter.UNLIMITED);
+        if (!wanted.matches(fields)) return null;
         if (!printsKey) key = null;
         if (!printsValue) value = null;
-        return new Printed(RecordDecoder.readable(record, key, value), isJson(key), isJson(value));
+        return new Printed(RecordDecoder.readable(record, key, value), isJson(key), isJson(value), fields);
     }
 
     /// Says once why a comparison could not be made with any record so far, if that is so.

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import moldau.cli.csv.CsvOptions;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
@@ -48,7 +50,6 @@ public final class Produce {
                         "the text that ends a record, such as ';' or '\\0' (default: a line break)")
                 .flag("--whole", "send each file, or the whole input, as one record")
                 .flag("--json", "read each line as JSON, in the format of consume -o json")
-                .flag("-Z,--tombstone", "send an empty value as null (a tombstone)")
                 .choice("-z,--compression", "none|gzip|snappy|lz4|zstd", "the compression codec")
                 .choice("--acks", "all|-1|1|0", "the acknowledgements to wait for (default: all)"))), words);
         if (given == null) return Exit.OK;
@@ -75,16 +76,24 @@ public final class Produce {
         cluster.awaitTopic(topic);
         try (Producer producer = cluster.producer(settings);
                 Waiting _ = Waiting.tell(terminal, producer::waitingFor)) {
-            if (csv != null) {
-                try (var rows = new CsvImport(terminal, csv, encodings, topic, events::completed)) {
-                    TopicRules rules =
-                            TopicRules.of(cluster, topic, settings, notice -> terminal.err().println("% " + notice));
-                    if (files.isEmpty()) rows.check(null, rules);
-                    for (String file : files) rows.check(file, rules);
-                    return rows.send(producer);
+            Supplier<TopicRules> rules =
+                    () -> TopicRules.of(cluster, topic, settings, notice -> terminal.err().println("% " + notice));
+            var lines = new LineEvents(events, encodings, parting);
+            // Lines that must be JSON can be refused one by one, so their files are checked as a whole.
+            boolean areJsonFiles = (events.isJson || encodings.value() != null) && !files.isEmpty()
+                    && files.stream().allMatch(each -> Files.isRegularFile(Path.of(each)));
+            if (csv != null || areJsonFiles) {
+                var all = new RecordImport(terminal, topic, rules.get(), new ImportProgress(terminal, cluster, topic));
+                try (var tables = new CsvInputs(terminal, csv, encodings, topic, events::completed)) {
+                    if (files.isEmpty()) tables.open(null).ifPresent(all::check);
+                    for (String file : files) {
+                        if (csv == null) all.check(new LinesFile(file, lines));
+                        else tables.open(file).ifPresent(all::check);
+                    }
+                    return all.send(producer);
                 }
             }
-            var pump = new Pump(producer, events, encodings, parting);
+            var pump = new Pump(producer, lines, new RetentionWarning(terminal, rules));
             if (files.isEmpty()) {
                 pump.send(terminal.in(), null);
             } else {
@@ -117,19 +126,56 @@ public final class Produce {
         return Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + why);
     }
 
-    /// Sends what inputs hold, one after the other.
+    /// Makes the records of an input's lines.
+    private record LineEvents(Events events, Encodings encodings, Parting parting) {
+        /// @return null for a blank line that cannot be a record, such as editors leave at the end of a file
+        Event of(byte[] read, long number) {
+            byte[] line = number == 1 && !parting.isWhole() ? withoutMark(read) : read;
+            boolean isBlank = isBlank(line);
+            if (isBlank && events.isJson) return null;
+            try {
+                return encodings.apply(events.of(line, number), number);
+            } catch (Failure misfit) {
+                if (!parting.isWhole() && isBlank) return null;
+                throw misfit;
+            }
+        }
+    }
+
+    private record LinesFile(String name, LineEvents events) implements RecordImport.Input {
+        @Override
+        public void forEach(ObjLongConsumer<Event> taker) {
+            try (InputStream in = Files.newInputStream(Path.of(name))) {
+                Lines lines = events.parting.lines(in);
+                long number = 1;
+                for (byte[] line; (line = lines.next()) != null; number++) {
+                    Event event = events.of(line, number);
+                    if (event != null) taker.accept(event, number);
+                }
+            } catch (IOException e) {
+                throw unreadable(name, e.getMessage());
+            }
+        }
+
+        @Override
+        public String reading() {
+            return null;
+        }
+    }
+
+    /// Sends what inputs hold, one after the other, as it comes.
     private static final class Pump {
         private final Producer producer;
-        private final Events events;
-        private final Encodings encodings;
+        private final LineEvents events;
         private final Parting parting;
+        private final RetentionWarning retention;
         private final Deliveries deliveries = new Deliveries();
 
-        Pump(Producer producer, Events events, Encodings encodings, Parting parting) {
+        Pump(Producer producer, LineEvents events, RetentionWarning retention) {
             this.producer = producer;
             this.events = events;
-            this.encodings = encodings;
-            this.parting = parting;
+            this.parting = events.parting;
+            this.retention = retention;
         }
 
         void send(String file, IntConsumer read) {
@@ -153,9 +199,11 @@ public final class Produce {
             long number = 1;
             try {
                 for (byte[] line; (line = lines.next()) != null; number++) {
-                    if (number == 1 && !parting.isWhole()) line = withoutMark(line);
-                    Event event = event(line, number);
-                    if (event != null) deliveries.watch(producer.send(event), file, number);
+                    Event event = events.of(line, number);
+                    if (event != null) {
+                        retention.check(event, number);
+                        deliveries.watch(producer.send(event), file, number);
+                    }
                     if (lines.mayWait()) producer.flush();
                     deliveries.check();
                 }
@@ -164,18 +212,6 @@ public final class Produce {
             }
             producer.flush();
             deliveries.check();
-        }
-
-        /// @return null for a blank line that cannot be a record, such as editors leave at the end of a file
-        private Event event(byte[] line, long number) {
-            boolean isBlank = isBlank(line);
-            if (isBlank && events.isJson) return null;
-            try {
-                return encodings.apply(events.of(line, number), number);
-            } catch (Failure misfit) {
-                if (!parting.isWhole() && isBlank) return null;
-                throw misfit;
-            }
         }
 
         /// Who mends the input and tries again must know what not to send twice.
@@ -248,9 +284,7 @@ public final class Produce {
         /// What would have to be passed over is not taken.
         private void check(Arguments given) {
             for (String each : List.of("--format", "--key", "--header", "--tombstone")) given.exclude("--json", each);
-            for (String each : List.of("--json", "--whole", "--delimiter", "--format", "--tombstone")) {
-                given.exclude("--csv", each);
-            }
+            for (String each : List.of("--json", "--whole", "--delimiter", "--format")) given.exclude("--csv", each);
             given.exclude("--key", "--key-column");
             if (format == null) return;
             if (format.has('k')) given.exclude("--key", "--format");
@@ -259,7 +293,9 @@ public final class Produce {
 
         /// A record of a CSV file, with the partition, key and headers that the command line gives to all records.
         Event completed(Event row) {
-            return new Event(topic, partition, row.timestampMs(), key == null ? row.key() : key, row.value(), headers);
+            var all = new ArrayList<>(row.headers());
+            all.addAll(headers);
+            return new Event(topic, partition, row.timestampMs(), key == null ? row.key() : key, row.value(), all);
         }
 
         Event of(byte[] line, long number) {

@@ -50,7 +50,7 @@ final class RecordPrinter {
         Decoding.Printed printed = decoding.apply(record);
         if (printed == null) return false;
         if (csv != null) {
-            csv.print(printed.record());
+            csv.print(printed.fields());
             // A share group accepts each record as soon as this returns.
             if (isInShareGroup) csv.flush();
         } else if (format != null) {

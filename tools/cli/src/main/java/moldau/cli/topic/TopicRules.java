@@ -64,9 +64,7 @@ final class TopicRules {
             throw misfit(line, "the record has no key, which a compacted topic requires")
                     .hint("each row needs a cell in", "--key-column NAME");
         }
-        if (event.timestampMs() != Event.NOW && !"LogAppendTime".equals(settings.get(TIMESTAMP_TYPE))) {
-            checkTime(event.timestampMs(), line);
-        }
+        if (event.timestampMs() != Event.NOW && keepsTimestamps()) checkTime(event.timestampMs(), line);
     }
 
     private void checkTime(long timestampMs, long line) {
@@ -75,11 +73,26 @@ final class TopicRules {
             throw misfit(line, Instant.ofEpochMilli(timestampMs) + " is too far in the "
                     + (ageMs < 0 ? "future: " + stated(AFTER_MAX) : "past: " + stated(BEFORE_MAX)));
         }
-        if (hasPolicy("delete") && exceeds(ageMs, RETENTION)) {
-            throw misfit(line, "retention would delete this record of " + Instant.ofEpochMilli(timestampMs)
-                    + " at once: " + stated(RETENTION))
-                    .hint("to keep old records", "moldau topic alter " + topic + " -c retention.ms=-1");
+        if (isExpired(timestampMs)) {
+            throw misfit(line, expiry(timestampMs)).hint("to keep old records", keepingCommand());
         }
+    }
+
+    boolean isExpired(long timestampMs) {
+        return keepsTimestamps() && hasPolicy("delete") && exceeds(nowMs - timestampMs, RETENTION);
+    }
+
+    String expiry(long timestampMs) {
+        return "retention would delete this record of " + Instant.ofEpochMilli(timestampMs) + " at once: "
+                + stated(RETENTION);
+    }
+
+    String keepingCommand() {
+        return "moldau topic alter " + topic + " -c retention.ms=-1";
+    }
+
+    private boolean keepsTimestamps() {
+        return !"LogAppendTime".equals(settings.get(TIMESTAMP_TYPE));
     }
 
     /// A limit that is unknown or negative is none.

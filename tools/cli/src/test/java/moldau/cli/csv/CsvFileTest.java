@@ -53,7 +53,8 @@ class CsvFileTest {
         CsvFile file = CsvFile.open(Files.write(directory.resolve("file.csv"), bytes),
                 CsvOptions.of(CsvOptions.addTo(new Grammar("test")).read(words)), Map.of(), notices::add);
         var values = new ArrayList<String>();
-        if (file != null) file.forEach(entry -> values.add(entry.value()));
+        if (file == null) return values;
+        file.forEach(entry -> values.add(entry.value() == null ? null : new String(entry.value(), UTF_8)));
         return values;
     }
 
@@ -155,6 +156,38 @@ class CsvFileTest {
             assertEquals(List.of("{\"a\":3}", PlainJson.write(Map.of("a", text))),
                     read("_offset,a\n0,3\n" + CsvLine.of(List.of(1, text)) + "\n"));
         }
+    }
+
+    @Test
+    void aTitleThatFillsItsColumnsIsNotTakenForTheirNames() throws IOException {
+        String table = "Name,City\nAnn,Prague\nBob,Brno\n";
+        for (String title : List.of("Customers,March 2026\n", "Exported:,today\n", "Customers,Europe\n\n")) {
+            assertRefused("line 1: this row may be a title", title + table);
+        }
+        assertRefused("--header-line 2", "Customers,Europe\n" + table.replace("Name,City", "name,city"));
+        assertEquals(2, read(table).size());
+        assertEquals(3, read("User,Role\nann,admin\nbob,guest\neve,guest\n").size());
+    }
+
+    @Test
+    void aRowWithoutFieldsIsATombstoneOnlyIfTheFileOrTheUserSaysSo() throws IOException {
+        String result = "_offset,_key,n\n0,a,1\n1,b,\n";
+
+        assertRefused("line 3: the row has no fields", result);
+        assertEquals(Arrays.asList("{\"n\":1}", null), read(result, "--tombstone"));
+        assertEquals(Arrays.asList("{\"id\":1,\"n\":2}", null), read("id,n\n1,2\n1,\n", "-Z", "--key-column", "id"));
+    }
+
+    @Test
+    void anExportWithQuotesAroundEveryCellKeepsItsNumbers() throws IOException {
+        assertEquals(List.of("{\"n\":1}"), read("\"_offset\",\"n\",\"m\",\"_value\"\n\"0\",\"1\",\"\",\"\"\n"));
+    }
+
+    @Test
+    void aTimeThatItsZoneRepeatsIsReported() throws IOException {
+        read("at\n2026-10-25 01:30\n2026-10-25 02:30\n", "--time-column", "at", "--time-zone", "Europe/Prague");
+
+        assertTrue(notices.getFirst().startsWith("line 3 has a time that Europe/Prague repeats"), notices.toString());
     }
 
     @Test

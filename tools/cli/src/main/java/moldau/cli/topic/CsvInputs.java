@@ -3,12 +3,13 @@ package moldau.cli.topic;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.ObjLongConsumer;
 import java.util.function.UnaryOperator;
 import moldau.cli.csv.CsvFile;
 import moldau.cli.csv.CsvOptions;
@@ -16,25 +17,18 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
-import moldau.client.Producer;
 
-/// `moldau produce --csv`. All rows of all files are converted once before any is sent, so that a file with an error
-/// writes nothing and can be sent again when it is fixed.
-final class CsvImport implements AutoCloseable {
-    /// @param name null for standard input
-    private record Source(String name, CsvFile file, long rows) {}
-
+/// The inputs of `moldau produce --csv`, and the temporary files that they need.
+final class CsvInputs implements AutoCloseable {
     private final Terminal terminal;
     private final CsvOptions options;
     private final Encodings encodings;
     private final UnaryOperator<Event> completion;
     private final String topic;
-    private final List<Source> sources = new ArrayList<>();
     private final List<Path> copies = new ArrayList<>();
-    private long recordCount;
 
     /// @param completion adds what the command line says about every record
-    CsvImport(Terminal terminal, CsvOptions options, Encodings encodings, String topic,
+    CsvInputs(Terminal terminal, CsvOptions options, Encodings encodings, String topic,
             UnaryOperator<Event> completion) {
         this.terminal = terminal;
         this.options = options;
@@ -44,23 +38,17 @@ final class CsvImport implements AutoCloseable {
     }
 
     /// @param name of a file; null for standard input
-    void check(String name, TopicRules rules) {
+    /// @return empty if it has no rows
+    Optional<RecordImport.Input> open(String name) {
         try {
             CsvFile file = CsvFile.open(rereadable(name), options,
                     encodings.value() == null ? Map.of() : encodings.value().fields(),
                     notice -> terminal.err().println("% " + (name == null ? "" : name + ": ") + notice));
-            if (file == null) return;
-            long before = recordCount;
-            file.forEach(entry -> {
-                recordCount++;
-                rules.check(event(entry), entry.line());
-            });
-            sources.add(new Source(name, file, recordCount - before));
+            return Optional.ofNullable(file).map(it -> new Rows(name, it));
         } catch (IOException e) {
-            throw unreadable(name, e).hint("written", "nothing");
+            throw RecordImport.unwritten(unreadable(name, e), null);
         } catch (Failure bad) {
-            if (name != null) bad.hint("in", name);
-            throw bad.hint("written", "nothing");
+            throw RecordImport.unwritten(bad, name);
         }
     }
 
@@ -89,48 +77,36 @@ final class CsvImport implements AutoCloseable {
         }
     }
 
-    /// Sends what was checked, and says how each file was read.
-    ///
-    /// @return the number of records
-    long send(Producer producer) {
-        var deliveries = new Deliveries();
-        try {
-            send(producer, deliveries);
-            for (Source each : sources) {
-                terminal.err().println("% " + (each.name == null ? "" : each.name + ": ") + each.rows
-                        + (each.rows == 1 ? " row" : " rows") + " to " + topic + "; " + each.file.reading());
-            }
-            return deliveries.count();
-        } catch (RuntimeException e) {
-            terminal.err().println("% the import stopped after " + deliveries.written() + " of " + recordCount
-                    + " records were acknowledged; those stay in the topic, and more may have been written");
-            throw e;
-        }
-    }
+    private final class Rows implements RecordImport.Input {
+        private final String name;
+        private final CsvFile file;
 
-    private void send(Producer producer, Deliveries deliveries) {
-        for (Source source : sources) {
+        Rows(String name, CsvFile file) {
+            this.name = name;
+            this.file = file;
+        }
+
+        @Override
+        public String name() {
+            return name;
+        }
+
+        @Override
+        public void forEach(ObjLongConsumer<Event> taker) {
             try {
-                source.file.forEach(entry -> {
-                    deliveries.watch(producer.send(event(entry)), source.name, entry.line());
-                    deliveries.check();
+                file.forEach(row -> {
+                    var event = new Event(topic, Event.ANY, row.timestampMs(), row.key(), row.value(), row.headers());
+                    taker.accept(encodings.apply(completion.apply(event), row.line()), row.line());
                 });
             } catch (IOException e) {
-                throw unreadable(source.name, e);
+                throw unreadable(name, e);
             }
         }
-        producer.flush();
-        deliveries.check();
-    }
 
-    private Event event(CsvFile.Entry entry) {
-        var event = new Event(topic, Event.ANY, entry.timestampMs(), bytes(entry.key()), bytes(entry.value()),
-                List.of());
-        return encodings.apply(completion.apply(event), entry.line());
-    }
-
-    private static byte[] bytes(String text) {
-        return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
+        @Override
+        public String reading() {
+            return file.reading();
+        }
     }
 
     private static Failure unreadable(String name, IOException e) {

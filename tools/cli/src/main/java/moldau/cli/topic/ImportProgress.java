@@ -1,0 +1,175 @@
+package moldau.cli.topic;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
+import java.util.zip.Checksum;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Terminal;
+import moldau.cli.terminal.Waiting;
+import moldau.cli.topic.ImportJournal.Checkpoint;
+import moldau.client.Admin;
+import moldau.client.Consumer;
+import moldau.client.Event;
+import moldau.client.Received;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+
+/// Lets an import that has stopped midway go on without doubles. A transaction would not do that, because most
+/// consumers read aborted records too, and because it may last only minutes.
+///
+/// An import notes a checkpoint in its [ImportJournal] every so many records. Of the records behind the checkpoint, any
+/// may have been written, with or without an acknowledgement. So the next import looks for them in the topic.
+final class ImportProgress {
+    static final int CHECKPOINT_RECORDS = 100_000;
+    /// A corrected input may have more records before those that were written.
+    private static final int DOUBTFUL_RECORDS = 2 * CHECKPOINT_RECORDS;
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private final Terminal terminal;
+    private final ClusterClients cluster;
+    private final String topic;
+    /// By their hashes, how many of the records behind the checkpoint the input has.
+    private final Map<Long, Integer> doubtful = new HashMap<>();
+    /// Those of them that the topic has, and that are not passed over yet.
+    private final Map<Long, Integer> found = new HashMap<>();
+    private ImportJournal journal;
+    /// Null unless an earlier import is resumed.
+    private Checkpoint earlier;
+    private boolean isJournaled = true;
+    private long records;
+    private long digest;
+    private long passedOver;
+
+    ImportProgress(Terminal terminal, ClusterClients cluster, String topic) {
+        this.terminal = terminal;
+        this.cluster = cluster;
+        this.topic = topic;
+    }
+
+    /// Is shown each record of the input, before any is sent.
+    void see(Event event) {
+        long hash = hash(event.key(), event.value());
+        if (journal == null) {
+            journal = ImportJournal.of(terminal, cluster.topic(topic).topicId().toString(), hash);
+            earlier = journal.read();
+        }
+        if (earlier == null) return;
+        if (records < earlier.records()) digest = with(digest, hash);
+        else if (records < earlier.records() + DOUBTFUL_RECORDS) doubtful.merge(hash, 1, Integer::sum);
+        records++;
+    }
+
+    /// Comes between the last [#see] and the first [#isWritten].
+    void begin() {
+        if (earlier != null) {
+            if (records < earlier.records() || digest != earlier.digest()) {
+                throw journal.obstacle("its first " + earlier.records() + " records are written, and have changed");
+            }
+            findWritten();
+        }
+        records = 0;
+        digest = 0;
+        if (earlier == null && journal != null) noteCheckpoint();
+    }
+
+    private void findWritten() {
+        List<TopicPartition> partitions = cluster.admin().partitions(topic);
+        Map<TopicPartition, Long> ends = cluster.admin().offsets(partitions, Admin.LATEST);
+        try (Consumer consumer = cluster.consumer(Map.of("auto.offset.reset", "earliest",
+                        "isolation.level", "read_uncommitted", "enable.auto.commit", "false"));
+                Waiting _ = Waiting.tell(terminal, consumer::waitingFor)) {
+            consumer.assign(partitions);
+            for (TopicPartition each : partitions) {
+                consumer.seek(each, Math.min(ends.get(each), earlier.offsets().getOrDefault(each.partition(), 0L)));
+            }
+            while (partitions.stream().anyMatch(each -> consumer.position(each) < ends.get(each))) {
+                for (Received each : consumer.poll(POLL)) {
+                    long hash = hash(each.key(), each.value());
+                    if (takeOne(doubtful, hash)) found.merge(hash, 1, Integer::sum);
+                }
+            }
+        } catch (Refused e) {
+            throw journal.obstacle("the topic cannot be read: " + e.getMessage());
+        }
+    }
+
+    /// Is asked about each record of the input, in the same order.
+    boolean isWritten(Event event) {
+        long hash = hash(event.key(), event.value());
+        digest = with(digest, hash);
+        records++;
+        boolean isWritten = earlier != null && (records <= earlier.records() || takeOne(found, hash));
+        if (isWritten) passedOver++;
+        return isWritten;
+    }
+
+    /// A checkpoint must not forget records that an earlier import wrote and that are still to come.
+    boolean isCheckpointDue() {
+        return isJournaled && records % CHECKPOINT_RECORDS == 0 && found.isEmpty()
+                && (earlier == null || records > earlier.records());
+    }
+
+    /// All records so far must have been acknowledged.
+    void noteCheckpoint() {
+        var offsets = new TreeMap<Integer, Long>();
+        cluster.admin().offsets(cluster.admin().partitions(topic), Admin.LATEST)
+                .forEach((each, end) -> offsets.put(each.partition(), end));
+        try {
+            journal.write(new Checkpoint(records, digest, offsets));
+        } catch (IOException e) {
+            isJournaled = false;
+            terminal.err().println("% if this import stops midway, it cannot be resumed, because " + journal.file()
+                    + " cannot be written; XDG_STATE_HOME names another directory");
+        }
+    }
+
+    boolean canBeResumed() {
+        return isJournaled;
+    }
+
+    /// How many records an earlier import has written.
+    long passedOver() {
+        return passedOver;
+    }
+
+    /// All records must have been acknowledged.
+    void finish() {
+        try {
+            if (journal != null && Files.exists(journal.file())) journal.delete();
+        } catch (IOException e) {
+            terminal.err().println("% the import is complete, but the next one of this input will pass over its"
+                    + " records unless you delete " + journal.file());
+        }
+    }
+
+    private static boolean takeOne(Map<Long, Integer> counts, long hash) {
+        if (!counts.containsKey(hash)) return false;
+        counts.compute(hash, (_, count) -> count == 1 ? null : count - 1);
+        return true;
+    }
+
+    private static long with(long digest, long hash) {
+        return Long.rotateLeft(digest * 0x9e3779b97f4a7c15L, Integer.SIZE - 1) + hash;
+    }
+
+    /// Two checksums with different polynomials make 64 bits, at the speed of the processor's own instructions.
+    private static long hash(byte[] key, byte[] value) {
+        return checksum(new CRC32(), key, value) << Integer.SIZE | checksum(new CRC32C(), key, value);
+    }
+
+    private static long checksum(Checksum sum, byte[] key, byte[] value) {
+        for (byte[] each : new byte[][] {key, value}) {
+            sum.update(ByteBuffer.allocate(Integer.BYTES).putInt(each == null ? -1 : each.length).array());
+            if (each != null) sum.update(each);
+        }
+        return sum.getValue();
+    }
+}

@@ -1,0 +1,106 @@
+package moldau.cli.topic;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.ObjLongConsumer;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Event;
+import moldau.client.Producer;
+
+/// Writes the records of inputs that can be read twice. All are converted and checked before any is sent, so that an
+/// input with an error writes nothing and can be sent again when it is fixed. If the import stops later all the same,
+/// [ImportProgress] lets the next one go on.
+final class RecordImport {
+    /// A file, or a copy of standard input.
+    interface Input {
+        /// Null for standard input.
+        String name();
+
+        /// Gives the records with their lines, and the same ones each time.
+        void forEach(ObjLongConsumer<Event> taker);
+
+        /// What was guessed about it; null if nothing was.
+        String reading();
+    }
+
+    private record Checked(Input input, long records) {}
+
+    private final Terminal terminal;
+    private final String topic;
+    private final TopicRules rules;
+    private final ImportProgress progress;
+    private final List<Checked> inputs = new ArrayList<>();
+    private long recordCount;
+
+    RecordImport(Terminal terminal, String topic, TopicRules rules, ImportProgress progress) {
+        this.terminal = terminal;
+        this.topic = topic;
+        this.rules = rules;
+        this.progress = progress;
+    }
+
+    void check(Input input) {
+        long before = recordCount;
+        try {
+            input.forEach((event, line) -> {
+                recordCount++;
+                rules.check(event, line);
+                progress.see(event);
+            });
+        } catch (Failure bad) {
+            throw unwritten(bad, input.name());
+        }
+        inputs.add(new Checked(input, recordCount - before));
+    }
+
+    /// @param name of the file at fault; null for standard input
+    static Failure unwritten(Failure bad, String name) {
+        if (name != null) bad.hint("in", name);
+        return bad.hint("written", "nothing");
+    }
+
+    /// Sends what was checked, and says how each input was read.
+    ///
+    /// @return the number of records
+    long send(Producer producer) {
+        progress.begin();
+        var deliveries = new Deliveries();
+        try {
+            for (Checked each : inputs) send(each.input, producer, deliveries);
+            producer.flush();
+            deliveries.check();
+        } catch (RuntimeException e) {
+            say(null, "the import stopped after " + (progress.passedOver() + deliveries.written()) + " of "
+                    + recordCount + " records were acknowledged; " + (progress.canBeResumed()
+                            ? "run it again to write only those that the topic lacks"
+                            : "those stay in the topic, and more may have been written"));
+            throw e;
+        }
+        progress.finish();
+        if (progress.passedOver() > 0) {
+            say(null, "resumed an import that had stopped: " + progress.passedOver() + " of " + recordCount
+                    + " records were in the topic already");
+        }
+        for (Checked each : inputs) {
+            if (each.input.reading() == null) continue;
+            say(each.input.name(), each.records + (each.records == 1 ? " row" : " rows") + " to " + topic + "; "
+                    + each.input.reading());
+        }
+        return deliveries.count();
+    }
+
+    private void send(Input input, Producer producer, Deliveries deliveries) {
+        input.forEach((event, line) -> {
+            if (!progress.isWritten(event)) deliveries.watch(producer.send(event), input.name(), line);
+            boolean isDue = progress.isCheckpointDue();
+            if (isDue) producer.flush();
+            deliveries.check();
+            if (isDue) progress.noteCheckpoint();
+        });
+    }
+
+    private void say(String name, String line) {
+        terminal.err().println("% " + (name == null ? "" : name + ": ") + line);
+    }
+}

@@ -1,0 +1,65 @@
+package moldau.cli.values;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import moldau.registry.json.PlainJson;
+import moldau.registry.record.CsvLine;
+import moldau.registry.record.ExportedCell;
+import moldau.registry.record.TimeText;
+
+/// Whether what a way out shows is the plain value of a [Sample].
+final class Sameness {
+    private static final Map<String, String> NOT_FINITE = Map.of("NaN", "nan", "Infinity", "inf", "-Infinity", "-inf");
+    private static final int DOUBLE_DIGITS = 17;
+
+    private Sameness() {}
+
+    /// A choice may name its branch or not. That it does where it must shows when the JSON is written again.
+    static boolean ofJson(Object plain, Object shown) {
+        return switch (plain) {
+            case null -> shown == null;
+            case Sample.Choice it -> ofJson(it.value(), shown) || it.branch() != null && shown instanceof Map<?, ?> map
+                    && map.size() == 1 && map.containsKey(it.branch()) && ofJson(it.value(), map.get(it.branch()));
+            case BigDecimal number -> shown instanceof BigDecimal other && number.compareTo(other) == 0;
+            case List<?> list -> shown instanceof List<?> other && list.size() == other.size()
+                    && IntStream.range(0, list.size()).allMatch(i -> ofJson(list.get(i), other.get(i)));
+            case Map<?, ?> map -> shown instanceof Map<?, ?> other && map.keySet().equals(other.keySet())
+                    && map.keySet().stream().allMatch(name -> ofJson(map.get(name), other.get(name)));
+            case String text when shown instanceof String other && TimeText.parse(text) != null ->
+                    TimeText.parse(text).equals(TimeText.parse(other));
+            default -> plain.equals(shown);
+        };
+    }
+
+    /// A cell of a table, which has only text.
+    ///
+    /// @param remark what the command has said about the column's precision; empty if nothing
+    static boolean ofCell(Object plain, String written, String remark) {
+        String cell = ExportedCell.text(CsvLine.original(written));
+        return switch (plain) {
+            case null -> cell.isEmpty();
+            case Sample.Choice it -> ofCell(it.value(), written, remark);
+            case Boolean flag -> cell.equals(flag.toString());
+            case BigDecimal number -> ofNumber(number, new BigDecimal(cell), remark);
+            case String text -> cell.equals(text.replace('\0', '\ufffd')) || cell.equals(NOT_FINITE.get(text))
+                    || ofTime(TimeText.parse(text), TimeText.parse(cell), remark);
+            default -> ofJson(plain, PlainJson.read(cell));
+        };
+    }
+
+    private static boolean ofNumber(BigDecimal number, BigDecimal shown, String remark) {
+        // Programs print the same double with different digits.
+        boolean mayBeDouble = number.scale() != 0 && number.stripTrailingZeros().precision() <= DOUBLE_DIGITS
+                || number.compareTo(new BigDecimal(number.doubleValue())) == 0;
+        return number.compareTo(shown) == 0
+                || (mayBeDouble || remark.contains("is DOUBLE")) && number.doubleValue() == shown.doubleValue();
+    }
+
+    private static boolean ofTime(Instant time, Instant shown, String remark) {
+        return time != null && (remark.contains("is cut") ? time.truncatedTo(ChronoUnit.MICROS) : time).equals(shown);
+    }
+}
