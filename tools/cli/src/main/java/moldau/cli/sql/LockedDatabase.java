@@ -41,7 +41,9 @@ final class LockedDatabase implements AutoCloseable {
         try {
             connection = new DuckDBDriver().connect("jdbc:duckdb:", settings(memoryMb));
             for (String each : List.of("allowed_directories = [" + literal(directory.toString()) + "]",
-                    "enable_external_access = false", "TimeZone = 'UTC'", "lock_configuration = true")) {
+                    "enable_external_access = false", "TimeZone = 'UTC'",
+                    // Filters would collect 2,048 rows of any size, beyond the limit of memory.
+                    "enable_caching_operators = false", "lock_configuration = true")) {
                 execute("set " + each);
             }
             connection.setAutoCommit(false);

@@ -32,6 +32,7 @@ final class ResultWriter {
     /// A table is as wide as its widest cells, so a long result is printed as several tables.
     private static final int TABLE_ROWS = 1_000;
     private static final int TABLE_CHARS = 2 << 20;
+    private static final int PAGE_BYTES = 16 << 20;
     /// DuckDB writes all values, so that they look the same in each format.
     private static final String AS_TEXT = "select columns(*)::varchar from " + TopicQuery.RESULT;
     private static final String AS_JSON =
@@ -44,9 +45,12 @@ final class ResultWriter {
     }
 
     private final LockedDatabase database;
+    private final long pageRows;
 
-    ResultWriter(LockedDatabase database) {
+    /// @param rowBytes about how large the result's rows are
+    ResultWriter(LockedDatabase database, long rowBytes) {
         this.database = database;
+        this.pageRows = Math.max(1, PAGE_BYTES / Math.max(1, rowBytes));
     }
 
     /// @param file null for `otherwise`
@@ -88,9 +92,23 @@ final class ResultWriter {
         Files.copy(file, out);
     }
 
-    /// Takes one row at a time out of DuckDB's memory. A `ResultSet` would copy 2,048 rows to the heap, whatever their
-    /// size.
+    /// DuckDB hands over 2,048 rows at once, whatever their size and its limit of memory. So large rows are asked for
+    /// in pages, unless a column hides their numbers.
     private void eachRow(String texts, RowTaker taker) throws SQLException, IOException {
+        if (pageRows >= SliceReader.ROWS_MAX || headings().stream().anyMatch(it -> it.name.equalsIgnoreCase("rowid"))) {
+            eachRowOfPage(texts, taker);
+            return;
+        }
+        String first = database.value("select min(rowid) from " + TopicQuery.RESULT);
+        if (first == null) return;
+        long last = Long.parseLong(database.value("select max(rowid) from " + TopicQuery.RESULT));
+        for (long from = Long.parseLong(first); from <= last; from += pageRows) {
+            eachRowOfPage(texts + " where rowid >= " + from + " and rowid < " + (from + pageRows), taker);
+        }
+    }
+
+    /// Takes one row at a time out of DuckDB's memory, where a `ResultSet` would copy many to the heap.
+    private void eachRowOfPage(String texts, RowTaker taker) throws SQLException, IOException {
         try (var statement = (DuckDBPreparedStatement) database.connection().prepareStatement(texts);
                 DuckDBChunkedResult result = statement.query()) {
             while (result.nextChunk()) {

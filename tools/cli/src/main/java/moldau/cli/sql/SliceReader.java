@@ -33,6 +33,7 @@ final class SliceReader implements AutoCloseable {
     private ByteBuffer copies = ByteBuffer.allocate(0);
     private Slice slice;
     private long deleted;
+    private long textBytes;
 
     SliceReader(TopicSource source, RowMaker maker, Queue<Slice> slices) {
         this.slices = slices;
@@ -52,11 +53,13 @@ final class SliceReader implements AutoCloseable {
     List<Object[]> next() {
         // Lists that were kept would end up side by side, and the threads would contend for the collector's card table.
         var rows = new ArrayList<Object[]>(ROWS_MAX);
-        for (long room = TEXT_BYTES_MAX; rows.size() < ROWS_MAX && room > 0; ) {
-            if (current.hasMore()) room -= current.fill(rows, ROWS_MAX, room);
+        long bytes = 0;
+        while (rows.size() < ROWS_MAX && bytes < TEXT_BYTES_MAX) {
+            if (current.hasMore()) bytes += current.fill(rows, ROWS_MAX, TEXT_BYTES_MAX - bytes);
             else if (!batches.isEmpty()) current.begin(slice, batches.remove());
             else if (!rows.isEmpty() || !fetch()) break;
         }
+        textBytes += bytes;
         return rows;
     }
 
@@ -120,6 +123,11 @@ final class SliceReader implements AutoCloseable {
 
     long records() {
         return current.records();
+    }
+
+    /// The size of the texts in all rows so far.
+    long textBytes() {
+        return textBytes;
     }
 
     long misfits() {

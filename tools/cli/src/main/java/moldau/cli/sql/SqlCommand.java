@@ -45,7 +45,7 @@ public final class SqlCommand {
             try (var database = new LockedDatabase(memoryMb)) {
                 var query = new TopicQuery(database, source, given.words().getFirst());
                 query.run();
-                new ResultWriter(database).write(format, file, terminal.out());
+                new ResultWriter(database, query.rowBytes()).write(format, file, terminal.out());
                 terminal.out().flush();
                 query.remarks(given.has("--stats")).forEach(each -> terminal.err().println("% " + each));
             }

@@ -103,6 +103,11 @@ final class TopicQuery {
         throw nearest.isEmpty() ? failure : failure.hint("did you mean", nearest);
     }
 
+    /// About how large a row of the result is, if it has all that was read of a record of each topic.
+    long rowBytes() {
+        return scans.values().stream().mapToLong(TopicScan::rowBytes).sum();
+    }
+
     /// What the user should know beside the result.
     List<String> remarks(boolean withCounts) {
         var remarks = new ArrayList<String>();

@@ -124,6 +124,11 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
         return readers.stream().mapToLong(SliceReader::unstructured).sum();
     }
 
+    /// The average size of the texts of a row.
+    long rowBytes() {
+        return readers.stream().mapToLong(SliceReader::textBytes).sum() / Math.max(1, records());
+    }
+
     long misfits() {
         return readers.stream().mapToLong(SliceReader::misfits).sum();
     }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.cli.Main;
 import moldau.cli.session.ClusterClients;
@@ -72,8 +73,9 @@ class SqlMemoryTest {
 
         assertEquals(List.of("n", "" + DOCUMENTS),
                 Files.readAllLines(query("select count(*) n from large where body like '%pump%'")));
-        try (Stream<String> lines = Files.lines(query("select body from large"))) {
-            assertEquals(DOCUMENTS, lines.filter(each -> each.length() >= body.length()).count());
+        try (Stream<String> lines = Files.lines(query("select id, body from large"))) {
+            assertEquals(IntStream.range(0, DOCUMENTS).boxed().toList(), lines.filter(it -> it.length() > body.length())
+                    .map(each -> Integer.valueOf(each.substring(0, each.indexOf(',')))).sorted().toList());
         }
     }
 
