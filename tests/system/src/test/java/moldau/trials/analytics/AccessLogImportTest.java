@@ -172,7 +172,7 @@ class AccessLogImportTest {
     }
 
     @Test
-    void aShorterLogThatBeginsAlikeIsRefusedAndAnOlderCopyIsNot() throws Exception {
+    void aShorterLogThatBeginsAlikeIsImportedAndAnOlderCopyIsNot() throws Exception {
         // Requests that are no page views leave the counts of the other tests alone.
         var time = OffsetDateTime.now();
         String check = line("10.0.0.1", time, "HEAD /healthz", 200, "-", "checker");
@@ -184,8 +184,8 @@ class AccessLogImportTest {
 
         var result = service.importLogs("live.example=" + one, "live.example=" + copy, "live.example=" + two);
 
-        assertEquals(1, result.exit(), result.output());
-        assertTrue(result.output().matches("(?s).*copy.log: 0 page views.*two.log: .*differs from it in line 2.*"),
+        assertEquals(0, result.exit(), result.output());
+        assertTrue(result.output().matches("(?s).*copy.log: [^\n]* 0 other requests.*two.log: [^\n]* 10 other.*"),
                 result.output());
     }
 
@@ -231,7 +231,7 @@ class AccessLogImportTest {
         }
         assertEquals(403, post("192.0.2.1", "u=https://other.example/"));
         assertEquals(400, post("192.0.2.1", "nothing"));
-        assertEquals(400, post("192.0.2.1", "u=https://live.example/&s=Paid&c=-1"));
+        assertEquals(400, post("192.0.2.1", "u=https://live.example/&s=Paid&c=1.5"));
         assertEquals(413, post("192.0.2.1", "u=https://live.example/" + "x".repeat(5_000)));
         // The limit starts again each minute, which may happen once during this loop.
         int accepted = 0;

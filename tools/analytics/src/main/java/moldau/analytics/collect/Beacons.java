@@ -15,7 +15,6 @@ import moldau.analytics.count.PageView;
 import moldau.http.Call;
 import moldau.http.Refusal;
 import moldau.http.Routes;
-import moldau.http.Site;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +46,7 @@ public final class Beacons {
     }
 
     public void answerOn(Routes routes) {
-        routes.open("GET", "/moldau.js", new Site(Beacons.class, "web"))
+        routes.open("GET", "/moldau.js", new TrackingScript(anonymizer.rules()))
                 .open("GET", "/i.gif", call -> {
                     receive(call, () -> call.search().replaceFirst("^\\?", ""));
                     call.send(200, "image/gif", PIXEL);
@@ -75,7 +74,7 @@ public final class Beacons {
 
     private void receive(Call call, Form form) throws IOException {
         call.with("Cache-Control", "no-store").with("Access-Control-Allow-Origin", "*");
-        Anonymizer.Identified event;
+        Anonymizer.PageRequest request;
         try {
             String address = address(call);
             if (!policy.limit.tryAcquire(address, System.currentTimeMillis())) {
@@ -83,12 +82,13 @@ public final class Beacons {
                 call.with("Retry-After", "60");
                 throw new Refusal(429, "too many events in this minute");
             }
-            event = anonymizer.anonymize(request(call, address, PageAddress.fields(form.read())));
+            request = request(call, address, PageAddress.fields(form.read()));
         } catch (Refusal e) {
             refused.incrementAndGet();
             throw e;
         }
-        if (call.method().equals("HEAD")) return;
+        if (call.method().equals("HEAD") || anonymizer.excludes(request)) return;
+        Anonymizer.Identified event = anonymizer.anonymize(request);
         // The timeout completes a copy, so that the sender still learns the result.
         boolean isTaken = sender.send(event.visitor(), event.view()).copy()
                 .completeOnTimeout(true, ACKNOWLEDGEMENT_WAIT_MS, TimeUnit.MILLISECONDS).join();
@@ -127,8 +127,11 @@ public final class Beacons {
 
     private static long cents(String text) {
         if (text.isEmpty()) return 0;
-        if (text.matches("\\d{1,12}") && Long.parseLong(text) <= PageView.CENTS_MAX) return Long.parseLong(text);
-        throw new Refusal(400, "the field c must be a whole number of cents from 0 to " + PageView.CENTS_MAX);
+        if (text.matches("-?\\d{1,12}") && Math.abs(Long.parseLong(text)) <= PageView.CENTS_MAX) {
+            return Long.parseLong(text);
+        }
+        throw new Refusal(400, "the field c must be a whole number of cents from -" + PageView.CENTS_MAX + " to "
+                + PageView.CENTS_MAX);
     }
 
     private static String header(Call call, String name) {

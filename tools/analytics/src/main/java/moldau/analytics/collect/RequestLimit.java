@@ -43,7 +43,7 @@ public final class RequestLimit {
     }
 
     private static String network(String address) {
-        InetAddress parsed = TrustedProxies.literal(address);
+        InetAddress parsed = Networks.literal(address);
         if (parsed == null) return "";
         byte[] bytes = parsed.getAddress();
         return HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, PREFIX_BYTES));

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 
 /// What the header `User-Agent` says about a visitor. A text that is not recognized is empty.
-record UserAgent(String device, String browser, String system, boolean isBot) {
+public record UserAgent(String device, String browser, String system, boolean isBot) {
     /// For a log format that does not record the header.
     static final UserAgent UNKNOWN = new UserAgent("", "", "", false);
 
@@ -21,7 +21,7 @@ record UserAgent(String device, String browser, String system, boolean isBot) {
     private static final List<String> SYSTEMS = List.of("windows", "Windows", "android", "Android", "iphone", "iOS",
             "ipad", "iOS", "cros ", "ChromeOS", "mac os x", "macOS", "linux", "Linux");
 
-    static UserAgent parse(String header) {
+    public static UserAgent parse(String header) {
         // Cubot makes phones.
         String text = header.toLowerCase(Locale.ROOT).replace("cubot", "");
         boolean isBrowser = text.startsWith("mozilla/") || text.startsWith("opera/");

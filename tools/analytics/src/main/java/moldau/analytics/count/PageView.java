@@ -17,13 +17,13 @@ import tools.jackson.core.json.JsonFactory;
 ///
 /// @param atMs when it happened; 0 stands for the timestamp of the record
 /// @param step the name of a custom event, such as `Paid`; empty if the page was only viewed
-/// @param cents the revenue of a custom event
+/// @param cents the revenue of a custom event; negative for a refund
 /// @param isBot whether a program read the page
 public record PageView(
         String site, long atMs, String page, String step, long cents, Origin origin, Profile profile, boolean isBot) {
     /// Longer texts are cut, so that no sender decides how much memory a page view takes.
     public static final int TEXT_LENGTH_MAX = 300;
-    /// The largest revenue of one event. Sums of such amounts do not overflow.
+    /// The largest revenue or refund of one event. Sums of such amounts do not overflow.
     public static final long CENTS_MAX = 100_000_000_000L;
     /// The start of the year 2200. A later time is a mistake, such as microseconds.
     static final long AT_MS_MAX = 7_258_118_400_000L;
@@ -110,8 +110,8 @@ public record PageView(
                 String name = json.currentName();
                 if (json.nextToken() == JsonToken.VALUE_NULL) continue;
                 switch (name) {
-                    case "at" -> atMs = number(json, AT_MS_MAX);
-                    case "cents" -> cents = number(json, CENTS_MAX);
+                    case "at" -> atMs = number(json, 0, AT_MS_MAX);
+                    case "cents" -> cents = number(json, -CENTS_MAX, CENTS_MAX);
                     case "bot" -> isBot = json.getBooleanValue();
                     case "site", "page", "step", "source", "medium", "campaign", "country", "device", "browser",
                          "system" -> texts.put(name, text(json));
@@ -137,9 +137,10 @@ public record PageView(
         throw new SerializationException("the field " + json.currentName() + " must be a string");
     }
 
-    private static long number(JsonParser json, long most) {
-        long number = json.currentToken() == JsonToken.VALUE_NUMBER_INT ? json.getLongValue() : -1;
-        if (number >= 0 && number <= most) return number;
-        throw new SerializationException("the field " + json.currentName() + " must be an integer from 0 to " + most);
+    private static long number(JsonParser json, long least, long most) {
+        long number = json.currentToken() == JsonToken.VALUE_NUMBER_INT ? json.getLongValue() : Long.MIN_VALUE;
+        if (number >= least && number <= most) return number;
+        throw new SerializationException("the field " + json.currentName() + " must be an integer from " + least
+                + " to " + most);
     }
 }

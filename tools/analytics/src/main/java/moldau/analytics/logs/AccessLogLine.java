@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.analytics.collect.PageAddress;
+import moldau.analytics.collect.UserAgent;
 
 /// One request in the log format `combined`, `common` or `vhost_combined`.
 ///
@@ -79,6 +80,10 @@ record AccessLogLine(String host, String address, long atMs, String method, Page
             }
         }
         return out.toString(UTF_8);
+    }
+
+    boolean isByBot() {
+        return userAgent != null && UserAgent.parse(userAgent).isBot();
     }
 
     /// Whether a page was delivered, or the browser's cached copy was confirmed. Images, scripts and downloads are no

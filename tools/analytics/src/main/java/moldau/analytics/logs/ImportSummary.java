@@ -6,8 +6,10 @@ public final class ImportSummary {
     long bots;
     long otherRequests;
     long otherSites;
+    long excluded;
     long unreadable;
     long importedBefore;
+    boolean isOlderCopy;
     String firstProblem = "";
     long earliestMs = Long.MAX_VALUE;
 
@@ -29,7 +31,9 @@ public final class ImportSummary {
     public String toString() {
         return pageViews + " page views, " + bots + " by bots, " + otherRequests + " other requests"
                 + (otherSites == 0 ? "" : ", " + otherSites + " for other sites")
+                + (excluded == 0 ? "" : ", " + excluded + " excluded")
                 + (unreadable == 0 ? "" : ", " + unreadable + " unreadable")
-                + (importedBefore == 0 ? "" : "; the lines up to " + importedBefore + " were imported before");
+                + (importedBefore == 0 ? "" : "; the lines up to " + importedBefore + " were imported before")
+                + (isOlderCopy ? ", so this shorter file is taken for an older copy" : "");
     }
 }

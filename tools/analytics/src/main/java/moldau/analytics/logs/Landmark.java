@@ -2,12 +2,19 @@ package moldau.analytics.logs;
 
 import moldau.analytics.logs.LineInput.Line;
 
-/// A line by which a log is told from another that begins alike. A log has one each time that its length has doubled.
+/// A line by which a log is told from another that begins alike. Each of its first lines is one, and then a log has
+/// one each time that its length has doubled.
 ///
 /// @param check only 16 bits of the line's checksum, which are too few to recover an address from
 record Landmark(long offset, long number, long check) {
+    static final int EVERY_LINE_UNTIL = 32;
+
+    Landmark {
+        check &= 0xffff;
+    }
+
     static Landmark of(Line line) {
-        return new Landmark(line.offset(), line.number(), line.checksum() & 0xffff);
+        return new Landmark(line.offset(), line.number(), line.checksum());
     }
 
     static Landmark parse(String text) {

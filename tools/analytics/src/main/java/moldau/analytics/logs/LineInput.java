@@ -31,6 +31,7 @@ final class LineInput {
     private long offset;
     private long number;
     private boolean followsCarriageReturn;
+    private boolean hasEnded;
 
     LineInput(InputStream in) {
         this.in = in;
@@ -63,8 +64,11 @@ final class LineInput {
 
     private boolean fill() throws IOException {
         if (position < limit) return true;
+        // If the file grew now, the rest of an incomplete line would look like a line of its own.
+        if (hasEnded) return false;
         position = 0;
         limit = Math.max(0, in.read(buffer));
+        hasEnded = limit == 0;
         return limit > 0;
     }
 

@@ -10,15 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import moldau.client.Admin;
-import moldau.client.Consumer;
+import java.util.stream.Stream;
 import moldau.client.Event;
 import moldau.client.Producer;
-import moldau.client.Received;
 import moldau.client.Refused;
-import moldau.client.TopicPartition;
-import moldau.client.Unreachable;
 import moldau.wire.Errors;
 
 /// Writes the page views of one log together with how far the log has been read, in one transaction.
@@ -29,9 +24,25 @@ import moldau.wire.Errors;
 /// Page views wait in memory until the commit, so that no transaction is open while a slow input is read.
 final class LogCheckpoint implements AutoCloseable {
     /// The last line that was read, and some of those before it.
-    record Mark(long offset, long number, long checksum, List<Landmark> landmarks) {}
+    record Mark(long offset, long number, long checksum, List<Landmark> landmarks) {
+        static Mark parse(String text) {
+            String[] parts = text.split(" ");
+            return new Mark(Long.parseLong(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]),
+                    Arrays.stream(parts).skip(3).map(Landmark::parse).toList());
+        }
 
-    private static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(30);
+        String text() {
+            var text = new StringBuilder(offset + " " + number + " " + checksum);
+            for (Landmark each : landmarks) text.append(' ').append(each.text());
+            return text.toString();
+        }
+
+        List<Landmark> withLastLine() {
+            return Stream.concat(landmarks.stream(), Stream.of(new Landmark(offset, number, checksum))).toList();
+        }
+    }
+
+    static final Duration TRANSACTION_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
     private static final int WAITING_BYTES_MAX = 4 << 20;
     private static final int ATTEMPTS_MAX = 3;
@@ -40,7 +51,7 @@ final class LogCheckpoint implements AutoCloseable {
             Errors.INVALID_TXN_STATE, Errors.INVALID_PRODUCER_ID_MAPPING, Errors.TRANSACTION_ABORTABLE);
 
     private final LogImport.Target target;
-    private final byte[] log;
+    private final String log;
     private final List<Event> waiting = new ArrayList<>();
     private final List<Landmark> landmarks = new ArrayList<>();
     private long waitingBytes;
@@ -50,7 +61,7 @@ final class LogCheckpoint implements AutoCloseable {
     /// @param log identifies the log by its content, so that it may be renamed or compressed
     LogCheckpoint(LogImport.Target target, String log) {
         this.target = target;
-        this.log = log.getBytes(UTF_8);
+        this.log = log;
         connect();
         if (mark != null) landmarks.addAll(mark.landmarks);
     }
@@ -59,43 +70,16 @@ final class LogCheckpoint implements AutoCloseable {
         var settings = new HashMap<>(Map.of("linger.ms", "50", "compression.type", "lz4", "batch.size", "131072",
                 "transaction.timeout.ms", Long.toString(TRANSACTION_TIMEOUT.toMillis())));
         settings.putAll(target.connection());
-        settings.put("transactional.id", target.positions() + "-" + new String(log, UTF_8));
+        settings.put("transactional.id", target.positions() + "-" + log);
         producer = Producer.open(settings);
         try {
             // This ends what an earlier reader left open, so the position that is read next is final.
             producer.initTransactions();
-            mark = committed();
+            mark = LogPositions.read(target, log).get(log);
         } catch (RuntimeException e) {
             close();
             throw e;
         }
-    }
-
-    private Mark committed() {
-        var settings = new HashMap<>(target.connection());
-        settings.putAll(Map.of("isolation.level", "read_committed", "fetch.max.wait.ms", "50"));
-        try (Consumer consumer = Consumer.open(settings); Admin admin = Admin.open(target.connection())) {
-            var partition = new TopicPartition(target.positions(), 0);
-            // The end includes open transactions of other logs, because ours may have committed behind one of them.
-            long end = admin.offsets(List.of(partition), Admin.LATEST).get(partition);
-            consumer.assign(List.of(partition));
-            consumer.seekToBeginning(List.of(partition));
-            long deadline = System.nanoTime() + TimeUnit.NANOSECONDS.convert(TRANSACTION_TIMEOUT.multipliedBy(3));
-            Mark last = null;
-            while (consumer.position(partition) < end) {
-                if (System.nanoTime() > deadline) throw new Unreachable("timed out reading " + target.positions());
-                for (Received record : consumer.poll(Duration.ofMillis(50))) {
-                    if (Arrays.equals(record.key(), log)) last = record.value() == null ? null : parse(record.value());
-                }
-            }
-            return last;
-        }
-    }
-
-    private static Mark parse(byte[] value) {
-        String[] parts = new String(value, UTF_8).split(" ");
-        return new Mark(Long.parseLong(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]),
-                Arrays.stream(parts).skip(3).map(Landmark::parse).toList());
     }
 
     /// @return null if nothing of the log has been committed
@@ -111,7 +95,9 @@ final class LogCheckpoint implements AutoCloseable {
 
     /// Keeps a line that was read as a landmark, if one is due.
     void pass(LineInput.Line line) {
-        if (landmarks.isEmpty() || line.number() >= 2 * landmarks.getLast().number()) landmarks.add(Landmark.of(line));
+        boolean isDue = landmarks.isEmpty() || line.number() <= Landmark.EVERY_LINE_UNTIL
+                || line.number() >= 2 * landmarks.getLast().number();
+        if (isDue) landmarks.add(Landmark.of(line));
     }
 
     boolean isFull() {
@@ -136,10 +122,8 @@ final class LogCheckpoint implements AutoCloseable {
     private void write(Mark next) {
         // A record that fails makes the commit fail.
         waiting.forEach(producer::send);
-        var text = new StringBuilder(next.offset + " " + next.number + " " + next.checksum);
-        for (Landmark each : next.landmarks) text.append(' ').append(each.text());
-        byte[] value = text.toString().getBytes(UTF_8);
-        producer.send(new Event(target.positions(), 0, Event.NOW, log, value, List.of()));
+        byte[] value = next.text().getBytes(UTF_8);
+        producer.send(new Event(target.positions(), 0, Event.NOW, log.getBytes(UTF_8), value, List.of()));
         producer.commitTransaction();
         mark = next;
     }

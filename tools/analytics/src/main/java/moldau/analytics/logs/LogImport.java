@@ -8,11 +8,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import moldau.analytics.collect.Anonymizer;
@@ -24,12 +21,10 @@ import tools.jackson.core.io.JsonStringEncoder;
 
 /// Reads the lines of an access log that are not in the topic yet.
 ///
-/// A log is recognized by its first request. It can therefore be read again after it has grown, or after it was rotated
-/// and compressed, and no line counts twice.
+/// A log is recognized by its [LogHead]. It can therefore be read again after it has grown, or after it was rotated and
+/// compressed, and no line counts twice.
 public final class LogImport implements AutoCloseable {
     private static final int LINES_PER_TRANSACTION = 20_000;
-    /// A file with no request among so many lines is not an access log.
-    private static final int LEADING_LINES_MAX = 100;
 
     /// Where page views go, and how they are made.
     ///
@@ -43,7 +38,8 @@ public final class LogImport implements AutoCloseable {
     private final Target target;
     private final Source source;
     private LogCheckpoint checkpoint;
-    private String identity = "";
+    /// Of the log that the checkpoint belongs to.
+    private String digest = "";
 
     public LogImport(Target target, Source source) {
         this.target = target;
@@ -70,29 +66,27 @@ public final class LogImport implements AutoCloseable {
 
     /// @param in the log from its start
     /// @param isGrowing whether the server may still be writing the last line
-    /// @throws IOException if the input is no access log, or differs from what was imported under its identity
+    /// @throws IOException if the input is no access log, or is an edited copy of one that was imported
     ImportSummary read(InputStream in, boolean isGrowing) throws IOException {
         var summary = new ImportSummary();
         var input = new LineInput(in);
-        List<Line> pending = leadingLines(input, isGrowing);
-        if (pending.isEmpty()) return summary;
-        open(pending.getLast());
-        LogCheckpoint.Mark mark = checkpoint.mark();
-        if (mark != null) {
-            summary.importedBefore = mark.number();
-            if (!resume(input, pending.getLast(), mark)) return summary;
-            pending.clear();
+        LogHead head = LogHead.read(input, isGrowing);
+        if (head == null) return summary;
+        open(head);
+        summary.importedBefore = committedLines();
+        if (committedLines() > head.last().number() && !resume(input, head.last(), isGrowing)) {
+            summary.isOlderCopy = true;
+            return summary;
         }
+        var pending = new ArrayDeque<>(head.after(committedLines()));
         Line uncommitted = null;
         for (Line line; (line = pending.isEmpty() ? input.next() : pending.removeFirst()) != null; ) {
-            if (!line.isComplete() && (isGrowing || !isWhole(line, summary))) break;
+            if (!line.isComplete() && (isGrowing || !isWhole(line, head, summary))) break;
             if (line.text().isBlank()) continue;
             send(line, summary);
-            if (pending.isEmpty()) checkpoint.pass(line);
+            checkpoint.pass(line);
             uncommitted = line;
-            // The mark must not lie before the first request, where `resume` starts to look for it.
-            boolean isDue = checkpoint.isFull() || line.number() - committedLines() >= LINES_PER_TRANSACTION;
-            if (pending.isEmpty() && isDue) {
+            if (checkpoint.isFull() || line.number() - committedLines() >= LINES_PER_TRANSACTION) {
                 checkpoint.commit(line);
                 uncommitted = null;
             }
@@ -105,87 +99,55 @@ public final class LogImport implements AutoCloseable {
         return checkpoint.mark() == null ? 0 : checkpoint.mark().number();
     }
 
-    /// Returns the lines up to the first request, or none if the log is still empty.
-    private static List<Line> leadingLines(LineInput input, boolean isGrowing) throws IOException {
-        var lines = new ArrayList<Line>();
-        String problem = null;
-        for (Line line; lines.size() < LEADING_LINES_MAX && (line = input.next()) != null; ) {
-            if (isGrowing && !line.isComplete()) break;
-            if (line.text().isBlank()) continue;
-            lines.add(line);
-            try {
-                AccessLogLine.parse(line.text());
-                return lines;
-            } catch (IllegalArgumentException e) {
-                if (problem == null) problem = "line " + line.number() + ": " + e.getMessage();
-            }
-        }
-        if (problem != null) throw new IOException("this is not an access log of nginx or Apache httpd; " + problem);
-        return lines;
-    }
-
-    private void open(Line firstRequest) {
-        // The logs of two sites can start with the same line, such as that of a health check.
-        AccessLogLine line = AccessLogLine.parse(firstRequest.text());
-        // The digest is stored, and there are few enough addresses to try them all.
-        String text = firstRequest.text().strip().replace(line.address(), "");
-        for (String each : line.forwardedFor()) text = text.replace(each, "");
-        String found = digest((line.host().isEmpty() ? source.site : "") + " " + text);
-        if (found.equals(identity)) return;
+    /// Servers behind one load balancer can begin their logs with the same health check. Such logs share a digest, and
+    /// get a number after it in the order of their import.
+    private void open(LogHead head) throws IOException {
+        String found = head.digest(source.site);
+        if (found.equals(digest) && !head.differsFrom(checkpoint.mark())) return;
         close();
-        checkpoint = new LogCheckpoint(target, found);
-        identity = found;
-    }
-
-    private static String digest(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)), 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
+        // Opening a checkpoint fences its reader, so those of other logs are only looked at.
+        Map<String, LogCheckpoint.Mark> known = LogPositions.read(target, found);
+        for (int number = 1; ; number++) {
+            String id = number == 1 ? found : found + "-" + number;
+            if (head.differsFrom(known.get(id))) continue;
+            checkpoint = new LogCheckpoint(target, id);
+            // Another process may have imported a log under this id in the meantime.
+            if (!head.differsFrom(checkpoint.mark())) break;
+            close();
         }
+        digest = found;
     }
 
     /// Goes past the last line that was imported.
     ///
+    /// @param current the last line that was read
     /// @return false if the input ends before that line, as an older copy of the log does
-    private static boolean resume(LineInput input, Line firstRequest, LogCheckpoint.Mark mark) throws IOException {
-        Line last = firstRequest;
-        // A shorter file never comes to the mark, so only the landmarks tell another server's log from an older copy.
-        for (Landmark each : mark.landmarks()) {
-            last = advance(input, last, each.offset(), each.number());
-            if (last == null) return false;
-            if (each.matches(last)) continue;
-            // A copy can end within a line.
-            if (!last.isComplete()) return false;
-            throw anotherLog(each.number());
+    private boolean resume(LineInput input, Line current, boolean isGrowing) throws IOException {
+        Line line = current;
+        for (Landmark each : checkpoint.mark().withLastLine()) {
+            if (each.number() <= line.number()) continue;
+            // A followed log is read every second, so it jumps. A copy may have other line breaks, so it counts lines.
+            if (isGrowing) input.skipTo(each.offset(), each.number());
+            do {
+                line = input.next();
+            } while (line != null && line.number() < each.number());
+            if (line == null || !line.isComplete() && !each.matches(line)) return false;
+            if (!each.matches(line)) throw LogHead.editedCopy(each.number());
         }
-        last = advance(input, last, mark.offset(), mark.number());
-        if (last == null) return false;
-        if (last.checksum() == mark.checksum()) return true;
-        throw anotherLog(mark.number());
+        return true;
     }
 
-    /// @return null if the input ends before that offset
-    private static Line advance(LineInput input, Line current, long offset, long number) throws IOException {
-        if (offset <= current.offset()) return current;
-        input.skipTo(offset, number);
-        return input.next();
-    }
-
-    private static IOException anotherLog(long line) {
-        return new IOException("a log with the same first request was imported, but this file differs from it in line "
-                + line + ". If it is another server's log, remove the requests that both begin with");
-    }
-
-    /// A last line without a line break may have been cut. It is left for a later import unless it can be parsed.
-    private static boolean isWhole(Line line, ImportSummary summary) {
+    /// A last line without a line break may have been cut. It is left for a later import unless it has all fields.
+    private static boolean isWhole(Line line, LogHead head, ImportSummary summary) {
+        if (line.text().isBlank()) return false;
+        boolean isWhole;
         try {
-            AccessLogLine.parse(line.text());
-            return true;
-        } catch (IllegalArgumentException e) {
-            if (!line.text().isBlank()) countUnreadable(line, "it is incomplete", summary);
-            return false;
+            isWhole = AccessLogLine.parse(line.text()).userAgent() != null || head.firstRequest().userAgent() == null;
+        } catch (IllegalArgumentException _) {
+            isWhole = false;
         }
+        if (!isWhole) countUnreadable(line, "it is incomplete", summary);
+        return isWhole;
     }
 
     private static String countUnreadable(Line line, String reason, ImportSummary summary) {
@@ -204,7 +166,7 @@ public final class LogImport implements AutoCloseable {
             var json = new StringBuilder("{\"unreadable\":\"");
             JsonStringEncoder.getInstance()
                     .quoteAsString(source.file + ", " + countUnreadable(line, e.getMessage(), summary), json);
-            checkpoint.add(identity, json.append("\"}").toString().getBytes(UTF_8));
+            checkpoint.add(digest, json.append("\"}").toString().getBytes(UTF_8));
             return;
         }
         if (request.host().isEmpty() && source.site == null) {
@@ -219,9 +181,13 @@ public final class LogImport implements AutoCloseable {
 
     private void send(String site, AccessLogLine request, ImportSummary summary) {
         var page = new PageAddress(request.host(), request.page().path(), request.page().query());
-        Anonymizer.Identified event = target.anonymizer.anonymize(new Anonymizer.PageRequest(site, request.atMs(), page,
-                request.referrer(), target.proxies.client(request.address(), request.forwardedFor()),
-                request.userAgent(), "", "", 0));
+        var wanted = new Anonymizer.PageRequest(site, request.atMs(), page, request.referrer(),
+                target.proxies.client(request.address(), request.forwardedFor()), request.userAgent(), "", "", 0);
+        if (target.anonymizer.excludes(wanted)) {
+            summary.excluded++;
+            return;
+        }
+        Anonymizer.Identified event = target.anonymizer.anonymize(wanted);
         checkpoint.add(event.visitor(), event.view().json());
         if (event.view().isBot()) summary.bots++;
         else summary.pageViews++;
@@ -233,6 +199,6 @@ public final class LogImport implements AutoCloseable {
     public void close() {
         if (checkpoint != null) checkpoint.close();
         checkpoint = null;
-        identity = "";
+        digest = "";
     }
 }

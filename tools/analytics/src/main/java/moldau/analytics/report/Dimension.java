@@ -23,13 +23,13 @@ public enum Dimension {
     }
 
     /// A visit takes its origin from its first page view, so a step within the site never changes it.
-    String of(Visit visit, TrafficChannels channels) {
+    String of(Visit visit, TrafficSources sources) {
         PageView first = visit.first();
         return switch (this) {
             case ENTRY -> first.page();
             case EXIT -> visit.last().page();
-            case CHANNEL -> channels.of(first.origin());
-            case SOURCE -> first.origin().source();
+            case CHANNEL -> sources.channel(first.origin());
+            case SOURCE -> sources.name(first.origin().source());
             case MEDIUM -> first.origin().medium();
             case CAMPAIGN -> first.origin().campaign();
             case COUNTRY -> first.profile().country();

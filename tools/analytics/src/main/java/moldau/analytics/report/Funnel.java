@@ -2,10 +2,11 @@ package moldau.analytics.report;
 
 import java.util.List;
 import java.util.stream.Stream;
+import moldau.analytics.count.PagePattern;
 import moldau.analytics.count.PageView;
 
-/// Steps that visitors take in order on one day, with anything in between. A step that starts with a slash is a page,
-/// or all pages with that prefix if it ends in `*`. Any other step is the name of a custom event.
+/// Steps that visitors take in order on one day, with anything in between. A step is a [PagePattern] or the name of a
+/// custom event.
 public record Funnel(List<String> steps) {
     public static final Funnel NONE = new Funnel(List.of());
     static final int STEPS_MAX = 8;
@@ -25,8 +26,7 @@ public record Funnel(List<String> steps) {
     boolean advances(int taken, PageView view) {
         if (taken == steps.size()) return false;
         String step = steps.get(taken);
-        if (!step.startsWith("/")) return step.equals(view.step());
-        if (view.isCustomEvent()) return false;
-        return step.endsWith("*") ? view.page().regionMatches(0, step, 0, step.length() - 1) : step.equals(view.page());
+        if (view.isCustomEvent()) return !step.startsWith("/") && step.equals(view.step());
+        return step.contains("/") && PagePattern.matches(step, view.page());
     }
 }

@@ -25,12 +25,14 @@ public final class TrafficReport {
     private final Map<Dimension, String> filter;
     private final Funnel funnel;
     private final List<Dimension> visitDimensions;
-    private final TrafficChannels channels = new TrafficChannels();
+    private final TrafficSources sources = new TrafficSources();
 
     private final Figures total = new Figures();
     private final Figures[] points;
     private final Map<Dimension, Map<String, Figures>> rows = new EnumMap<>(Dimension.class);
     private final long[] funnelVisitors;
+    /// The visitors that a conversion is a share of: those who pass the filter, whatever it says of custom events.
+    private long conversionBase;
     private long visitorNumber;
     private long visitNumber;
 
@@ -50,9 +52,13 @@ public final class TrafficReport {
     public void addVisitor(List<PageView> day) {
         visitorNumber++;
         String page = filter.get(Dimension.PAGE);
+        String event = filter.get(Dimension.EVENT);
+        boolean isInBase = false;
         int stepsTaken = 0;
         for (Visit visit : Visit.split(day)) {
-            if (!passes(visit)) continue;
+            if (!passesApartFromEvent(visit)) continue;
+            isInBase = isInBase || touchesPeriod(visit);
+            if (event != null && !has(visit, PageView::step, event)) continue;
             visitNumber++;
             List<Figures> ofVisit = null;
             for (PageView view : visit.views()) {
@@ -67,11 +73,13 @@ public final class TrafficReport {
                 if (own != null) own.add(visitorNumber, visitNumber, visit, view);
             }
         }
+        if (isInBase) conversionBase++;
     }
 
     /// Adds a report of the same kind about other visitors. No visitor may be added afterwards.
     TrafficReport merge(TrafficReport other) {
         total.merge(other.total);
+        conversionBase += other.conversionBase;
         for (int i = 0; i < points.length; i++) points[i].merge(other.points[i]);
         for (int i = 0; i < funnelVisitors.length; i++) funnelVisitors[i] += other.funnelVisitors[i];
         other.rows.forEach((dimension, list) ->
@@ -79,17 +87,23 @@ public final class TrafficReport {
         return this;
     }
 
-    private boolean passes(Visit visit) {
+    private boolean passesApartFromEvent(Visit visit) {
         for (Map.Entry<Dimension, String> condition : filter.entrySet()) {
             String wanted = condition.getValue();
             boolean holds = switch (condition.getKey()) {
                 case PAGE -> has(visit, PageView::page, wanted);
-                case EVENT -> has(visit, PageView::step, wanted);
-                default -> condition.getKey().of(visit, channels).equals(wanted);
+                case EVENT -> true;
+                case SOURCE -> Dimension.SOURCE.of(visit, sources).equals(sources.name(wanted));
+                default -> condition.getKey().of(visit, sources).equals(wanted);
             };
             if (!holds) return false;
         }
         return true;
+    }
+
+    private boolean touchesPeriod(Visit visit) {
+        for (PageView view : visit.views()) if (period.contains(view.atMs())) return true;
+        return false;
     }
 
     private boolean has(Visit visit, Function<PageView, String> text, String wanted) {
@@ -101,7 +115,7 @@ public final class TrafficReport {
         var figures = new ArrayList<Figures>(visitDimensions.size() + 1);
         figures.add(total);
         for (Dimension dimension : visitDimensions) {
-            String value = dimension.of(visit, channels);
+            String value = dimension.of(visit, sources);
             if (!value.isEmpty() || !dimension.isOptional()) figures.add(row(dimension, value));
         }
         return figures;
@@ -139,6 +153,7 @@ public final class TrafficReport {
     /// @param previous the report to compare with; null for none
     public void writeLists(JsonGenerator json, int limit, String search, TrafficReport previous) {
         String wanted = search.toLowerCase(Locale.ROOT);
+        json.writeNumberProperty("conversionBase", conversionBase);
         json.writeObjectPropertyStart("lists");
         rows.forEach((dimension, all) -> {
             List<Map.Entry<String, Figures>> found = all.entrySet().stream()

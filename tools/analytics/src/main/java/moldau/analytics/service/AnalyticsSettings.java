@@ -8,6 +8,7 @@ import java.util.Map;
 import moldau.analytics.collect.Anonymizer;
 import moldau.analytics.collect.CountryFile;
 import moldau.analytics.collect.DailySalts;
+import moldau.analytics.collect.PageRules;
 import moldau.analytics.collect.TrackedSites;
 import moldau.analytics.collect.TrustedProxies;
 import moldau.analytics.count.SiteAnalytics;
@@ -19,13 +20,14 @@ import moldau.analytics.logs.LogImport;
 /// @param directory holds the salts
 /// @param retention how long page views are kept
 public record AnalyticsSettings(Map<String, String> connection, AnalyticsTopics topics, Path directory,
-        TrackedSites sites, ZoneId zone, Duration retention, TrustedProxies proxies, CountryFile countries) {
+        TrackedSites sites, ZoneId zone, Duration retention, TrustedProxies proxies, CountryFile countries,
+        PageRules rules) {
     SiteAnalytics program() {
         return new SiteAnalytics(topics.events(), topics.deadLetters(), sites.names().getFirst(), zone, _ -> retention);
     }
 
     public Anonymizer anonymizer() throws IOException {
-        return new Anonymizer(new DailySalts(directory.resolve("salts")), countries, zone);
+        return new Anonymizer(new DailySalts(directory.resolve("salts")), countries, zone, rules);
     }
 
     public LogImport.Target logTarget(Anonymizer anonymizer) {

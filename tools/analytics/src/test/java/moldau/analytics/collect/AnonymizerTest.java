@@ -48,6 +48,42 @@ class AnonymizerTest {
     }
 
     @Test
+    void aClickIdMarksAPaidVisitAndRefCountsOnlyWithoutAReferrer() throws IOException {
+        assertEquals(new PageView.Origin("google.com", "cpc", ""), view("/?gclid=A1", "https://google.de/").origin());
+        assertEquals(new PageView.Origin("ads", "cpc", ""), view("/?msclkid=&utm_source=ads", "").origin());
+        assertEquals("", view("/?fbclid=A1", "https://l.facebook.com/").origin().medium());
+        assertEquals("forum.example", view("/?ref=navbar", "https://forum.example/").origin().source());
+        assertEquals(PageView.Origin.DIRECT, view("/?ref=navbar", "https://shop.example/").origin());
+        assertEquals("launch", view("/?ref=launch", "").origin().source());
+    }
+
+    @Test
+    void subdomainsAndPageParametersTellPagesApart() throws IOException {
+        assertEquals("blog.shop.example/a", view("https://blog.shop.example/a", "").page());
+        assertEquals("/a", view("https://www.shop.example/a?id=7&p=secret", "").page());
+        assertEquals("/?p=123", view("https://shop.example/?p=123&utm_source=a", "").page());
+        assertEquals("/a?id=7&to=(hidden)", new PageRules(List.of("to", "id"), List.of(), List.of())
+                .name("shop.example", PageAddress.parse("/a?to=ann%40mail.example&code=1&id=7")));
+    }
+
+    @Test
+    void excludedPathsAndAddressesDoNotCount() {
+        var rules = new PageRules(List.of(), List.of("/admin/*", "/login", "test.shop.example/*"),
+                List.of("198.51.100.0/24", "2001:db8::1"));
+
+        for (String each : List.of("/admin/ 192.0.2.7 true", "/administration 192.0.2.7 false", "/login?p=1 ::2 true",
+                "/login/help 192.0.2.7 false", "https://blog.shop.example/admin/a 192.0.2.7 true",
+                "https://test.shop.example/ 192.0.2.7 true", "/ 198.51.100.9:4711 true", "/ [2001:db8::1]:80 true",
+                "/ unknown false")) {
+            String[] parts = each.split(" ");
+            assertEquals(Boolean.valueOf(parts[2]), rules.excludes(new Anonymizer.PageRequest("shop.example", NOON_MS,
+                    PageAddress.parse(parts[0]), "", parts[1], FIREFOX, "", "", 0)), each);
+        }
+        assertThrows(IllegalArgumentException.class, () -> new PageRules(List.of(), List.of("admin"), List.of()));
+        assertThrows(IllegalArgumentException.class, () -> new PageRules(List.of("'"), List.of(), List.of()));
+    }
+
+    @Test
     void pathsAreDecodedAndNothingPersonalIsKept() throws IOException {
         PageView view = view("https://shop.example/caf%C3%A9/a+b%20c?email=ann", "https://b.example/private");
 

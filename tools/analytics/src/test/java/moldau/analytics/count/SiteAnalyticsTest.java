@@ -144,6 +144,39 @@ class SiteAnalyticsTest {
     }
 
     @Test
+    void aConversionIsAShareOfTheVisitorsWithoutTheFilterOnItsEvent() {
+        visitInAnyOrder(3);
+        view("cy", "30T08:00", "/", ",'country':'de'");
+
+        assertHas(report("today", Map.of()), "conversionBase:3");
+        assertHas(report("today", Map.of(Dimension.EVENT, "Signup")), "total:{visitors:2,", "conversionBase:3");
+        assertHas(report("today", Map.of(Dimension.EVENT, "Signup", Dimension.COUNTRY, "DE")), "conversionBase:2");
+    }
+
+    @Test
+    void aRefundLowersTheRevenueAndAFunnelFollowsAPathOnEveryHost() {
+        view("ann", "30T06:00", "help.a.example/docs/start", "");
+        view("ann", "30T06:01", "/", ",'step':'Signup','cents':500");
+        view("ann", "30T06:02", "/", ",'step':'Refund','cents':-200");
+
+        assertHas(report("today", Map.of()), "durationMs:120000,cents:300}", "cents:-200}", "{step:Signup,visitors:1}");
+    }
+
+    @Test
+    void allHostsOfASiteAreOneSourceAndOnlyItsSearchIsSearch() {
+        for (String each : List.of("google.de", "google.co.uk", "Google", "com.google.android.googlequicksearchbox",
+                "l.facebook.com", "m.facebook.com", "fb", "docs.google.com", "accounts.google.com",
+                "mail.google.com")) {
+            view(each, "30T08:00", "/", ",'source':'" + each + "'");
+        }
+
+        assertHas(report("today", Map.of()), "source:{count:5,", "{name:google.com,visitors:4,",
+                "{name:facebook.com,visitors:3,", "{name:Search,visitors:4,", "{name:Social,visitors:3,",
+                "{name:Referral,visitors:2,", "{name:Email,visitors:1,");
+        assertHas(report("today", Map.of(Dimension.SOURCE, "l.facebook.com")), "total:{visitors:3,");
+    }
+
+    @Test
     void aDayIsThatOfTheTimeZoneAndTodayIsComparedWithYesterdayUpToTheSameHour() {
         view("old", "20T12:00", "/", "");
         // The clocks went forward on the 29th, which began at 23:00 and ended at 22:00 in UTC.

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import moldau.analytics.collect.CountryFile;
+import moldau.analytics.collect.PageRules;
 import moldau.analytics.collect.SecretFile;
 import moldau.analytics.collect.TrackedSites;
 import moldau.analytics.collect.TrustedProxies;
@@ -60,6 +61,10 @@ final class AnalyticsOptions {
                 .value("--country-header", "name", "the header in which the proxy names the country")
                 .value("--country-file", "file", "a MaxMind DB file (.mmdb) in which countries are looked up")
                 .value("--funnel", "[site=]steps", "pages and custom events, such as /pricing,Signup; one per site")
+                .value("--exclude-path", "path", "pages that are not counted, such as /admin/*; can be repeated")
+                .value("--exclude-address", "network",
+                        "visitors who are not counted, such as 192.0.2.0/24; can be repeated")
+                .value("--page-parameter", "name", "a query parameter that tells pages apart; can be repeated")
                 .value("--follow", "[site=]file", "an access log to read as it grows; can be repeated")
                 .flag("--import", "import the access logs, each written as [site=]file, and exit")
                 .value("--time-zone", "zone", "where days end, such as Europe/Prague (default: the machine's)")
@@ -93,7 +98,9 @@ final class AnalyticsOptions {
         return new AnalyticsSettings(connection, AnalyticsTopics.named(name), directory(), sites, zone(),
                 Duration.ofDays(days), new TrustedProxies(commaSeparated("--trusted-proxy")),
                 given.has("--country-file") ? CountryFile.open(Path.of(given.get("--country-file", "")))
-                        : CountryFile.NONE);
+                        : CountryFile.NONE,
+                new PageRules(commaSeparated("--page-parameter"), commaSeparated("--exclude-path"),
+                        commaSeparated("--exclude-address")));
     }
 
     private ZoneId zone() {

@@ -2,7 +2,7 @@
 import { $, h, put } from './dom.js';
 import { whole } from './analytics-words.js';
 
-let drawnNodes;
+let drawnNodes, stream;
 
 async function killOrStart(node) {
   try {
@@ -35,10 +35,21 @@ function drawLedger({ sent, counted, due }) {
   put($('ledger'), figures.map(([name, n]) => h('div', {}, h('dt', {}, name), h('dd', {}, whole(n)))));
 }
 
-$('console').hidden = false;
-new EventSource('api/analytics/news').addEventListener('site', (event) => {
+/** A browser has six connections to a host, so a page that is hidden or left gives up the one of its stream. */
+function follow() {
+  stream?.close();
+  if (document.hidden) return;
+  stream = new EventSource('api/analytics/news');
+  stream.addEventListener('site', draw);
+}
+
+function draw(event) {
   const news = JSON.parse(event.data);
   $('demo').hidden = false;
   drawNodes(news.nodes);
   drawLedger(news);
-});
+}
+
+$('console').hidden = false;
+document.addEventListener('visibilitychange', follow);
+follow();

@@ -24,7 +24,7 @@ function columns(dimension, report, rows) {
     ['Visitors', (row) => whole(row.visitors)],
     dimension === 'page' && ['Views', (row) => whole(row.views)],
     dimension === 'event' && ['Events', (row) => whole(row.events)],
-    dimension === 'event' && ['Conversion', shareOf],
+    dimension === 'event' && ['Conversion', (row) => share(row.visitors / report.conversionBase)],
     dimension === 'event' && rows.some((row) => row.cents)
       && ['Revenue', (row) => (row.cents ? decimal(row.cents / 100) : '')],
     !['page', 'event'].includes(dimension) && ['Share', (row) => h('span.faint', {}, shareOf(row))],
