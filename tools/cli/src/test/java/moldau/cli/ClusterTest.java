@@ -42,6 +42,7 @@ class ClusterTest {
         String up = cluster("up", "-n", "3", "--port", "" + PORT).out();
         String seed = up.lines().filter(each -> each.startsWith("  node 1  ")).findFirst().orElseThrow()
                 .substring("  node 1  ".length());
+        assertTrue(up.contains("\n  console http://127.0.0.1:"), up);
         assertEquals("created orders: 6 partitions, 3 replicas\n",
                 Said.of("", List.of("topic", "create", "orders", "-p", "6", "-b", seed)).out());
         String lines = "one\ntwo\nthree\n".repeat(100);

@@ -95,6 +95,8 @@ public final class ClusterCommand {
         String moldau = System.getenv().getOrDefault("MOLDAU_COMMAND", "moldau");
         out.println(nodes.size() + " nodes in " + cluster.folder().toAbsolutePath().normalize());
         for (LocalNode each : nodes) out.println("  node " + each.id() + "  " + each.address());
+        String console = nodes.getFirst().awaitConsole();
+        if (!console.isEmpty()) out.println("  console " + console);
         out.println("  ready in " + String.format(Locale.ROOT, "%.1f s", tookMs / 1000.0));
         out.println();
         out.println("Try these commands in this directory:");

@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,9 @@ import moldau.cli.terminal.Failure;
 ///   node-1/server.properties   node-1/data/   node-1/node.log
 /// ```
 public record LocalNode(int id, Path folder) {
+    /// A node opens its console after its clients' port.
+    private static final Duration CONSOLE_PATIENCE = Duration.ofSeconds(10);
+
     Path properties() {
         return folder.resolve("server.properties");
     }
@@ -39,6 +43,17 @@ public record LocalNode(int id, Path folder) {
     public ProcessHandle process() {
         NodeFile file = NodeFile.read(data().toString());
         return file == null ? null : file.process();
+    }
+
+    /// Returns the address of its web console; empty if it has none, or does not tell it in time.
+    public String awaitConsole() {
+        long deadlineNs = System.nanoTime() + CONSOLE_PATIENCE.toNanos();
+        while (true) {
+            String address = NodeFile.console(data().toString());
+            if (address != null) return address;
+            if (process() == null || System.nanoTime() - deadlineNs > 0) return "";
+            LocalCluster.pause();
+        }
     }
 
     /// Starts its process, which outlives this one. It is not there yet when this returns.

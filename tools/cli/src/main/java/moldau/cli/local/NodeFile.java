@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Map;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.PropertiesText;
@@ -17,6 +18,7 @@ import moldau.base.settings.PropertiesText;
 ///   birth=0b0e1f4a-…/512345
 ///   version=Moldau 0.1.0
 ///   listeners=PLAINTEXT://127.0.0.1:9092
+///   console=http://127.0.0.1:9080
 /// ```
 ///
 /// @param birth of the process ([#birth]), to tell it from another that got its number
@@ -50,6 +52,26 @@ public record NodeFile(long pid, long startedMs, String birth, String version, S
                     Long.parseLong(found.getOrDefault("started", "0")), found.getOrDefault("birth", ""),
                     found.getOrDefault("version", ""), found.getOrDefault("listeners", ""));
         } catch (IOException | NumberFormatException | Malformed none) {
+            return null;
+        }
+    }
+
+    /// The console starts after the file has been written.
+    ///
+    /// @param address empty if the node has no console
+    public static void addConsole(String dir, String address) {
+        try {
+            Files.writeString(Path.of(dir, NAME), "console=" + address + "\n", StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            // Only `cluster up` reads it, and then names no console.
+        }
+    }
+
+    /// @return null until [#addConsole] was called
+    static String console(String dir) {
+        try {
+            return PropertiesText.parse(Files.readString(Path.of(dir, NAME))).get("console");
+        } catch (IOException | Malformed none) {
             return null;
         }
     }

@@ -156,7 +156,9 @@ public final class ServerStart {
                 remember(server.node());
                 return FirstScreen.tookMs();
             }, Thread::startVirtualThread);
-            return new Started(server.awaitReady(), tookMs.join());
+            var started = new Started(server.awaitReady(), tookMs.join());
+            NodeFile.addConsole(settings.metadataLogDir(), server.consoleAddress().orElse(""));
+            return started;
         } catch (RuntimeException e) {
             if (ending != null) ending.run();
             throw explained(e instanceof CompletionException && e.getCause() instanceof RuntimeException it
