@@ -49,6 +49,10 @@ iceberg() { . .ci/install.sh && install_iceberg && find_lib && .ci/test system I
 
 iceberg_recipe() { sed -n '/^## A topic into Iceberg/,/^## /p' docs/develop/kafka-connect.md; }
 
+console_tabs() {
+  . .ci/install.sh && install_browser && .ci/test system TabsInBrowserTest -Dconsole.timed=true
+}
+
 # The race measures starts too, so the caches for quick starts must be ready before it.
 benchmarks() { find_lib && train && ./moldau race --quick --out "$RESULT"; }
 
@@ -90,6 +94,7 @@ step slow-readers '.ci/test system SlowReadersTest -Dreaders=1000 -Dreaders.seco
   "${product[@]}" tests/system
 step values '.ci/test cli ValuesByEveryWayTest -Dvalues.count=10000' "${product[@]}" tools/cli
 step sql-memory '.ci/test cli SqlMemoryTest -Dsql.records=30000000' "${product[@]}" tools/cli
+step console-tabs console_tabs "${product[@]}" "${ci[@]}" tests/system
 if step benchmarks benchmarks "${product[@]}" @machine && [ -z "$PLAN" ]; then
   "$JDK/bin/java" .ci/RaceFigures.java "$RESULT/performance.md" docs/reference/benchmarks.md README.md \
     || failures=$((failures + 1))

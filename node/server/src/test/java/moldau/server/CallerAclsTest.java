@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -199,6 +201,36 @@ class CallerAclsTest {
         assertTrue(allowed.body.contains("paid"), allowed.toString());
         assertEquals(401, http(first, OTHER, records, "", cookie).status);
         assertFalse(http(first, OTHER, records, "", logIn("ann", OTHER)).body.contains("paid"));
+    }
+
+    @Test
+    void quotasAndGroupsAreSeenAndChangedWithTheCallersAcls() throws IOException {
+        String ann = logIn("ann", ALLOWED);
+        String quota = "{\"entity\":{\"user\":\"ann\"},\"set\":{\"producer_byte_rate\":\"1\"}}";
+
+        assertTrue(http(first, ALLOWED, "GET /api/quotas", "", ann).body.startsWith("{\"denied\""));
+        assertEquals(403, http(first, ALLOWED, "POST /api/quotas", quota, ann, token(first)).status);
+        assertEquals(403, http(first, ALLOWED, "POST /api/groups/billing/delete", "{}", ann, token(first)).status);
+    }
+
+    @Test
+    void aStreamBelongsToItsCallerAndEndsWithTheLogin() throws IOException {
+        String bob = logIn("bob", "127.0.0.1");
+        var asked = URI.create(first.consoleAddress().orElseThrow() + "/api/stream").toURL().openConnection();
+        asked.setRequestProperty("Cookie", bob.substring("Cookie: ".length()));
+        try (var stream = new BufferedReader(new InputStreamReader(asked.getInputStream(), StandardCharsets.UTF_8))) {
+            var data = stream.lines().filter(each -> each.startsWith("data: ")).iterator();
+            String follow = "POST /api/stream/" + data.next().split("\"")[1] + "/a/topics/orders/news?from=0:0";
+
+            assertEquals(410, http(first, ALLOWED, follow, "{}", logIn("ann", ALLOWED), token(first)).status);
+            assertEquals(200, http(first, "127.0.0.1", follow, "{}", bob, token(first)).status);
+            // Bob may describe the topic, but not read it.
+            for (String event = data.next(); !event.contains("\"status\":403"); event = data.next()) {
+                assertFalse(event.contains("paid"), event);
+            }
+            http(first, "127.0.0.1", "POST /api/logout", "{}", bob, token(first));
+            assertFalse(data.hasNext());
+        }
     }
 
     @Test

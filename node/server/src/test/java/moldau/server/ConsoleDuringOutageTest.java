@@ -88,7 +88,9 @@ class ConsoleDuringOutageTest {
             console.await("/api/summary", "Broker 3 does not respond at 127.0.0.1:", "\"down\":[3]");
             console.await("/api/topics/orders", "\"leader\":2,\"start\":\"0\",\"end\":\"1\"", "\"bytes\":-1",
                     "\"leader\":3,\"start\":\"-1\",\"end\":\"-1\"");
-            console.await("/api/topics/orders/records", "first order");
+            console.await("/api/topics/orders/records", "first order", "\"missing\":\"Partition 1 was not read");
+            console.await("/api/topics/orders/export?dry=true", "Partition 1 was not read");
+            console.await("/api/topics", "\"name\":\"orders\"", "\"records\":-1");
             console.await("/api/topics/orders/records?partition=1", "503 ", "no leader that responds");
             console.await("/api/groups", "\"partial\":true");
 

@@ -192,6 +192,11 @@ public final class CallerClients implements AutoCloseable {
         }
     }
 
+    /// Whether the caller has logged out, or the node is stopping.
+    public synchronized boolean isClosed() {
+        return isClosed;
+    }
+
     @Override
     public synchronized void close() {
         isClosed = true;

@@ -26,8 +26,10 @@ public final class Apis {
         new MirrorApi(cluster, views).answerOn(routes);
         new ConnectApi(cluster, views).answerOn(routes);
         new AccessApi(cluster).answerOn(routes);
-        new RecordApi(cluster, views).answerOn(routes);
-        new ChartApi(cluster).answerOn(routes);
+        new QuotaApi(cluster).answerOn(routes);
+        var feeds = new FeedApi(cluster, routes);
+        new RecordApi(cluster, views).answerOn(routes, feeds);
+        new ChartApi(cluster).answerOn(feeds);
         new SubjectApi(cluster).answerOn(routes);
         new GroupApi(cluster, views).answerOn(routes);
         pulse.answerOn(routes, cluster);

@@ -1,8 +1,5 @@
 package moldau.console.api;
 
-import static moldau.http.CallerClients.explained;
-
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -14,17 +11,16 @@ import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Events;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
 import moldau.http.RecordTooLarge;
 import moldau.http.Refusal;
-import moldau.http.Routes;
+import moldau.http.ServiceMemory;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.FieldPath;
 import moldau.registry.record.RecordFields;
 
-/// A live chart of a topic's committed records, as server-sent events: the whole chart once a second.
+/// A live chart of a topic's committed records, as a feed: the whole chart once a second.
 final class ChartApi {
     /// A chart is never further behind the end of its topic than this; older records are skipped, and it says so.
     private static final long BACKLOG_RECORDS_MAX = 1_000_000;
@@ -40,30 +36,31 @@ final class ChartApi {
         this.cluster = cluster;
     }
 
-    void answerOn(Routes routes) {
-        routes.get("/api/topics/{topic}/chart", explained(this::follow));
+    void answerOn(FeedApi feeds) {
+        feeds.offer("/topics/{topic}/chart", this::chart);
     }
 
-    private void follow(Call call) throws IOException {
+    private Feed chart(Call call) {
         ChartTally tally = tally(call);
         List<TopicPartition> partitions = cluster.admin().partitions(call.part("topic"));
-        try (var _ = ReadBudget.FOLLOWERS.enter();
-                RecordReader reader = cluster.reader(call.memory(),
-                        Map.of("isolation.level", "read_committed", "metadata.max.age.ms", "30000"))) {
-            var search = new RecordSearch(cluster.schemas(), reader, call.query("where", ""));
-            var reading = new Reading(reader, partitions, search, tally);
-            reading.begin();
-            // One poll shows whether this user may read the topic, while a refusal can still be the answer.
-            reading.read(Duration.ofMillis(100));
-            Events events = call.events();
-            while (true) {
-                events.send("chart", PlainJson.write(reading.shown()));
-                Thread.sleep(TICK.minus(WORK));
-                reading.read(WORK);
+        RecordSearch.Terms terms = RecordSearch.Terms.of(call);
+        ServiceMemory memory = call.memory();
+        return sink -> {
+            try (var _ = ReadBudget.SCANS.enter();
+                    RecordReader reader = cluster.reader(memory,
+                            Map.of("isolation.level", "read_committed", "metadata.max.age.ms", "30000"))) {
+                var search = new RecordSearch(cluster.schemas(), reader, terms);
+                var reading = new Reading(reader, partitions, search, tally);
+                reading.begin();
+                // One poll shows whether this user may read the topic, while a refusal can still be the answer.
+                reading.read(Duration.ofMillis(100));
+                while (true) {
+                    sink.send("chart", PlainJson.write(reading.shown()));
+                    Thread.sleep(TICK.minus(WORK));
+                    reading.read(WORK);
+                }
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        };
     }
 
     private static ChartTally tally(Call call) {
@@ -175,7 +172,8 @@ final class ChartApi {
         Map<String, Object> shown() {
             Map<String, Object> chart = tally.shown();
             chart.putAll(PlainJson.object("read", records, "backlog", backlog, "remarks", search.remarks(),
-                    "leftOut", search.leftOut(), "fields", names.stream().sorted().toList()));
+                    "leftOut", search.leftOut(), "undecoded", search.undecoded(),
+                    "fields", names.stream().sorted().toList()));
             return chart;
         }
     }

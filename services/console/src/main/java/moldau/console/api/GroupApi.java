@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import moldau.client.Admin;
 import moldau.client.GroupDescription;
@@ -19,6 +20,7 @@ import moldau.http.Given;
 import moldau.http.Refusal;
 import moldau.http.Routes;
 import moldau.status.GroupView;
+import moldau.status.LeaderOffsets;
 import moldau.status.OffsetPlan;
 import moldau.status.OffsetPlan.Target;
 import moldau.status.TopicView;
@@ -104,7 +106,7 @@ final class GroupApi {
             for (TopicPartition each : member.assigned()) owners.put(each, member.id());
             all.addAll(member.assigned());
         }
-        Map<TopicPartition, Long> ends = topics.ends();
+        Map<TopicPartition, Long> ends = ends(all, topics);
         var places = new HashMap<TopicPartition, TreeSet<Long>>();
         committed.forEach((each, at) -> {
             if (at.offset() < ends.getOrDefault(each, -1L)) {
@@ -152,6 +154,12 @@ final class GroupApi {
             json.writeEndArray();
             json.writeEndObject();
         });
+    }
+
+    /// The ends are asked for after the committed offsets, because older ones would understate the lag.
+    private Map<TopicPartition, Long> ends(Set<TopicPartition> partitions, TopicView known) {
+        return Objects.requireNonNullElse(views.unlessOutage(() -> LeaderOffsets.of(cluster.admin(),
+                views.reachable().stream().filter(partitions::contains).toList(), Admin.LATEST)), known.ends());
     }
 
     /// The page is the same for a share group, though a partition shows only one of its members.

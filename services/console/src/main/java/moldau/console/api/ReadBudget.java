@@ -10,7 +10,9 @@ final class ReadBudget {
     private static final long HEAP = Runtime.getRuntime().maxMemory();
     static final ReadBudget SEARCHES = new ReadBudget(Math.clamp(HEAP / (120 << 20), 1, 8), "searches are running");
     static final ReadBudget FOLLOWERS =
-            new ReadBudget(Math.clamp(HEAP / (40 << 20), 2, 64), "browser tabs are following a topic");
+            new ReadBudget(Math.clamp(HEAP / (16 << 20), 2, 64), "pages are following a topic");
+    static final ReadBudget SCANS =
+            new ReadBudget(Math.clamp(HEAP / (40 << 20), 2, 64), "charts and exports are running");
     /// Longer than a search takes.
     private static final int WAIT_SECONDS = 8;
 

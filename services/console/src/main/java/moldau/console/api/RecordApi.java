@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.Event;
@@ -20,11 +22,11 @@ import moldau.client.Sent;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
 import moldau.http.CallerClients;
-import moldau.http.Events;
 import moldau.http.Given;
 import moldau.http.RecordReader;
 import moldau.http.Refusal;
 import moldau.http.Routes;
+import moldau.http.ServiceMemory;
 import moldau.http.ServiceMemory.Charge;
 import moldau.http.ServiceMemory.Use;
 import moldau.registry.json.PlainJson;
@@ -37,6 +39,7 @@ import moldau.wire.message.MetadataResponse;
 final class RecordApi {
     private static final int COUNT_MAX = 1_000;
     private static final int MOMENTS = 90;
+    private static final int MISSING_NAMED_MAX = 5;
 
     private final CallerClients cluster;
     private final Views views;
@@ -46,16 +49,16 @@ final class RecordApi {
         this.views = views;
     }
 
-    void answerOn(Routes routes) {
+    void answerOn(Routes routes, FeedApi feeds) {
+        feeds.offer("/topics/{topic}/news", this::news);
         routes.get("/api/topics/{topic}/records", explained(this::read))
-                .get("/api/topics/{topic}/news", explained(this::follow))
                 .get("/api/topics/{topic}/outcomes", explained(this::outcomes))
                 .get("/api/topics/{topic}/export", explained(this::export))
                 .get("/api/topics/{topic}/life", explained(this::life))
                 .post("/api/topics/{topic}/records", explained(this::write));
     }
 
-    /// Returns the partitions to read. Those whose leader is missing are left out, and the page's banner says so.
+    /// Returns the partitions to read. Those whose leader is missing are left out, as [#missing] says.
     private List<TopicPartition> partitions(Call call) {
         List<TopicPartition> wanted = wanted(call);
         MetadataResponse.Topic topic = cluster.quickAdmin().topic(call.part("topic"));
@@ -74,6 +77,16 @@ final class RecordApi {
         return List.of(all.get((int) one));
     }
 
+    /// A sentence about the wanted partitions that are not read; null if all are.
+    private String missing(Call call, Set<TopicPartition> read) {
+        List<TopicPartition> missing = wanted(call).stream().filter(each -> !read.contains(each)).toList();
+        if (missing.isEmpty()) return null;
+        String numbers = missing.stream().limit(MISSING_NAMED_MAX).map(each -> Integer.toString(each.partition()))
+                .collect(Collectors.joining(", ", "", missing.size() > MISSING_NAMED_MAX ? " and others" : ""));
+        return (missing.size() == 1 ? "Partition " + numbers + " was" : "Partitions " + numbers + " were")
+                + " not read, for lack of a leader when the search began.";
+    }
+
     private void read(Call call) throws IOException {
         int count = (int) call.number("count", 100, 1, COUNT_MAX);
         try (Charge charge = call.memory().open(Use.PAGES)) {
@@ -84,8 +97,9 @@ final class RecordApi {
                     RecordSearch search = search(call, reader);
                     Map<TopicPartition, Long> before = before(call);
                     found = new Backwards(cluster, reader, before, search, new RecordPage(count, charge)).read();
-                    more = PlainJson.object("before", place(before), "remarks", search.remarks(),
-                            "leftOut", search.leftOut());
+                    more = PlainJson.object("before", Positions.text(before), "remarks", search.remarks(),
+                            "leftOut", search.leftOut(), "undecoded", search.undecoded(),
+                            "missing", missing(call, before.keySet()));
                 }
                 more.put("outcomes", RecordOutcomes.of(cluster, call.memory(), found.transactional()));
             }
@@ -95,7 +109,7 @@ final class RecordApi {
     }
 
     private RecordSearch search(Call call, RecordReader reader) {
-        return new RecordSearch(cluster.schemas(), reader, call.query("where", ""));
+        return new RecordSearch(cluster.schemas(), reader, RecordSearch.Terms.of(call));
     }
 
     private static void tell(Call call, Backwards.Found found, Map<String, Object> more) throws IOException {
@@ -105,7 +119,8 @@ final class RecordApi {
             for (String each : found.records()) json.writeRawValue(each);
             json.writeEndArray();
             json.writeNumberProperty("read", found.read());
-            if (!found.isAll()) json.writeStringProperty("next", place(found.next()));
+            // A search that has come to the topic's start tells that instead, so an empty page can say why it is empty.
+            json.writeStringProperty(found.isAll() ? "start" : "next", Positions.text(found.next()));
             more.forEach((name, value) -> PlainJson.write(json.writeName(name), value));
             json.writeEndObject();
         });
@@ -113,22 +128,27 @@ final class RecordApi {
 
     /// For the transactional records at `of`, which a page has got earlier.
     private void outcomes(Call call) throws IOException {
-        List<RecordOutcomes.Position> records = positions(call.part("topic"), call.query("of", ""));
+        List<RecordOutcomes.Position> records = Positions.list(call.part("topic"), call.query("of", ""));
         try (var _ = ReadBudget.SEARCHES.enter()) {
             Map<String, String> outcomes = RecordOutcomes.of(cluster, call.memory(), records);
             call.json(json -> PlainJson.write(json, Map.of("outcomes", outcomes)));
         }
     }
 
-    /// What a search has found between the place `from`, or else the topic's start, and the place where it began.
+    /// What a search has found between the place `from`, or else the topic's start, and the place where it began. With
+    /// `dry=true`, the answer only says what the file would lack.
     private void export(Call call) throws IOException {
         Map<TopicPartition, Long> to = before(call);
-        String place = call.query("from", "");
-        Map<TopicPartition, Long> from = place.isEmpty()
-                ? cluster.admin().offsets(to.keySet(), Admin.EARLIEST) : place(call.part("topic"), place);
-        try (var _ = ReadBudget.FOLLOWERS.enter();
+        Map<TopicPartition, Long> from = Positions.byPartition(call.part("topic"), call.query("from", ""));
+        if (from.isEmpty()) from = cluster.admin().offsets(to.keySet(), Admin.EARLIEST);
+        var read = new HashSet<>(from.keySet());
+        read.retainAll(to.keySet());
+        String missing = missing(call, read);
+        try (var _ = ReadBudget.SCANS.enter();
                 RecordReader reader = cluster.reader(call.memory(), Map.of("isolation.level", "read_committed"))) {
-            new RecordExport(reader, search(call, reader), from, to).send(call, call.part("topic"));
+            var export = new RecordExport(reader, search(call, reader), from, to, missing);
+            if (call.query("dry", "").equals("true")) SmallAnswer.send(call, Map.of("gaps", export.gaps()));
+            else export.send(call, call.part("topic"));
         }
     }
 
@@ -136,7 +156,7 @@ final class RecordApi {
     private Map<TopicPartition, Long> before(Call call) {
         List<TopicPartition> partitions = partitions(call);
         String place = call.query("next", "");
-        if (!place.isEmpty()) return place(call.part("topic"), place);
+        if (!place.isEmpty()) return Positions.byPartition(call.part("topic"), place);
         Map<TopicPartition, Long> ends = cluster.admin().offsets(partitions, Admin.LATEST);
         long at = call.number("at", -1, 0, Long.MAX_VALUE);
         if (at < 0) return ends;
@@ -148,56 +168,34 @@ final class RecordApi {
         return before;
     }
 
-    /// `0:1200,1:993`
-    private static String place(Map<TopicPartition, Long> offsets) {
-        var text = new StringBuilder();
-        offsets.forEach((each, offset) -> text.append(text.isEmpty() ? "" : ",")
-                .append(each.partition()).append(':').append(offset));
-        return text.toString();
-    }
-
-    private static Map<TopicPartition, Long> place(String topic, String text) {
-        var offsets = new TreeMap<TopicPartition, Long>();
-        for (RecordOutcomes.Position each : positions(topic, text)) offsets.put(each.partition(), each.offset());
-        return offsets;
-    }
-
-    private static List<RecordOutcomes.Position> positions(String topic, String text) {
-        var offsets = new ArrayList<RecordOutcomes.Position>();
-        try {
-            for (String each : text.split(",")) {
-                int colon = each.indexOf(':');
-                var partition = new TopicPartition(topic, Integer.parseInt(each.substring(0, colon)));
-                offsets.add(new RecordOutcomes.Position(partition, Long.parseLong(each.substring(colon + 1))));
-            }
-        } catch (IndexOutOfBoundsException | NumberFormatException e) {
-            throw new Refusal(400, "this is not a valid position in a topic: " + text);
-        }
-        return offsets;
-    }
-
-    /// New records as they come, about once a second, until the page is closed.
-    private void follow(Call call) throws IOException {
+    /// New records about once a second: those from the offsets in `from`, and in other partitions those from now on.
+    private Feed news(Call call) {
         List<TopicPartition> partitions = partitions(call);
-        try (var _ = ReadBudget.FOLLOWERS.enter();
-                RecordReader reader = cluster.reader(call.memory(), Map.of());
-                Charge charge = call.memory().open(Use.PAGES)) {
-            RecordSearch search = search(call, reader);
-            Consumer consumer = reader.consumer();
-            consumer.assign(partitions);
-            consumer.seekToEnd(partitions);
-            for (TopicPartition each : partitions) consumer.position(each);
-            Events events = call.events();
-            events.beat();
-            while (true) {
-                var news = new RecordNews(search, charge);
-                long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
-                for (long left = until - System.nanoTime(); left > 0; left = until - System.nanoTime()) {
-                    reader.poll(Duration.ofNanos(left), news::add);
+        Map<TopicPartition, Long> from = Positions.byPartition(call.part("topic"), call.query("from", ""));
+        RecordSearch.Terms terms = RecordSearch.Terms.of(call);
+        ServiceMemory memory = call.memory();
+        return sink -> {
+            try (var _ = ReadBudget.FOLLOWERS.enter();
+                    RecordReader reader = cluster.reader(memory, Map.of());
+                    Charge charge = memory.open(Use.PAGES)) {
+                var search = new RecordSearch(cluster.schemas(), reader, terms);
+                Consumer consumer = reader.consumer();
+                consumer.assign(partitions);
+                consumer.seekToEnd(partitions);
+                for (TopicPartition each : partitions) if (from.containsKey(each)) consumer.seek(each, from.get(each));
+                var next = new TreeMap<TopicPartition, Long>();
+                for (TopicPartition each : partitions) next.put(each, consumer.position(each));
+                sink.beat();
+                while (true) {
+                    var news = new RecordNews(search, charge, next);
+                    long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
+                    for (long left = until - System.nanoTime(); left > 0; left = until - System.nanoTime()) {
+                        reader.poll(Duration.ofNanos(left), news::add);
+                    }
+                    news.sendTo(sink);
                 }
-                news.sendTo(events);
             }
-        }
+        };
     }
 
     /// How many records came when, over the topic's whole life: from its index of times, so that no
@@ -215,8 +213,10 @@ final class RecordApi {
         long[] counts = new long[MOMENTS];
         Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
         Map<TopicPartition, Long> at = admin.offsets(partitions, Admin.EARLIEST);
-        for (int i = 0; i < MOMENTS; i++) {
-            Map<TopicPartition, Long> next = admin.offsets(partitions, begin + (i + 1) * step);
+        for (int i = 0; i < MOMENTS && !at.equals(ends); i++) {
+            // The last moment also takes the records whose timestamps lie in the future.
+            Map<TopicPartition, Long> next =
+                    i == MOMENTS - 1 ? ends : admin.offsets(partitions, begin + (i + 1) * step);
             for (TopicPartition each : partitions) {
                 long to = next.get(each) < 0 ? ends.get(each) : next.get(each);
                 counts[i] += Math.max(0, to - at.get(each));

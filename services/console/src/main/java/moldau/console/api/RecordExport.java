@@ -6,8 +6,10 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
@@ -19,7 +21,8 @@ import moldau.registry.record.CsvColumns;
 import moldau.registry.record.RecordFields;
 
 /// The committed records that a search has found, whole, as a CSV file. They are read twice and never kept: first to
-/// learn the columns, then to send them.
+/// learn the columns, then to send them. A file that lacks a part is named `TOPIC.partial.csv`, and the response has the
+/// reason in the header `Moldau-Partial`.
 final class RecordExport {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration PATIENCE = Duration.ofSeconds(15);
@@ -39,27 +42,48 @@ final class RecordExport {
     private final RecordSearch search;
     private final Map<TopicPartition, Long> from;
     private final Map<TopicPartition, Long> to;
+    private final List<String> gaps = new ArrayList<>();
 
     /// @param source of committed records
     /// @param to the offsets behind the last records
-    RecordExport(
-            RecordReader source, RecordSearch search, Map<TopicPartition, Long> from, Map<TopicPartition, Long> to) {
+    /// @param missing a sentence about partitions that are not read; null if there are none
+    RecordExport(RecordReader source, RecordSearch search, Map<TopicPartition, Long> from, Map<TopicPartition, Long> to,
+            String missing) {
         this.source = source;
         this.search = search;
         this.from = from;
         this.to = new HashMap<>(to);
+        if (missing != null) gaps.add(missing);
+        endAtOpenTransactions();
     }
 
-    /// A file cannot say that it lacks a record, so one that is too large for this node refuses the whole export.
+    private void endAtOpenTransactions() {
+        long waiting = 0;
+        for (var stable : source.consumer().endOffsets(to.keySet()).entrySet()) {
+            TopicPartition partition = stable.getKey();
+            waiting += Math.max(0, to.get(partition) - Math.max(stable.getValue(), from.getOrDefault(partition, 0L)));
+            to.merge(partition, stable.getValue(), Math::min);
+        }
+        if (waiting == 0) return;
+        gaps.add(String.format(Locale.ROOT, "The export lacks up to %,d %s in or behind an open transaction.", waiting,
+                waiting == 1 ? "record" : "records"));
+    }
+
+    /// Sentences about what the file lacks.
+    List<String> gaps() {
+        return gaps;
+    }
+
+    /// A record that is too large for this node is only found while reading, and refuses the whole export.
     void send(Call call, String topic) throws IOException {
-        source.consumer().endOffsets(to.keySet()).forEach((each, stable) -> to.merge(each, stable, Math::min));
         var columns = new CsvColumns();
         read(record -> {
             long before = columns.nameChars();
             columns.widen(record);
             call.charge().add((columns.nameChars() - before) * NAME_CHAR_BYTES);
         }, FIRST_READ_MAX);
-        call.download("text/csv; charset=utf-8", topic + ".csv", out -> {
+        if (!gaps.isEmpty()) call.with("Moldau-Partial", String.join(" ", gaps));
+        call.download("text/csv; charset=utf-8", topic + (gaps.isEmpty() ? ".csv" : ".partial.csv"), out -> {
             Writer text = new OutputStreamWriter(out, StandardCharsets.UTF_8);
             text.append(BYTE_ORDER_MARK).append(columns.header()).append("\r\n");
             read(record -> text.append(columns.row(record)).append("\r\n"), Duration.ofHours(1));

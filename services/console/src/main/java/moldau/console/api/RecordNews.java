@@ -3,7 +3,8 @@ package moldau.console.api;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import moldau.http.Events;
+import java.util.Map;
+import moldau.client.TopicPartition;
 import moldau.http.RecordReader.Read;
 import moldau.http.ServiceMemory.Charge;
 import moldau.registry.json.PlainJson;
@@ -18,18 +19,22 @@ final class RecordNews {
 
     private final RecordSearch search;
     private final Charge charge;
+    private final Map<TopicPartition, Long> next;
     private final List<String> records = new ArrayList<>();
     private int came;
     private int skipped;
     private long size;
 
-    RecordNews(RecordSearch search, Charge charge) {
+    /// @param next is moved past each record; a page whose feed is interrupted continues there
+    RecordNews(RecordSearch search, Charge charge, Map<TopicPartition, Long> next) {
+        this.next = next;
         this.search = search;
         this.charge = charge;
     }
 
     void add(Read read) {
         came++;
+        next.put(new TopicPartition(read.record().topic(), read.record().partition()), read.record().offset() + 1);
         if (skipped > 0 || records.size() >= RECORDS_MAX || size >= SIZE_MAX) {
             skipped++;
         } else if (search.wants(read)) {
@@ -40,13 +45,14 @@ final class RecordNews {
         }
     }
 
-    void sendTo(Events events) throws IOException {
+    void sendTo(Feed.Sink sink) throws IOException {
         if (came == 0) {
-            events.beat();
+            sink.beat();
             return;
         }
-        events.send("records", "{\"came\":" + came + ",\"skipped\":" + skipped + ",\"leftOut\":"
-                + PlainJson.write(search.leftOut()) + ",\"records\":[" + String.join(",", records) + "]}");
+        sink.send("records", "{\"came\":" + came + ",\"skipped\":" + skipped + ",\"leftOut\":"
+                + PlainJson.write(search.leftOut()) + ",\"next\":\"" + Positions.text(next) + "\",\"records\":["
+                + String.join(",", records) + "]}");
         charge.shrinkTo(0);
     }
 }

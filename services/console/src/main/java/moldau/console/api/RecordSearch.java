@@ -2,11 +2,13 @@ package moldau.console.api;
 
 import java.util.Locale;
 import moldau.client.Received;
+import moldau.http.Call;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
 import moldau.http.RecordTooLarge;
 import moldau.registry.format.JsonSpelling;
 import moldau.registry.record.Decoded;
+import moldau.registry.record.ReadAs;
 import moldau.registry.record.RecordDecoder;
 import moldau.registry.record.RecordFields;
 import moldau.registry.record.Where;
@@ -15,6 +17,14 @@ import moldau.registry.rule.RegistryError;
 
 /// What one page looks for, among records as they are shown to it: decoded. For one thread.
 final class RecordSearch {
+    /// What a request asks for.
+    record Terms(String where, ReadAs keyAs, ReadAs valueAs) {
+        static Terms of(Call call) {
+            return new Terms(call.query("where", ""), ReadAs.of(call.query("keyAs", "auto")),
+                    ReadAs.of(call.query("valueAs", "auto")));
+        }
+    }
+
     private final RecordReader reader;
     private final RecordDecoder decoder;
     private final Where wanted;
@@ -22,15 +32,17 @@ final class RecordSearch {
     private final boolean wantsAll;
     /// Why a record could not be decoded; null if the registry has always answered.
     private RegistryError unanswered;
+    private long undecodedCount;
+    private String firstUndecoded;
     private long tooLargeCount;
     private String firstTooLarge;
 
     /// @param reader pays for what is made of its records
-    RecordSearch(RegistryClient schemas, RecordReader reader, String where) {
+    RecordSearch(RegistryClient schemas, RecordReader reader, Terms terms) {
         this.reader = reader;
-        wanted = Where.parse(where);
-        wantsAll = where.isBlank();
-        decoder = new RecordDecoder(schemas, JsonSpelling.PLAIN, reader::need);
+        wanted = Where.parse(terms.where);
+        wantsAll = terms.where.isBlank();
+        decoder = new RecordDecoder(schemas, JsonSpelling.PLAIN, reader::need).readAs(terms.keyAs, terms.valueAs);
     }
 
     /// A record whose schema cannot be had is searched as it is stored, and [#remarks] says so. One that is too large
@@ -66,6 +78,10 @@ final class RecordSearch {
         // A binary number as a key looks as if it named a schema, so a missing permission for keys is ignored.
         if (key instanceof Decoded.Unanswered it && it.why().status() >= 500) unanswered = it.why();
         if (value instanceof Decoded.Unanswered it) unanswered = it.why();
+        Decoded failed = key instanceof Decoded.Undecodable && decoder.keyAs() != ReadAs.AUTO ? key : value;
+        if (failed instanceof Decoded.Undecodable(String why) && undecodedCount++ == 0) {
+            firstUndecoded = "partition " + record.partition() + ", offset " + record.offset() + ": " + why;
+        }
         return RecordFields.of(record, key, value, reader::need);
     }
 
@@ -85,6 +101,14 @@ final class RecordSearch {
         String sentence = tooLargeCount == 1 ? "%,d record is too large for this node's heap and was left out: %s."
                 : "%,d records are too large for this node's heap and were left out, such as %s.";
         return String.format(Locale.ROOT, sentence, tooLargeCount, firstTooLarge);
+    }
+
+    /// A sentence about the records whose fields a search could not see; null if there were none.
+    String undecoded() {
+        if (undecodedCount == 0) return null;
+        String sentence = undecodedCount == 1 ? "%,d record could not be decoded and was taken as it is stored (%s)."
+                : "%,d records could not be decoded and were taken as they are stored (such as %s).";
+        return String.format(Locale.ROOT, sentence, undecodedCount, firstUndecoded);
     }
 
     /// As JSON.

@@ -2,14 +2,13 @@ package moldau.console.api;
 
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import moldau.client.Received;
 import moldau.http.RecordReader.Read;
 import moldau.registry.json.PlainJson;
+import moldau.registry.record.ByteText;
 import moldau.registry.record.Decoded;
 import moldau.registry.record.RecordDecoder;
 import moldau.wire.batch.Header;
@@ -26,7 +25,7 @@ final class Shown {
 
     private Shown() {}
 
-    /// Offsets pass what a number of JavaScript can hold, so they are texts.
+    /// Offsets and timestamps can pass what a number of JavaScript holds, so they are texts. `at` may be rounded.
     ///
     /// @param key null if there was nothing to decode; so is `value`
     static String json(Received record, boolean isTransactional, Decoded key, Decoded value) {
@@ -45,7 +44,8 @@ final class Shown {
         Received record = read.record();
         Map<String, Object> json = PlainJson.object("transactional", read.isTransactional() ? true : null,
                 "tooLarge", true, "partition", record.partition(), "offset", Long.toString(record.offset()),
-                "at", record.timestampMs(), "size", read.size(), "headers", List.of());
+                "at", record.timestampMs(), "timestamp", Long.toString(record.timestampMs()), "size", read.size(),
+                "headers", List.of());
         json.put("key", null);
         json.put("value", null);
         return PlainJson.write(json);
@@ -68,9 +68,10 @@ final class Shown {
         json.writeNumberProperty("partition", record.partition());
         json.writeStringProperty("offset", Long.toString(record.offset()));
         json.writeNumberProperty("at", record.timestampMs());
+        json.writeStringProperty("timestamp", Long.toString(record.timestampMs()));
         Received readable = RecordDecoder.readable(record, key, value);
-        bytes(json, "key", readable.key());
-        bytes(json, "value", readable.value());
+        bytes(json, "key", readable.key(), key);
+        bytes(json, "value", readable.value(), value);
         how(json, "keyAs", key);
         how(json, "valueAs", value);
         json.writeNumberProperty("size", size(record));
@@ -78,7 +79,7 @@ final class Shown {
         for (Header each : record.headers()) {
             json.writeStartObject();
             json.writeStringProperty("name", each.key());
-            bytes(json, "value", copied(each.value()));
+            bytes(json, "value", copied(each.value()), null);
             json.writeEndObject();
         }
         json.writeEndArray();
@@ -107,13 +108,13 @@ final class Shown {
     }
 
     /// `null`, a text, or `{"hex": "00 ff"}`; a cut one is `{"text" or "hex": ..., "of": length}`.
-    private static void bytes(JsonGenerator json, String name, byte[] bytes) {
+    private static void bytes(JsonGenerator json, String name, byte[] bytes, Decoded decoded) {
         if (bytes == null) {
             json.writeNullProperty(name);
             return;
         }
         boolean isCut = bytes.length > BYTES_MAX;
-        String text = strict(bytes);
+        String text = decoded instanceof Decoded.Text it ? it.text() : ByteText.text(bytes);
         if (text != null && !isCut) {
             json.writeStringProperty(name, text);
             return;
@@ -123,15 +124,5 @@ final class Shown {
         else json.writeStringProperty("hex", HEX.formatHex(bytes, 0, Math.min(bytes.length, BYTES_MAX / 8)));
         if (isCut || text == null) json.writeNumberProperty("of", bytes.length);
         json.writeEndObject();
-    }
-
-    /// Null if it is no text, as is what begins with the zero that stands before a schema's id.
-    private static String strict(byte[] bytes) {
-        if (bytes.length > 0 && bytes[0] == 0) return null;
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        } catch (CharacterCodingException e) {
-            return null;
-        }
     }
 }

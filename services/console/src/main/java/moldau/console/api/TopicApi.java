@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -32,15 +33,19 @@ final class TopicApi {
     /// For figures that are not known.
     private static final long UNKNOWN = -1;
     private static final long SETTINGS_EVERY_MS = 20_000;
+    private static final long STARTS_EVERY_MS = 4_000;
 
     private final CallerClients cluster;
     private final Views views;
     private final Kept<Map<String, Map<String, String>>> keeping;
+    private final Kept<Map<TopicPartition, Long>> starts;
 
     TopicApi(CallerClients cluster, Views views) {
         this.cluster = cluster;
         this.views = views;
         this.keeping = new Kept<>(SETTINGS_EVERY_MS, _ -> keeping());
+        this.starts = new Kept<>(STARTS_EVERY_MS,
+                _ -> LeaderOffsets.of(cluster.admin(), views.reachable(), Admin.EARLIEST));
     }
 
     void answerOn(Routes routes) {
@@ -55,7 +60,11 @@ final class TopicApi {
         TopicView view = views.topics();
         Map<String, Map<String, String>> known = keeping.soon();
         Map<String, Map<String, String>> kept = known == null ? Map.of() : known;
-        Map<String, Reader> readers = readers();
+        GroupView groups = views.groupsSoon();
+        Map<String, Reader> readers = readers(groups);
+        Set<String> groupNames = groups == null ? Set.of()
+                : groups.groups().stream().map(GroupView.Row::name).collect(Collectors.toSet());
+        Map<TopicPartition, Long> firstOffsets = starts(view);
         boolean isRestricted = view.topics().isEmpty() && cluster.isRestricted();
         call.json(json -> {
             json.writeStartObject();
@@ -67,12 +76,40 @@ final class TopicApi {
             json.writeEndArray();
             json.writeArrayPropertyStart("topics");
             for (MetadataResponse.Topic each : view.topics()) {
+                json.writeStartObject();
                 row(json, view, each, kept.getOrDefault(each.name(), Map.of()),
                         readers.getOrDefault(each.name(), Reader.NOBODY));
+                json.writeNumberProperty("records", records(each, firstOffsets, view.ends()));
+                json.writeBooleanProperty("streams", StreamsTopics.isInternal(each.name(), groupNames));
+                json.writeEndObject();
             }
             json.writeEndArray();
             json.writeEndObject();
         });
+    }
+
+    /// Without the ends, the list does not wait for the starts either.
+    private Map<TopicPartition, Long> starts(TopicView view) {
+        if (!view.isWhole()) return Map.of();
+        try {
+            return Objects.requireNonNullElse(views.unlessOutage(starts::get), Map.of());
+        } catch (Refused e) {
+            // A topic that is deleted at this moment must not fail the list of the others.
+            if (e.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION) return Map.of();
+            throw e;
+        }
+    }
+
+    /// Counts offsets, so transaction markers and what compaction has removed are included.
+    private static long records(
+            MetadataResponse.Topic topic, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+        long records = 0;
+        for (MetadataResponse.Partition each : topic.partitions()) {
+            var partition = new TopicPartition(topic.name(), each.partitionIndex());
+            if (!starts.containsKey(partition) || !ends.containsKey(partition)) return UNKNOWN;
+            records += Math.max(0, ends.get(partition) - starts.get(partition));
+        }
+        return records;
     }
 
     /// Who reads a topic, and how far the slowest of them is behind.
@@ -80,9 +117,9 @@ final class TopicApi {
         static final Reader NOBODY = new Reader(Set.of(), -1);
     }
 
-    private Map<String, Reader> readers() {
+    /// @param groups null if they are not known yet
+    private static Map<String, Reader> readers(GroupView groups) {
         var readers = new HashMap<String, Reader>();
-        GroupView groups = views.groupsSoon();
         if (groups == null) return readers;
         for (GroupView.Row group : groups.groups()) {
             for (String topic : group.topics()) {
@@ -99,7 +136,6 @@ final class TopicApi {
     private static void row(
             JsonGenerator json, TopicView view, MetadataResponse.Topic topic,
             Map<String, String> kept, Reader reader) {
-        json.writeStartObject();
         json.writeStringProperty("name", topic.name());
         json.writeBooleanProperty("internal", topic.isInternal());
         json.writeNumberProperty("rate", view.rate(topic));
@@ -120,7 +156,6 @@ final class TopicApi {
             }
             json.writeEndArray();
         }
-        json.writeEndObject();
     }
 
     /// How long each topic keeps its records.
@@ -150,7 +185,7 @@ final class TopicApi {
                 LeaderOffsets.of(cluster.admin(), reachable, Admin.EARLIEST),
                 LeaderOffsets.of(cluster.admin(), reachable, Admin.LATEST))), new Bounds(Map.of(), Map.of()));
         List<DescribeConfigsResponse.Config> configs = settings(name);
-        Reader reader = readers().getOrDefault(name, Reader.NOBODY);
+        Reader reader = readers(views.groupsSoon()).getOrDefault(name, Reader.NOBODY);
         call.json(json -> {
             json.writeStartObject();
             json.writeStringProperty("name", name);
@@ -224,5 +259,6 @@ final class TopicApi {
     void forget() {
         views.forget();
         keeping.forget();
+        starts.forget();
     }
 }

@@ -135,6 +135,11 @@ final class Views {
         return TopicView.led(List.of(topic), outage());
     }
 
+    /// Returns those of all topics that the caller may see.
+    List<TopicPartition> reachable() {
+        return TopicView.led(cluster.quickAdmin().topics(), outage());
+    }
+
     /// Null if it takes longer to find out than who asks would wait.
     GroupView groupsSoon() {
         return groups.soon();

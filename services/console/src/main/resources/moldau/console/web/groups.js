@@ -4,12 +4,13 @@ import { spark } from './charts.js';
 import { filled, lineChart } from './timechart.js';
 import { timeRange } from './range.js';
 import { LATE_MS, frame } from './shell.js';
-import { PATIENCE_MS, get, watch } from './api.js';
+import { PATIENCE_MS, get, post, watch } from './api.js';
 import { moldau } from './commands.js';
 import { params, remember } from './address.js';
 import { virtual } from './table.js';
 import { refocus } from './rows.js';
 import { reset } from './group-reset.js';
+import { confirm, counted } from './change.js';
 import { state } from './talk.js';
 
 const STEP_MS = 4000;
@@ -156,29 +157,69 @@ function why(g) {
 }
 
 function partitions(topic, parts) {
-  const most = Math.max(...parts.map((p) => p.behindMs), 1);
   const link = h('a.link', { href: `messages?topic=${encodeURIComponent(topic)}` }, topic);
+  const number = (n) => (n === undefined || n < 0 ? '–' : fmt.int(BigInt(n)));
+  const isKnown = parts.every((p) => p.records >= 0);
+  const sum = parts.reduce((all, p) => all + Math.max(0, p.records), 0);
+  const heads = [
+    ['Partition', ''],
+    [detail.queue ? 'Start offset' : 'Committed', '.num'],
+    ['End offset', '.num'],
+    ['Lag', '.num'],
+    ['Lag in time', '.num.wide'],
+    ['Member', '.cut.wide.roomy'],
+  ];
+  const line = (p) =>
+    h(
+      'div.tr',
+      {},
+      h('span', {}, fmt.int(p.partition)),
+      p.at === undefined ? h('span.num.faint', {}, 'none') : h('span.num', {}, number(p.at)),
+      h('span.num', {}, number(p.end)),
+      h(`span.num${p.records > 0 ? '' : '.faint'}`, {}, number(p.records)),
+      h(`span.num.wide${p.behindMs > LATE_MS ? '.warn' : ''}`, {}, behind(p.behindMs)),
+      h('span.faint.cut.wide.roomy', { title: p.member ?? '' }, p.member ?? 'unassigned'),
+    );
   return h(
     'section.sec',
     {},
-    h('header', {}, h('h2', {}, 'Partitions of ', link)),
     h(
-      'div.cols',
+      'header',
       {},
-      parts.map((p) =>
-        h(
-          'div.lv',
-          {
-            '--part': p.behindMs / most < 0.02 ? 0 : p.behindMs / most,
-            '--tone': tone(p.behindMs),
-          },
-          h('span.pn', {}, fmt.int(p.partition)),
-          h('span.faint.cut', { title: p.member ?? '' }, p.member ?? 'unassigned'),
-          h(`span.v${p.behindMs > LATE_MS ? '.warn' : ''}`, {}, behind(p.behindMs)),
-        ),
-      ),
+      h('h2.cut', {}, 'Partitions of ', link),
+      h('span.faint.sum', {}, isKnown || sum ? `Lag: ${isKnown ? '' : 'at least '}${counted(sum, 'record')}` : ''),
+    ),
+    h(
+      'div.tbl.offsets',
+      {},
+      h('div.tr.th', {}, heads.map(([text, more]) => h(`span${more}`, {}, text))),
+      parts.map(line),
     ),
   );
+}
+
+function remove(g) {
+  const members = detail?.members.length ?? 0;
+  const run = async () => {
+    await post(`/api/groups/${encodeURIComponent(g.name)}/delete`, {});
+    choose(null);
+    return `Group ${g.name} was deleted`;
+  };
+  confirm({
+    title: `Delete ${g.name}?`,
+    shows: members
+      ? h('p.warn', {}, `The group has ${counted(members, 'active member')}. Stop its consumers first.`)
+      : h(
+          'div.loss',
+          {},
+          h('p', {}, h('b', {}, 'Its offsets are lost. The records of its topics stay.')),
+          h('p.soft', {}, 'A consumer that joins it again starts as in a new group, so it may skip or repeat records.'),
+        ),
+    shell: moldau('group delete', g.name),
+    act: 'Delete group',
+    run: members ? undefined : run,
+    done: refresh,
+  });
 }
 
 function members(all) {
@@ -272,6 +313,7 @@ function draw() {
         },
         'Reset offsets…',
       ),
+      h('button.btn.risk', { 'data-key': 'delete', onclick: () => remove(g) }, 'Delete…'),
     ),
     h(
       'div.pad',

@@ -48,6 +48,14 @@ const warnings = (it) =>
       href: each.group ? toGroup(each.group) : ({ 'disk-fills': 'history', 'backup-fails': 'recovery' }[each.rule] ?? 'cluster'),
     }));
 
+/** Transactions that have been open for long, with the oldest first. */
+let holdups = [];
+const HOLDUP_MS = 60_000;
+function holdupTitle() {
+  const count = new Set(holdups.map((each) => each.producer)).size;
+  return `${many(count, 'transaction has', 'transactions have')} been open for over a minute`;
+}
+
 /** Groups that are behind, and of which no warning says more. */
 const lateGroups = (it) =>
   it.behind.filter((g) => g.behindMs > LATE_MS && !it.warnings.some((w) => w.group === g.name));
@@ -92,6 +100,7 @@ function health(it) {
       link(late[0].name, toGroup(late[0].name), 'warn'),
       ` is ${fmt.span(late[0].behindMs / 1000)} behind`,
     ]);
+  if (holdups.length) said.push(link(holdupTitle(), 'cluster', 'warn'));
   const [endangered] = endangeredGroups(it);
   if (endangered)
     said.push([link(endangered.name, toGroup(endangered.name), 'bad'), ' may lose records']);
@@ -267,6 +276,14 @@ function look(it) {
     ]);
   for (const { tone, title, detail, href, since } of warnings(it))
     found.push([tone, title, detail, href, `for ${fmt.span(Math.max(0, it.at - since) / 1000)}`]);
+  if (holdups.length)
+    found.push([
+      'warn',
+      holdupTitle(),
+      `Consumers of committed records wait in ${[...new Set(holdups.map((each) => each.topic))].join(', ')}.`,
+      'cluster',
+      `for ${fmt.span(holdups[0].openMs / 1000)}`,
+    ]);
   for (const g of endangeredGroups(it))
     found.push([
       'bad',
@@ -395,5 +412,8 @@ const lookBack = watch(
 );
 frame('home', told);
 watch('/api/pulse', STEP_MS, (now) => (pulse = now));
+watch(`/api/transactions?olderMs=${HOLDUP_MS}`, 10_000, ({ transactions = [] }) => {
+  holdups = transactions.sort((a, b) => b.openMs - a.openMs);
+});
 new ResizeObserver(drawFlow).observe($('flow'));
 watch('/api/topics', STEP_MS * 2, (found) => isFirstRun || busiest(found));

@@ -21,13 +21,19 @@ frame('topics');
 document.title = `${topic} · Moldau`;
 $('topic').append(h('span', {}, topic));
 
+function recordCount({ partitions: all, settings }) {
+  if (all.some((p) => p.start === '-1' || p.end === '-1')) return '';
+  const policy = settings.find((each) => each.name === 'cleanup.policy')?.value;
+  return fmt.records(all.reduce((sum, p) => sum + BigInt(p.end) - BigInt(p.start), 0n), policy);
+}
+
 function head(info) {
   const remote = info.remoteBytes > 0 ? ` (${fmt.bytes(info.remoteBytes)} only in remote storage)` : '';
   $('facts').textContent = `${fmt.rate(info.rate)} records/s, ${fmt.bytes(info.bytes)}${remote}`;
   const changed = info.settings.filter((each) => each.from === 'topic').length;
   const group = info.readers[0] ? `groups?group=${encodeURIComponent(info.readers[0])}` : 'groups';
   const all = [
-    ['records', 'Records', '', here],
+    ['records', 'Records', recordCount(info), here],
     ['chart', 'Chart', '', `${here}&tab=chart`],
     ['partitions', 'Partitions', fmt.int(info.partitions.length), `${here}&tab=partitions`],
     ['groups', 'Groups', fmt.int(info.readers.length), group],
@@ -49,7 +55,7 @@ function head(info) {
 
 /** All but the head and the tabs, which belong to records. */
 function clear() {
-  for (const part of document.querySelectorAll('.seek, .ask, .hints, .split')) part.remove();
+  for (const part of document.querySelectorAll('.seek, .ask, .hints, #gaps, .split')) part.remove();
   $('live').hidden = true;
 }
 

@@ -13,6 +13,8 @@ const PAGES = [
   ['registry', 'Schemas', 'registry'],
   ['cluster', 'Cluster', 'cluster'],
   ['access', 'Access: users and ACLs', 'access'],
+  ['quotas', 'Quotas', 'quotas'],
+  ['recovery', 'Recovery: undelete, backups', 'recovery'],
 ];
 
 const SOURCES = ['summary', 'topics', 'groups', 'settings'];
@@ -39,7 +41,6 @@ function everything({ summary = {}, topics = {}, groups = {}, settings = {} }) {
       act: () => copy(summary.bootstrap),
     });
   for (const [sign, text, href] of PAGES) things.push({ kind: 'Pages', icon: sign, text, href });
-  things.push({ kind: 'Pages', icon: 'back', text: 'Recovery: undelete, backups', href: 'recovery' });
   things.push({ kind: 'Pages', icon: 'connectors', text: 'Connectors', href: 'connectors' });
   if (summary.node !== undefined)
     things.push({ kind: 'Pages', icon: 'history', text: 'History', href: 'history' });

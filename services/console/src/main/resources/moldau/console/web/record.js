@@ -4,6 +4,7 @@ import { fmt } from './format.js';
 import { kcat, moldau } from './commands.js';
 import { copy } from './talk.js';
 import { outcomeFacts } from './outcomes.js';
+import { chosenFor, reading, readingOptions } from './reading.js';
 import { FORMATS, exactly, isNested } from './schema-text.js';
 
 /** Bytes that are no text come as `{hex, of}`, long texts as `{text, of}`. */
@@ -12,7 +13,7 @@ export const text = (part) =>
 const isBytes = (part) => part !== null && part.hex !== undefined;
 
 function parsed(part) {
-  if (typeof part !== 'string' || !/^[[{]/.test(part)) return undefined;
+  if (reading.valueAs === 'text' || typeof part !== 'string' || !/^[[{]/.test(part)) return undefined;
   try {
     return exactly(part);
   } catch {
@@ -28,6 +29,17 @@ function brief(value, key) {
     .filter(([, v]) => v !== key && v !== null)
     .flatMap(([name, v]) => [h('span.faint', {}, `${name} `), `${short(v)}  `]);
 }
+
+/** Producers may send any number as a timestamp, such as nanoseconds. This is the start of the year 9999. */
+const DATE_MAX_MS = 253_370_764_800_000;
+const isDate = (record) => record.at >= 0 && record.at < DATE_MAX_MS;
+const noDate = (record) =>
+  record.at === -1 ? 'no timestamp' : `timestamp ${record.timestamp}, which is no time in milliseconds`;
+
+export const timeOf = (record) =>
+  isDate(record)
+    ? h('time', { title: fmt.iso(record.at) }, fmt.clock(record.at, true))
+    : h('span.faint', { title: noDate(record) }, record.at === -1 ? '–' : 'invalid');
 
 const TOO_LARGE = "too large for this node's heap: read it with moldau consume";
 
@@ -69,14 +81,20 @@ function pretty(value, depth = 0) {
 }
 
 /** How a key or a value was decoded, or why it was not. */
-const decoded = (how) =>
-  how.why ? `not decoded: ${how.why}` : `${FORMATS[how.format]}${how.id ? `, schema ${how.id}` : ''}`;
+const decoded = (how, part) =>
+  how.why ? `not decoded: ${how.why}` : chosenFor(part) || `${FORMATS[how.format]}${how.id ? `, schema ${how.id}` : ''}`;
+
+/** Marks a key or value that is not what it was to be read as, and so is shown as it is stored. */
+export const misfitTag = (record, part) =>
+  reading[part] !== 'auto' && record[part]?.why && [h('span.tag.warn', { title: record[part].why }, 'as stored'), ' '];
+
+const age = (ms) => (ms < -60_000 ? `${fmt.span(-ms / 1000)} ahead` : `${fmt.span(Math.max(0, ms) / 1000)} ago`);
 
 /** What the drawer shows below its head. */
 export function whole(topic, record, sameKey) {
   const json = parsed(record.value);
   const kind = record.valueAs
-    ? decoded(record.valueAs)
+    ? decoded(record.valueAs, 'valueAs')
     : record.value === null
       ? ''
       : isBytes(record.value)
@@ -93,24 +111,23 @@ export function whole(topic, record, sameKey) {
   const facts = [
     [
       'Written',
-      [
-        fmt.stamp(record.at),
-        h('span.faint', {}, `  ${fmt.span(Math.max(0, Date.now() - record.at) / 1000)} ago`),
-      ],
+      isDate(record)
+        ? [fmt.stamp(record.at), h('span.faint', {}, `  ${age(Date.now() - record.at)}`)]
+        : noDate(record),
     ],
     ['Position', `partition ${record.partition}, offset ${fmt.int(BigInt(record.offset))}`],
     ['Size', fmt.bytes(record.size)],
     ...outcomeFacts(record),
-    ...(record.keyAs?.format ? [['Key', decoded(record.keyAs)]] : []),
+    ...(record.keyAs?.format || misfitTag(record, 'keyAs') ? [['Key', decoded(record.keyAs, 'keyAs')]] : []),
   ];
-  const decode = record.valueAs?.format ? ['--decode'] : [];
+  const decode = [...(record.valueAs?.format && reading.valueAs === 'auto' ? ['--decode'] : []), ...readingOptions()];
   const headers = record.headers.map((each) => [each.name, text(each.value)]);
   const copied = JSON.stringify(
     {
       topic,
       partition: record.partition,
       offset: record.offset,
-      timestamp: fmt.iso(record.at),
+      timestamp: isDate(record) ? fmt.iso(record.at) : record.timestamp,
       key: record.key,
       value: json ?? record.value,
       headers: record.headers,

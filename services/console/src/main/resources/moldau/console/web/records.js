@@ -1,15 +1,18 @@
 /* Records of a topic: newest first, up to a time, searched, and as they come. */
 import { $, h, icon, put, wave } from './dom.js';
 import { fmt } from './format.js';
-import { moldau, quote } from './commands.js';
+import { moldau } from './commands.js';
 import { answered, failed } from './connection.js';
 import { virtual } from './table.js';
-import { RETRY_MS, get, post, whyNot } from './api.js';
+import { RETRY_MS, get } from './api.js';
 import { params, remember } from './address.js';
-import { form, say, state } from './talk.js';
+import { say, state } from './talk.js';
+import { follow, onReturn } from './feeds.js';
 import { life } from './life.js';
 import { noteOutcomes, outcomeTag, undecided } from './outcomes.js';
-import { line, text, whole } from './record.js';
+import { reading, readingControls } from './reading.js';
+import { line, misfitTag, text, timeOf, whole } from './record.js';
+import { sendRecord } from './record-form.js';
 
 const PAGE = 200;
 const KEPT_MAX = 5000;
@@ -22,21 +25,24 @@ export function records(info) {
     next = null,
     open = 0,
     until = Date.parse(params.get('at')) || null;
-  let news = null,
+  let stopNews = () => {},
     waiting = [],
     isLive = params.get('live') === '1',
     asked = 0,
     retry;
-  /** Whether new records are not followed, because nobody looks at the page. */
-  let isPaused = false;
-  /** What was typed and not written waits for the next try. */
-  let unsent;
   /** Where the search began, and so where its export ends. */
   let before;
-  /** What the list lacks: records that are too large, and new ones that came too fast. */
-  let leftOut = [],
+  /** The last answer of the search, and how many records all its answers have read. */
+  let last,
+    read = 0;
+  /** Sentences about what the list lacks, what new records lack, and how many of them came too fast. */
+  let leftOut = new Set(),
     leftOutLive = null,
     skipped = 0;
+  /** Sentences about what the last export lacks. */
+  let exportGaps = [];
+  /** Whether the oldest records were dropped from the list to make room for new ones. */
+  let isTrimmed = false;
 
   const slider = life(`${path}/life`, (time) => {
     until = time;
@@ -53,7 +59,7 @@ export function records(info) {
   $('drawer').hidden = innerWidth < 900;
 
   function query(more) {
-    const all = new URLSearchParams({ count: PAGE, ...more });
+    const all = new URLSearchParams({ count: PAGE, ...reading, ...more });
     if ($('where').value.trim()) all.set('where', $('where').value);
     if ($('part').value) all.set('partition', $('part').value);
     return all;
@@ -62,6 +68,7 @@ export function records(info) {
   async function search() {
     const mine = ++asked;
     clearTimeout(retry);
+    stopNews();
     hint([h('span.faint', { id: 'found', role: 'status' }, 'Reading…')]);
     $('where').removeAttribute('aria-invalid');
     try {
@@ -74,11 +81,12 @@ export function records(info) {
       next = page.next ?? null;
       open = 0;
       waiting = [];
-      [leftOut, leftOutLive, skipped] = [[], null, 0];
+      exportGaps = [];
+      [leftOut, leftOutLive, skipped, read, isTrimmed] = [new Set(), null, 0, 0, false];
       $('newer').hidden = true;
       $('rows').scrollTop = 0;
       told(page);
-      follow();
+      followFrom(page.before);
     } catch (fault) {
       if (mine !== asked) return;
       if (fault.status === 400) $('where').setAttribute('aria-invalid', 'true');
@@ -90,7 +98,6 @@ export function records(info) {
 
   /** What came during a break would be missing, so the list is read anew and not only followed again. */
   function broken(fault) {
-    news?.close();
     failed('news', fault);
     clearTimeout(retry);
     retry = setTimeout(search, RETRY_MS);
@@ -117,8 +124,15 @@ export function records(info) {
   function exportLink() {
     const address = () => `${path}/export?${query({ ...(next && { from: next }), ...(before && { next: before }) })}`;
     const title = 'The committed records in this list, whole, as a CSV file';
-    const refresh = (e) => e.currentTarget.setAttribute('href', address());
-    return h('a.link', { href: address(), download: true, title, onclick: refresh }, 'Export CSV');
+    const started = async (e) => {
+      e.currentTarget.setAttribute('href', address());
+      const older = next === null ? [] : ['The export has only the records of this list, and not the older ones.'];
+      // A download cannot tell its page anything, so the page asks what the file lacks.
+      const answer = await get(`${address()}&dry=true`).catch((fault) => ({ gaps: [fault.message] }));
+      exportGaps = [...answer.gaps, ...older];
+      showGaps();
+    };
+    return h('a.link', { href: address(), download: true, title, onclick: started }, 'Export CSV');
   }
 
   async function refreshOutcomes() {
@@ -132,54 +146,77 @@ export function records(info) {
     setTimeout(refreshOutcomes, OUTCOMES_EVERY_MS);
   }
 
-  const gaps = () =>
-    [...leftOut, leftOutLive, skipped > 0 && `${fmt.int(skipped)} new records came too fast to be listed.`]
-      .filter(Boolean)
-      .join(' ');
+  const isSearch = () => $('where').value.trim() !== '';
 
-  function told(page) {
-    noteOutcomes(found, page.outcomes);
-    if (page.leftOut) leftOut.push(page.leftOut);
-    list.update(found.length);
-    show();
-    const isSearch = $('where').value.trim() !== '';
-    const more =
-      next !== null &&
-      h('button.link', { onclick: further }, isSearch ? 'Search further back' : 'Older records');
-    const count = isSearch ? `${fmt.int(found.length)} found` : `${fmt.int(found.length)} shown`;
-    hint(
-      [
-        h('span', { id: 'found', role: 'status' }, count),
-        isSearch && h('span.faint', {}, `of ${fmt.int(page.read)} read`),
-        h('span', { id: 'gaps', hidden: !gaps() }, gaps()),
-        more,
-        found.length > 0 && exportLink(),
-        ...(isSearch ? [] : fields()),
-      ].filter(Boolean),
-    );
-    $('nothing')?.remove();
-    $('rows').hidden = !found.length;
-    if (!found.length) $('rows').after(h('div', { id: 'nothing' }, nothing(isSearch, page.remarks)));
+  function showGaps() {
+    const all = [
+      ...leftOut,
+      leftOutLive,
+      skipped > 0 && `${fmt.int(skipped)} new records came too fast to be listed.`,
+      isTrimmed && `The list keeps only the newest ${fmt.int(KEPT_MAX)} records.`,
+      found.length > 0 && last.remarks && `The condition may miss records: ${last.remarks}.`,
+      ...exportGaps,
+    ].filter(Boolean);
+    $('gaps').hidden = !all.length;
+    put($('gaps'), all.join(' '));
   }
 
-  const nothing = (isSearch, remarks) =>
-    isSearch
-      ? state({
-          title: 'Nothing found so far',
-          text: remarks
-            ? `The condition does not apply: ${remarks}.`
-            : next === null
-              ? 'The search reached the beginning of the topic.'
-              : 'You can continue the search in older records.',
-          act: next !== null && h('button.btn', { onclick: further }, 'Search further back'),
-        })
-      : next !== null
-        ? state({ title: 'No records so far', text: 'There may be older ones.' })
-        : state({
-            title: 'No records',
-            text: 'The topic is new, or retention has deleted its records.',
-            commands: [['Write one', `echo hello | ${moldau('produce', topic)}`]],
-          });
+  const count = () => `${fmt.int(found.length)} ${isSearch() ? 'found' : 'shown'}`;
+
+  function told(page) {
+    last = page;
+    read += page.read;
+    noteOutcomes(found, page.outcomes);
+    for (const each of [page.missing, page.leftOut, page.undecoded]) if (each) leftOut.add(each);
+    list.update(found.length);
+    show();
+    showHints();
+    $('nothing')?.remove();
+    $('rows').hidden = !found.length;
+    if (!found.length) $('rows').after(h('div', { id: 'nothing' }, isSearch() ? nothingFound() : noRecords()));
+  }
+
+  function showHints() {
+    showGaps();
+    const more = isSearch() ? 'Search further back' : 'Older records';
+    hint([
+      h('span', { id: 'found', role: 'status' }, count()),
+      isSearch() && h('span.faint', {}, `of ${fmt.int(read)} read${next === null ? '' : '; older ones are not searched yet'}`),
+      next !== null && h('button.link', { onclick: further }, more),
+      found.length > 0 && exportLink(),
+      ...(isSearch() ? [] : fields()),
+    ]);
+  }
+
+  const nothingFound = () =>
+    state({
+      title: next === null && !leftOut.size ? 'Nothing found' : 'Nothing found so far',
+      text: last.remarks
+        ? `The condition does not apply: ${last.remarks}.`
+        : next !== null
+          ? 'You can continue the search in older records.'
+          : `The search reached the beginning of ${leftOut.size ? 'what it could read' : 'the topic'}.`,
+      act: next !== null && h('button.btn', { onclick: further }, 'Search further back'),
+    });
+
+  function noRecords() {
+    if (next !== null) return state({ title: 'No records so far', text: 'There may be older ones.' });
+    if (last.missing) return state({ title: 'No records so far', text: 'The partitions that could be read are empty.' });
+    if (until !== null) return state({ title: 'No records', text: 'There are none up to this time.' });
+    const sum = (positions) => positions.split(',').reduce((all, each) => all + BigInt(each.split(':')[1]), 0n);
+    const [start, end] = [sum(last.start), sum(last.before)];
+    const what = $('part').value ? 'partition' : 'topic';
+    return state({
+      title: 'No records',
+      text:
+        end === 0n
+          ? `Nothing has been written to this ${what} yet.`
+          : start >= end
+            ? `This ${what} had ${fmt.int(end)} ${end === 1n ? 'record' : 'records'}. Retention or a request has deleted all.`
+            : `Compaction has removed the records of this ${what}, or only transaction markers are left.`,
+      commands: [['Write one', `echo hello | ${moldau('produce', topic)}`]],
+    });
+  }
 
   /** Fields of the records shown, to begin a search with. */
   function fields() {
@@ -215,11 +252,11 @@ export function records(info) {
     return h(
       'div.tr.is-link.rec-cols.mono',
       { 'aria-selected': i === open && !$('drawer').hidden ? 'true' : null, onclick: choose },
-      h('time', { title: fmt.iso(record.at) }, fmt.clock(record.at, true)),
+      timeOf(record),
       h('span.num.wide.roomy', {}, fmt.int(record.partition)),
       h('span.num.wide.roomy', {}, fmt.int(BigInt(record.offset))),
-      h('span.cut.wide', { title: key }, record.key === null ? h('span.faint', {}, record.tooLarge ? 'not read' : '–') : key),
-      h('span.cut', {}, outcomeTag(record), line(record)),
+      h('span.cut.wide', { title: key }, misfitTag(record, 'keyAs'), record.key === null ? h('span.faint', {}, record.tooLarge ? 'not read' : '–') : key),
+      h('span.cut', {}, outcomeTag(record), misfitTag(record, 'valueAs'), line(record)),
     );
   }
 
@@ -237,6 +274,11 @@ export function records(info) {
       list.update(found.length);
     };
     const sameKey = () => {
+      // A condition is text, so a binary key can only be compared while keys are read as bytes.
+      if (record.key.hex !== undefined) {
+        remember({ keyAs: 'bytes', where: `key = "0x${record.key.hex.replaceAll(' ', '')}"` });
+        return location.reload();
+      }
       $('where').value = `key = ${JSON.stringify(text(record.key))}`;
       remember({ where: $('where').value });
       search();
@@ -264,29 +306,29 @@ export function records(info) {
   }
 
   /** New records wait behind one button, or join at the top while the page is live. */
-  function follow() {
-    news?.close();
-    news = null;
+  function followFrom(positions) {
+    stopNews();
     clearTimeout(retry);
-    isPaused = until === null && document.hidden;
-    if (until !== null || isPaused) return answered('news');
-    news = new EventSource(`${path}/news?${query({})}`);
+    if (until !== null || document.hidden) return answered('news');
+    const wanted = query({ from: positions });
     let isOpen = false;
-    news.onopen = () => {
-      isOpen = true;
-      answered('news');
-    };
-    news.onerror = () => {
-      // Until now the list was up to date, however long ago its last record came.
-      if (isOpen) answered('news');
-      broken();
-    };
-    news.addEventListener('records', (event) => {
-      const came = JSON.parse(event.data);
-      skipped += came.skipped;
-      leftOutLive = came.leftOut;
-      if ($('gaps')) Object.assign($('gaps'), { textContent: gaps(), hidden: !gaps() });
-      offer(came.records.reverse());
+    stopNews = follow(() => `/topics/${encodeURIComponent(topic)}/news?${wanted}`, {
+      open() {
+        isOpen = true;
+        answered('news');
+      },
+      failed(fault) {
+        // Until now the list was up to date, however long ago its last record came.
+        if (isOpen) answered('news');
+        broken(fault);
+      },
+      records(came) {
+        wanted.set('from', came.next);
+        skipped += came.skipped;
+        leftOutLive = came.leftOut;
+        showGaps();
+        offer(came.records.reverse());
+      },
     });
   }
 
@@ -300,44 +342,40 @@ export function records(info) {
     }
   }
 
-  /** A browser has six connections to a host, so a page that is hidden or left gives up the one of its stream. */
-  function pause() {
-    if (!news || news.readyState === EventSource.CLOSED) return;
-    news.close();
-    isPaused = true;
-  }
-
   /** The list keeps its place if its newest page is unchanged but for new records. Otherwise it is read anew. */
   async function resume() {
-    if (!isPaused || until !== null) return;
-    isPaused = false;
+    if (until !== null) return;
     const mine = asked;
     const page = await get(`${path}/records?${query({})}`).catch(() => null);
     if (mine !== asked) return;
     const place = (record) => `${record.partition}:${record.offset}`;
     const known = new Set([...waiting, ...found].map(place));
-    const count = page ? page.records.findIndex((each) => known.has(place(each))) : -1;
-    if (count < 0 || !page.records.slice(count).every((each) => known.has(place(each)))) return search();
-    offer(page.records.slice(0, count));
-    follow();
+    const added = page ? page.records.findIndex((each) => known.has(place(each))) : -1;
+    if (added < 0 || !page.records.slice(added).every((each) => known.has(place(each)))) return search();
+    offer(page.records.slice(0, added));
+    followFrom(page.before);
   }
 
   function newer() {
-    const count = waiting.length;
-    if (!count) return;
+    const added = waiting.length;
+    if (!added) return;
+    const isSameButCount = found.length > 0 && (isTrimmed || found.length + added <= KEPT_MAX);
     found.unshift(...waiting);
     before = null;
     if (found.length > KEPT_MAX) {
       found.length = KEPT_MAX;
-      next = null;
+      [next, isTrimmed] = [null, true];
     }
-    if (open) open += count;
+    if (open) open += added;
     waiting = [];
     $('newer').hidden = true;
     $('rows').hidden = false;
     $('nothing')?.remove();
     list.update(found.length);
     show();
+    // Links that are drawn anew every second could not be clicked.
+    if (isSameButCount) put($('found'), count());
+    else showHints();
   }
 
   function setLive(on) {
@@ -352,92 +390,9 @@ export function records(info) {
     } else if (on) newer();
   }
 
-  /** @param draft what was typed before, with why it was `refused` */
-  async function send(draft = {}) {
-    // Without the registry a record can still be sent as it is typed.
-    const { subjects } = await get('/api/subjects').catch(() => ({ subjects: [] }));
-    if (document.querySelector('dialog[open]')) return;
-    const schema = (part) => {
-      const subject = `${topic}-${part}`;
-      if (!subjects.some((each) => each.name === subject)) return null;
-      return h(
-        'select.btn',
-        {},
-        h('option', { value: subject }, `encoded with schema ${subject}`),
-        h('option', { value: '', selected: draft[`${part}Schema`] === '' }, 'plain text'),
-      );
-    };
-    const keySchema = schema('key'),
-      valueSchema = schema('value');
-    const field = (props) =>
-      h('span.field', {}, h('input', { spellcheck: 'false', autocomplete: 'off', ...props }));
-    const key = field({ placeholder: 'none', value: draft.key }),
-      headers = field({ placeholder: 'source=web, trace=7', value: draft.pairs });
-    const value = h('textarea.mono', { rows: 7, spellcheck: 'false' });
-    value.value = draft.value ?? '';
-    const keyText = () => key.firstChild.value;
-    const pairs = () =>
-      headers.firstChild.value
-        .split(',')
-        .map((each) => each.trim())
-        .filter(Boolean);
-    const done = async () => {
-      const named = Object.fromEntries(
-        pairs().map((each) => [
-          each.slice(0, each.indexOf('=')),
-          each.slice(each.indexOf('=') + 1),
-        ]),
-      );
-      const record = {
-        key: keyText() || null,
-        value: value.value,
-        keySchema: keySchema?.value,
-        valueSchema: valueSchema?.value,
-      };
-      try {
-        const sent = await post(`${path}/records`, { ...record, headers: named });
-        unsent = undefined;
-        say(`Written to partition ${sent.partition}, offset ${sent.offset}`);
-        if (!isLive) search();
-      } catch (fault) {
-        unsent = { ...record, pairs: pairs().join(', ') };
-        if (fault.status === 400) send({ ...unsent, refused: fault.message });
-        else say(whyNot(fault), 8000);
-      }
-    };
-    // The reason stands until something is typed or chosen.
-    const chosen = () => JSON.stringify([keyText(), value.value, keySchema?.value, valueSchema?.value]);
-    const first = chosen();
-    form({
-      title: `Send a record to ${topic}`,
-      act: 'Send',
-      done,
-      shell: () => {
-        const options = [
-          ...(keyText() ? ['-k', keyText()] : []),
-          ...pairs().flatMap((each) => ['-H', each]),
-          ...(keyText() && keySchema?.value ? ['--key-schema', keySchema.value] : []),
-          ...(valueSchema?.value ? ['--encode'] : []),
-        ];
-        return `printf %s ${quote(value.value)} | ${moldau('produce', topic, '--whole', ...options)}`;
-      },
-      fields: [
-        ['Key', key],
-        ...(keySchema ? [['Key as', keySchema]] : []),
-        ['Value', value, () => (chosen() === first && draft.refused) || null],
-        ...(valueSchema ? [['Value as', valueSchema]] : []),
-        [
-          'Headers',
-          headers,
-          () =>
-            pairs().every((each) => each.indexOf('=') > 0)
-              ? null
-              : 'Enter name=value pairs, separated by commas.',
-        ],
-      ],
-    });
-  }
+  const send = () => sendRecord(topic, () => isLive || search());
 
+  $('part').before(...readingControls(search));
   $('part').append(
     h('option', { value: '' }, 'All partitions'),
     ...info.partitions.map((p) => h('option', { value: p.id }, `Partition ${p.id}`)),
@@ -454,13 +409,13 @@ export function records(info) {
   };
   $('newer').onclick = newer;
   $('live').onclick = () => setLive(!isLive);
-  $('send').onclick = () => send(unsent);
+  $('send').onclick = send;
   $('live').setAttribute('aria-pressed', String(isLive));
   put($('live'), wave(), 'Live');
   search();
   refreshOutcomes();
   if (params.get('send')) send();
-  document.addEventListener('visibilitychange', () => (document.hidden ? pause() : resume()));
+  onReturn(resume);
 
   addEventListener('keydown', (e) => {
     if (e.target.closest('input, select, textarea, dialog')) return;

@@ -91,7 +91,7 @@ function drawBackups({ denied, location, intervalMs, backups, failure, isRunning
 }
 
 let watchesBackups = false;
-frame('cluster', (summary) => {
+frame('recovery', (summary) => {
   // Only a node has a schedule, and the pages of a demo are not a node's.
   if (watchesBackups) return;
   watchesBackups = true;

@@ -22,6 +22,10 @@ export const valueOf = (setting, value) =>
       ? 'not set'
       : readable(setting, value) || 'empty';
 
+/** Descriptions mark names with backticks. */
+export const described = ({ what }) =>
+  (what ?? '').split(/`([^`]*)`/).map((part, i) => (i % 2 ? h('code.mono', {}, part) : part));
+
 function control(setting) {
   const words =
     setting.kind === 'flag'
@@ -79,14 +83,14 @@ function danger({ name, value: before }, value) {
  */
 export function editSetting(setting, scopes, done) {
   const { name, layers } = setting;
-  const ask = { title: h('span.key', {}, name), lead: setting.what, done };
+  const ask = { title: h('span.key', {}, name), lead: setting.what && described(setting), done };
   if (setting.fixed) {
     const shows = [
       h('p', {}, h('b', {}, valueOf(setting, setting.value))),
       h(
         'p.soft',
         {},
-        'This setting is read-only. Change it in the node’s properties file, and restart the node.',
+        'This setting is read-only. To change it, restart the node with the new value in its properties file or its options.',
       ),
     ];
     return change({ ...ask, preview: () => ({ shows }) });

@@ -4,14 +4,14 @@ import { RETRY_MS, get, mayPass } from './api.js';
 import { params, remember } from './address.js';
 import { moldau, script } from './commands.js';
 import { redraw } from './rows.js';
-import { editSetting, valueOf } from './setting-form.js';
+import { described, editSetting, valueOf } from './setting-form.js';
 
 const FROM = {
   topic: ['this topic', 'span.tag.acc'],
   group: ['this group', 'span.tag.acc'],
   broker: ['one broker', 'span.tag.warn'],
   brokers: ['all brokers', 'span.tag.acc'],
-  file: ['server.properties', 'span.tag'],
+  file: ['set at startup', 'span.tag'],
   default: ['default', 'span.faint'],
 };
 /** The broker that is asked may hear of a change a little after the one that made it. */
@@ -103,7 +103,7 @@ export function settingList(box, { path, scopes, isLong, told }, ...tools) {
       h('span.mono.cut', { title: each.name }, each.name),
       h(`span.cut${each.value ? '' : '.faint'}`, { title: each.value }, valueOf(each, each.value)),
       h('span.wide', {}, h(FROM[each.from][1], {}, FROM[each.from][0])),
-      h('span.soft.cut.wide.roomy', { title: each.what }, each.what),
+      h('span.soft.cut.wide.roomy', { title: each.what?.replaceAll('`', '') }, described(each)),
     );
 
   function draw() {

@@ -14,6 +14,8 @@ const PAGES = [
   ['registry', 'Schemas', 's'],
   ['cluster', 'Cluster', 'c'],
   ['access', 'Access', 'a'],
+  ['quotas', 'Quotas', 'q'],
+  ['recovery', 'Recovery', 'r'],
   ['history', 'History', 'y'],
 ];
 /** Behind by more than this is worth a colour. */
@@ -88,6 +90,8 @@ export function frame(current, told = () => {}) {
       ),
     ),
   );
+  // On a phone, the menu is wider than the screen.
+  document.querySelector('.nav [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
   watch('/api/summary', 2000, (summary) => {
     for (const each of names) {
       each.textContent = summary.cluster.slice(0, 8);
@@ -144,7 +148,7 @@ addEventListener('keydown', (e) => {
   }
   if (e.key === '?')
     say(
-      'Ctrl K find · / filter · j k move · Enter open · g then h t g s c a y: go to a page · z local time or UTC' +
+      'Ctrl K find · / filter · j k move · Enter open · g then h t g s c a q r y: go to a page · z local time or UTC' +
         ' · charts: + − zoom, [ ] move, 0 now',
       8000,
     );

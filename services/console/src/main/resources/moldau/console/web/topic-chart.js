@@ -4,7 +4,9 @@ import { fmt } from './format.js';
 import { paths, straight } from './charts.js';
 import { ceiling, explorable, gaps, timeAxis } from './timechart.js';
 import { answered, failed } from './connection.js';
-import { RETRY_MS } from './api.js';
+import { RETRY_MS, mayPass } from './api.js';
+import { follow, onReturn } from './feeds.js';
+import { reading, readingControls } from './reading.js';
 import { params, remember } from './address.js';
 
 const HEIGHT = 300;
@@ -61,22 +63,13 @@ function notes(chart, field) {
     chart.backlog > 0 && `Still reading: ${fmt.int(chart.backlog)} records to go.`,
     chart.remarks && `The condition does not apply: ${chart.remarks}.`,
     chart.leftOut,
+    chart.undecoded,
     chart.unknownSteps > 0 && 'This span has too many records, so the shaded part was not read. Use moldau sql for it.',
     chart.withoutNumber > 0 && `${fmt.int(chart.withoutNumber)} records have no number in “${field}”.`,
     chart.outsideWindow > 0 && `${fmt.int(chart.outsideWindow)} records have a timestamp outside this span.`,
     chart.hasTooManyGroups && 'There are more than 1,000 groups, so “Other” may hide large ones and parts of those shown.',
     !chart.series.length && !chart.backlog && 'No committed record in this span matches.',
   ].filter(Boolean);
-}
-
-/** A stream does not say why it was refused, so the same address is asked once more. */
-async function reason(address) {
-  const asking = new AbortController();
-  const response = await fetch(address, { signal: asking.signal }).catch(() => null);
-  const body = response && !response.ok ? await response.json().catch(() => null) : null;
-  asking.abort();
-  if (response?.status === 401) location.reload();
-  return { status: response?.status, message: body?.error };
 }
 
 export function topicChart(topic) {
@@ -96,12 +89,13 @@ export function topicChart(topic) {
   const names = h('datalist', { id: 'chart-fields' });
   const form = h(
     'form.chart-form',
-    { onchange: follow, onsubmit: (e) => e.preventDefault() },
+    { onchange: ask, onsubmit: (e) => e.preventDefault() },
     choice('measure', MEASURES, 'count', 'Measure'),
     field,
     text('by', 'by', { list: 'chart-fields', placeholder: 'country' }),
     text('where', 'where', { placeholder: 'total > 100', 'data-filter': true }),
     choice('minutes', SPANS, '60', 'Time span'),
+    readingControls(() => {}),
     names,
   );
   const caption = h('h2'),
@@ -115,7 +109,7 @@ export function topicChart(topic) {
   const show = explorable(box, { zoom: (_, to) => openRecords(to) }, 'Records over time', openRecords);
   /** A group keeps its colour while it is shown. */
   let tones = new Map(),
-    stream,
+    stop = () => {},
     retry,
     chart;
 
@@ -146,38 +140,33 @@ export function topicChart(topic) {
     if (names.children.length !== chart.fields.length) put(names, chart.fields.map((value) => h('option', { value })));
   }
 
-  function follow() {
+  function ask() {
     const chosen = Object.fromEntries(new FormData(form));
     field.hidden = chosen.measure === 'count';
     remember(chosen);
-    stream?.close();
+    stop();
     clearTimeout(retry);
     chart = null;
     box.classList.add('waits');
     put(legend);
     put(status, h('p.faint', {}, 'Reading…'));
-    // A hidden tab gives its place on the node back.
-    if (document.hidden) return;
-    const address = `/api/topics/${encodeURIComponent(topic)}/chart?${new URLSearchParams(chosen)}`;
-    const mine = (stream = new EventSource(address));
-    mine.addEventListener('chart', (event) => {
-      answered('chart');
-      chart = JSON.parse(event.data);
-      draw();
+    stop = follow(() => `/topics/${encodeURIComponent(topic)}/chart?${new URLSearchParams({ ...chosen, ...reading })}`, {
+      chart(latest) {
+        answered('chart');
+        chart = latest;
+        draw();
+      },
+      failed(fault) {
+        if (fault.status) put(status, h('p.bad', {}, fault.message));
+        if (!mayPass(fault)) return answered('chart');
+        failed('chart', fault);
+        retry = setTimeout(ask, RETRY_MS);
+      },
     });
-    mine.onerror = async () => {
-      mine.close();
-      const why = await reason(address);
-      if (mine !== stream) return;
-      if (why.message) put(status, h('p.bad', {}, why.message));
-      if (why.status >= 400 && why.status < 500) return;
-      failed('chart');
-      retry = setTimeout(follow, RETRY_MS);
-    };
   }
 
   new ResizeObserver(draw).observe(box);
-  document.addEventListener('visibilitychange', follow);
-  follow();
+  onReturn(ask);
+  ask();
   return h('section.topic-chart', {}, form, caption, box, legend, status);
 }

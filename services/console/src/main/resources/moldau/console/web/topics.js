@@ -6,13 +6,16 @@ import { LATE_MS, frame } from './shell.js';
 import { post, watch, whyNot } from './api.js';
 import { moldau, script } from './commands.js';
 import { params, remember } from './address.js';
+import { counted } from './change.js';
 import { copy, form, say, state } from './talk.js';
 
 const DAY_MS = 86_400_000;
+const COUNTED = 'End offsets minus start offsets. Transaction markers and records that compaction has removed count too.';
 const COLUMNS = [
   ['name', 'Name'],
   ['rate', 'Records/s', 'num'],
   [null, '', 'roomy'],
+  ['records', 'Records', 'num'],
   ['bytes', 'Size', 'num'],
   ['parts', 'Partitions', 'num.roomy'],
   ['keep', 'Retention', 'roomy'],
@@ -28,20 +31,22 @@ let topics = [],
   list;
 let by = params.get('sort') ?? 'name',
   isDown = params.get('dir') === 'down';
+let showsStreams = params.get('streams') === '1';
 const chosen = new Set();
 
 frame('topics');
 
 function kept(t) {
   if (t.policy === 'compact') return 'compacted';
-  const ms = Number(t.keepMs);
   if (t.keepMs === '') return '–';
-  return ms < 0
-    ? 'forever'
+  const ms = keepMs(t);
+  return ms === Infinity
+    ? 'for ever'
     : ms % DAY_MS === 0
-      ? `${ms / DAY_MS} ${ms === DAY_MS ? 'day' : 'days'}`
+      ? `${fmt.int(ms / DAY_MS)} ${ms === DAY_MS ? 'day' : 'days'}`
       : fmt.span(ms / 1000);
 }
+const keepMs = (t) => (Number(t.keepMs) < 0 || Number(t.keepMs) >= 2 ** 63 ? Infinity : Number(t.keepMs));
 const page = (t) => `messages?topic=${encodeURIComponent(t.name)}`;
 
 function sortBy(key) {
@@ -83,6 +88,7 @@ function row(i) {
   });
   box.checked = chosen.has(t.name);
   const readers = t.readers.join(', ');
+  const records = fmt.records(t.records, t.policy);
   return h(
     'div.tr.is-link.topics-cols',
     {
@@ -94,10 +100,11 @@ function row(i) {
       {},
       box,
       h('a', { href: page(t), tabindex: -1 }, name(t.name, 12)),
-      h('div.thin.faint.under-name', {}, `${fmt.rate(t.rate)} /s · ${fmt.bytes(t.bytes)}`),
+      h('div.thin.faint.under-name', {}, `${records} records · ${fmt.rate(t.rate)} /s · ${fmt.bytes(t.bytes)}`),
     ),
     h(`span.num.wide${t.rate > 0 ? '' : '.faint'}`, {}, fmt.rate(t.rate)),
     h('span.wide.roomy', {}, spark(t.trend ?? quiet)),
+    h(`span.num.wide${t.records > 0 ? '' : '.faint'}`, { title: COUNTED }, records),
     h(`span.num.wide${t.bytes ? '' : '.faint'}`, {}, fmt.bytes(t.bytes)),
     h('span.num.wide.roomy', {}, fmt.int(t.parts)),
     h('span.wide.roomy', {}, kept(t)),
@@ -117,16 +124,19 @@ function row(i) {
 function filter() {
   if (!list) return;
   const word = $('q').value.trim().toLowerCase();
-  const of = (t) => (by === 'keep' ? (t.policy === 'compact' ? -2 : Number(t.keepMs)) : t[by]);
+  const of = (t) => (by === 'keep' ? (t.policy === 'compact' ? -2 : keepMs(t)) : t[by]);
   shown = topics
-    .filter((t) => t.name.toLowerCase().includes(word))
+    .filter((t) => (word ? t.name.toLowerCase().includes(word) : showsStreams || !t.streams))
     .sort((a, b) => {
       const x = of(a),
         y = of(b);
       return (x < y ? -1 : x > y ? 1 : a.name < b.name ? -1 : 1) * (isDown ? -1 : 1);
     });
   const all = fmt.int(topics.length);
-  $('count').textContent = word ? `${fmt.int(shown.length)} of ${all}` : all;
+  const folded = topics.filter((t) => t.streams).length;
+  $('streams').hidden = !folded || !!word;
+  $('streams').textContent = `${showsStreams ? 'Hide' : 'Show'} ${counted(folded, 'internal topic')} of Streams`;
+  $('count').textContent = word || shown.length < topics.length ? `${fmt.int(shown.length)} of ${all}` : all;
   $('none')?.remove();
   $('rows').hidden = !shown.length;
   if (!shown.length && word) nothing();
@@ -260,7 +270,7 @@ function create() {
   const keep = pick(
     ['604800000', '7 days'],
     ['2592000000', '30 days'],
-    ['-1', 'Forever'],
+    ['-1', 'For ever'],
     ['compact', 'Compacted: the last record per key'],
   );
   const text = () => called.firstChild.value;
@@ -361,10 +371,15 @@ $('q').oninput = () => {
   filter();
   $('rows').scrollTop = 0;
 };
+$('streams').onclick = () => {
+  showsStreams = !showsStreams;
+  remember({ streams: showsStreams ? '1' : '' });
+  filter();
+};
 $('create').onclick = create;
 heads();
 $('main').setAttribute('aria-busy', 'true');
-$('rows').append(...bones(12, 8).map((r) => (r.classList.add('topics-cols'), r)));
+$('rows').append(...bones(12, COLUMNS.length).map((r) => (r.classList.add('topics-cols'), r)));
 const refresh = watch('/api/topics', 3000, draw);
 if (params.get('new')) create();
 

@@ -16,6 +16,7 @@ const SIZES = [
   [1n, 'bytes', 'byte', 'b'],
 ];
 const LARGEST = '9223372036854775807';
+const LARGEST_DOUBLE = '1.7976931348623157E308';
 
 /** The units that fit a setting, and which of them it counts in; null if it is no time and no size. */
 function scale({ name, kind }) {
@@ -30,10 +31,22 @@ function scale({ name, kind }) {
 const endless = ({ name }) =>
   /retention\.\w+$/.test(name) && !/delete/.test(name) ? '-1' : LARGEST;
 
+/** The values of a setting that are no amounts, as [word, value]. */
+function special(setting) {
+  const { name, kind } = setting;
+  const its = scale(setting);
+  const words = its ? [[its.endless, endless(setting)], [its.endless, LARGEST]] : [];
+  if (/local\.retention\.\w+$/.test(name)) words.push([`same as ${name.replace('local.', '')}`, '-2']);
+  if (!its && kind === 'whole') words.push(['no limit', LARGEST]);
+  if (name.endsWith('.per.second')) words.push(['no limit', LARGEST_DOUBLE]);
+  return words;
+}
+
 export function readable(setting, value) {
+  const word = special(setting).find(([, meant]) => meant === value);
+  if (word) return word[0];
   const its = scale(setting);
   if (!its || !/^-?\d+$/.test(value)) return value;
-  if (value === LARGEST || value === endless(setting)) return its.endless;
   const amount = BigInt(value) * its.base[0];
   if (amount <= 0n) return value;
   const [size, many, one] = its.units.find(([each]) => amount % each === 0n);
@@ -44,8 +57,9 @@ export function readable(setting, value) {
 export function exact(setting, typed) {
   const its = scale(setting),
     text = typed.trim().toLowerCase();
+  const meant = special(setting).find(([each]) => each.replaceAll(' ', '') === text.replaceAll(' ', ''));
+  if (meant) return meant[1];
   if (!its) return setting.kind === 'secret' ? typed : typed.trim();
-  if (text.replace(' ', '') === its.endless.replace(' ', '')) return endless(setting);
   if (/^-?\d+$/.test(text)) return text;
   const [, whole, part = '', word] =
     /^(\d+|\d{1,3}(?:,\d{3})+)(?:\.(\d+))?\s*([a-z]+)$/.exec(text) ?? [];

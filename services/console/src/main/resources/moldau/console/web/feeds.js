@@ -1,0 +1,148 @@
+/* What a page is sent while it is looked at: new records, or a chart. A browser has only six connections to a host,
+   so all pages share one event stream. The visible page that holds a lock carries the stream, and passes its events
+   on. When that page is hidden or left, the next one opens a new stream, and the feeds are added to that one. */
+import { RETRY_MS, post } from './api.js';
+
+const NAME = 'moldau-stream';
+/** The node's answer for a stream that has ended. The page that carries it notices that too. */
+const GONE = 410;
+/** Browsers offer locks only to HTTPS and to this machine. Elsewhere, each visible page has a stream of its own. */
+const { locks } = navigator;
+
+const feeds = new Set();
+/** Aborted when the page is hidden or left; null while the page takes no part. */
+let presence = null;
+let channel = null;
+/** The id of the stream, and whether this page carries it. */
+let stream = null;
+let isCarrier = false;
+
+const ignore = () => {};
+const address = (ofStream, id) => `/api/stream/${ofStream}/${id}`;
+const end = (ofStream, id) => post(`${address(ofStream, id)}/close`, {}).catch(ignore);
+const aborted = (signal) =>
+  new Promise((resolve) => (signal.aborted ? resolve() : signal.addEventListener('abort', resolve)));
+
+function tell(message) {
+  channel?.postMessage(message);
+  hear(message);
+}
+
+function hear(message) {
+  if (message.type === 'ask') {
+    if (isCarrier && stream) tell({ type: 'stream', id: stream });
+  } else if (message.type === 'stream') {
+    if (message.id === stream) return;
+    stream = message.id;
+    feeds.forEach(add);
+  } else if (message.type === 'broken') {
+    stream = null;
+    for (const feed of [...feeds]) fail(feed, {});
+  } else {
+    const feed = [...feeds].find((each) => each.id === message.feed);
+    if (message.kind !== 'failed') feed?.on[message.kind]?.(message.data);
+    else if (feed) fail(feed, { status: message.data.status, message: message.data.error });
+  }
+}
+
+/** Resolves when the page gives the stream up. */
+function carry(signal) {
+  if (signal.aborted) return undefined;
+  let source, retry;
+  const connect = () => {
+    let id;
+    source = new EventSource('/api/stream');
+    source.addEventListener('stream', (event) => tell({ type: 'stream', id: (id = JSON.parse(event.data)) }));
+    source.addEventListener('feed', (event) => {
+      const message = JSON.parse(event.data);
+      // A page holds the lock of its feed, so the lock is granted once that page is gone, even after a crash.
+      if (message.kind === 'open') locks?.request(message.feed, { signal }, () => end(id, message.feed)).catch(ignore);
+      tell({ type: 'feed', ...message });
+    });
+    source.onerror = () => {
+      source.close();
+      retry = setTimeout(connect, RETRY_MS);
+      tell({ type: 'broken' });
+    };
+  };
+  [isCarrier, stream] = [true, null];
+  connect();
+  return aborted(signal).then(() => {
+    clearTimeout(retry);
+    source.close();
+  });
+}
+
+function join() {
+  if (presence) return;
+  presence = new AbortController();
+  const { signal } = presence;
+  if (!locks) return void carry(signal);
+  channel = new BroadcastChannel(NAME);
+  channel.onmessage = (event) => hear(event.data);
+  channel.postMessage({ type: 'ask' });
+  locks.request(NAME, { signal }, () => carry(signal)).catch(ignore);
+}
+
+/** Without locks, channels and connections, the page can also enter the browser's back-forward cache. */
+function leave() {
+  presence?.abort();
+  channel?.close();
+  [presence, channel, stream, isCarrier] = [null, null, null, false];
+  feeds.forEach(close);
+}
+
+/** Adds a feed to the current stream. */
+function add(feed) {
+  feed.life?.abort();
+  const [id, ofStream] = [`feed-${crypto.getRandomValues(new Uint32Array(2)).join('-')}`, stream];
+  const { signal } = (feed.life = new AbortController());
+  feed.id = id;
+  const run = async () => {
+    await post(address(ofStream, id) + feed.path(), {}).catch((fault) => {
+      if (!signal.aborted && fault.status !== GONE) fail(feed, fault);
+    });
+    await aborted(signal);
+  };
+  if (locks) locks.request(id, { signal }, run).catch(ignore);
+  else run().then(() => ofStream === stream && end(ofStream, id));
+}
+
+function close(feed) {
+  feeds.delete(feed);
+  feed.life?.abort();
+}
+
+function fail(feed, fault) {
+  close(feed);
+  feed.on.failed(fault);
+}
+
+/**
+ * Follows a feed until it fails, the page is hidden, or the returned function is called. `path` gives its address below
+ * `/api`, and is asked again whenever the stream is replaced. `on` has a function for each kind of event, and `failed`.
+ */
+export function follow(path, on) {
+  if (document.hidden) return ignore;
+  const feed = { path, on };
+  feeds.add(feed);
+  if (stream) add(feed);
+  join();
+  return () => close(feed);
+}
+
+/** `resume` is called when the page is looked at again, and has to follow its feed anew. */
+export function onReturn(resume) {
+  let isAway = document.hidden;
+  const change = (isNowAway) => {
+    const hasReturned = isAway && !isNowAway;
+    isAway = isNowAway;
+    if (hasReturned) resume();
+  };
+  document.addEventListener('visibilitychange', () => change(document.hidden));
+  addEventListener('pagehide', () => change(true));
+  addEventListener('pageshow', () => change(document.hidden));
+}
+
+document.addEventListener('visibilitychange', () => document.hidden && leave());
+addEventListener('pagehide', leave);

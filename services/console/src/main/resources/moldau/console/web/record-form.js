@@ -1,0 +1,94 @@
+/* The form that sends one record. */
+import { h } from './dom.js';
+import { moldau, quote } from './commands.js';
+import { get, post, whyNot } from './api.js';
+import { form, say } from './talk.js';
+
+/** What was typed and not written waits for the next try. */
+let unsent;
+
+/** `written` is called after the record was stored. `draft` is what was typed before, with why it was `refused`. */
+export async function sendRecord(topic, written, draft = unsent ?? {}) {
+  // Without the registry a record can still be sent as it is typed.
+  const { subjects } = await get('/api/subjects').catch(() => ({ subjects: [] }));
+  if (document.querySelector('dialog[open]')) return;
+  const schema = (part) => {
+    const subject = `${topic}-${part}`;
+    if (!subjects.some((each) => each.name === subject)) return null;
+    return h(
+      'select.btn',
+      {},
+      h('option', { value: subject }, `encoded with schema ${subject}`),
+      h('option', { value: '', selected: draft[`${part}Schema`] === '' }, 'plain text'),
+    );
+  };
+  const keySchema = schema('key'),
+    valueSchema = schema('value');
+  const field = (props) =>
+    h('span.field', {}, h('input', { spellcheck: 'false', autocomplete: 'off', ...props }));
+  const key = field({ placeholder: 'none', value: draft.key }),
+    headers = field({ placeholder: 'source=web, trace=7', value: draft.pairs });
+  const value = h('textarea.mono', { rows: 7, spellcheck: 'false' });
+  value.value = draft.value ?? '';
+  const keyText = () => key.firstChild.value;
+  const pairs = () =>
+    headers.firstChild.value
+      .split(',')
+      .map((each) => each.trim())
+      .filter(Boolean);
+  const done = async () => {
+    const named = Object.fromEntries(
+      pairs().map((each) => [
+        each.slice(0, each.indexOf('=')),
+        each.slice(each.indexOf('=') + 1),
+      ]),
+    );
+    const record = {
+      key: keyText() || null,
+      value: value.value,
+      keySchema: keySchema?.value,
+      valueSchema: valueSchema?.value,
+    };
+    try {
+      const sent = await post(`/api/topics/${encodeURIComponent(topic)}/records`, { ...record, headers: named });
+      unsent = undefined;
+      say(`Written to partition ${sent.partition}, offset ${sent.offset}`);
+      written();
+    } catch (fault) {
+      unsent = { ...record, pairs: pairs().join(', ') };
+      if (fault.status === 400) sendRecord(topic, written, { ...unsent, refused: fault.message });
+      else say(whyNot(fault), 8000);
+    }
+  };
+  // The reason stands until something is typed or chosen.
+  const chosen = () => JSON.stringify([keyText(), value.value, keySchema?.value, valueSchema?.value]);
+  const first = chosen();
+  form({
+    title: `Send a record to ${topic}`,
+    act: 'Send',
+    done,
+    shell: () => {
+      const options = [
+        ...(keyText() ? ['-k', keyText()] : []),
+        ...pairs().flatMap((each) => ['-H', each]),
+        ...(keyText() && keySchema?.value ? ['--key-schema', keySchema.value] : []),
+        ...(valueSchema?.value ? ['--encode'] : []),
+      ];
+      return `printf %s ${quote(value.value)} | ${moldau('produce', topic, '--whole', ...options)}`;
+    },
+    fields: [
+      ['Key', key],
+      ...(keySchema ? [['Key as', keySchema]] : []),
+      ['Value', value, () => (chosen() === first && draft.refused) || null],
+      ...(valueSchema ? [['Value as', valueSchema]] : []),
+      [
+        'Headers',
+        headers,
+        () =>
+          pairs().every((each) => each.indexOf('=') > 0)
+            ? null
+            : 'Enter name=value pairs, separated by commas.',
+      ],
+    ],
+  });
+}

@@ -1,0 +1,212 @@
+package moldau.trials.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static moldau.trials.node.ConsoleOfTwo.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.client.Admin;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.client.TopicPartition;
+import moldau.console.Console;
+import moldau.console.api.Apis;
+import moldau.console.api.NodeMemory;
+import moldau.console.api.Pulse;
+import moldau.http.CallerClients;
+import moldau.test.Moldau;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// How the console's API reads records, counts them and follows them, and its groups and quotas.
+@Timeout(120)
+class ConsoleReadingTest {
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
+
+    private static Moldau broker;
+    private static CallerClients cluster;
+    private static Console console;
+
+    @BeforeAll
+    static void start() throws IOException {
+        broker = Moldau.builder().start();
+        cluster = new CallerClients(broker.bootstrapServers());
+        console = Console.start("127.0.0.1", 0, false,
+                Apis.of(cluster, "test", List.of(), new Pulse(null, 1), NodeMemory.NONE));
+    }
+
+    @AfterAll
+    static void stop() {
+        HTTP.shutdownNow();
+        console.close();
+        cluster.close();
+        broker.close();
+    }
+
+    private static void create(String topic, String... values) {
+        cluster.admin().createTopic(new Admin.NewTopic(topic, 1, (short) 1, Map.of()), false);
+        for (String each : values) write(topic, each);
+    }
+
+    private static void write(String topic, String value) {
+        cluster.producer().send(Event.of(topic, null, value.getBytes(UTF_8))).join();
+    }
+
+    private static HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(console.address() + "/api" + path));
+    }
+
+    private static HttpResponse<String> ask(String path) throws Exception {
+        return HTTP.send(request(path).build(), BodyHandlers.ofString());
+    }
+
+    private static JsonNode get(String path) throws Exception {
+        HttpResponse<String> response = ask(path);
+        assertEquals(200, response.statusCode(), response.body());
+        return JSON.readTree(response.body());
+    }
+
+    /// @param body JSON with apostrophes for quotes
+    private static int post(String path, String body) throws Exception {
+        return HTTP.send(request(path).header("X-Moldau-Token", ask("/token").body())
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))).build(), BodyHandlers.discarding())
+                .statusCode();
+    }
+
+    private static JsonNode nextEvent(BufferedReader stream) throws IOException {
+        while (true) {
+            String line = stream.readLine();
+            if (line.startsWith("data: ")) return JSON.readTree(line.substring("data: ".length()));
+        }
+    }
+
+    private static JsonNode next(BufferedReader stream, String feed, String kind) throws IOException {
+        while (true) {
+            JsonNode event = nextEvent(stream);
+            if (event.get("feed").asText().equals(feed) && event.get("kind").asText().equals(kind)) {
+                return event.get("data");
+            }
+        }
+    }
+
+    @Test
+    void oneStreamCarriesSeveralFeedsAndEachBeginsWhereItsPageEnded() throws Exception {
+        create("followed", "listed");
+        String before = get("/topics/followed/records").get("before").asText();
+        write("followed", "between");
+
+        try (var stream = new BufferedReader(new InputStreamReader(
+                HTTP.send(request("/stream").build(), BodyHandlers.ofInputStream()).body(), UTF_8))) {
+            String path = "/stream/" + nextEvent(stream).asText();
+            assertEquals(200, post(path + "/a/topics/followed/news?from=" + before, "{}"));
+            JsonNode news = next(stream, "a", "records");
+            assertEquals(List.of("between"), news.get("records").findValuesAsText("value"));
+            assertEquals("0:2", news.get("next").asText());
+
+            assertEquals(200, post(path + "/b/topics/followed/chart", "{}"));
+            assertTrue(next(stream, "b", "chart").has("series"));
+            assertEquals(200, post(path + "/c/topics/followed/news?where=a+in+(1)", "{}"));
+            assertEquals(400, next(stream, "c", "failed").get("status").asInt());
+
+            // A feed's name is free again when the feed has ended.
+            assertEquals(409, post(path + "/a/topics/followed/news", "{}"));
+            assertEquals(200, post(path + "/a/close", "{}"));
+            await(200, () -> post(path + "/a/topics/followed/news", "{}"));
+        }
+        assertEquals(410, post("/stream/ended/a/topics/followed/news", "{}"));
+    }
+
+    @Test
+    void keysAndValuesAreReadSearchedAndExportedAsChosen() throws Exception {
+        create("numbers");
+        cluster.producer().send(Event.of("numbers", ByteBuffer.allocate(8).putLong(Long.MAX_VALUE).array(),
+                new byte[] {0, 'a'})).join();
+        cluster.producer().send(Event.of("numbers", "odd".getBytes(UTF_8), new byte[] {1})).join();
+
+        JsonNode page = get("/topics/numbers/records?keyAs=integer&valueAs=bytes"
+                + "&where=key%3E0+and+value%3D%220x0061%22");
+        assertEquals(List.of("9223372036854775807"), page.get("records").findValuesAsText("key"));
+        assertTrue(page.get("undecoded").asText().contains("offset 1: an integer has"), page.toString());
+        assertEquals("\0a", get("/topics/numbers/records?valueAs=text&next=0:1").at("/records/0/value").asText());
+        assertTrue(ask("/topics/numbers/export?keyAs=integer").body().contains("9223372036854775807"));
+        assertEquals(400, ask("/topics/numbers/records?keyAs=roman").statusCode());
+    }
+
+    @Test
+    void anExportSaysWhatAnOpenTransactionHoldsBack() throws Exception {
+        create("held", "first");
+        try (Producer open = Producer.open(Map.of("bootstrap.servers", broker.bootstrapServers(),
+                "transactional.id", "open", "transaction.timeout.ms", "600000"))) {
+            open.initTransactions();
+            open.send(Event.of("held", null, "undecided".getBytes(UTF_8))).join();
+            write("held", "behind");
+
+            String gap = "The export lacks up to 2 records in or behind an open transaction.";
+            HttpResponse<String> partial = ask("/topics/held/export");
+            assertEquals(List.of(gap), partial.headers().allValues("Moldau-Partial"));
+            assertTrue(partial.headers().allValues("Content-Disposition").toString().contains("held.partial.csv"));
+            assertEquals(gap, get("/topics/held/export?dry=true").at("/gaps/0").asText());
+            open.commitTransaction();
+        }
+        await(0, () -> get("/topics/held/export?dry=true").get("gaps").size());
+        HttpResponse<String> whole = ask("/topics/held/export");
+        assertTrue(whole.body().contains("behind") && whole.headers().firstValue("Moldau-Partial").isEmpty());
+    }
+
+    @Test
+    void aGroupShowsItsOffsetsAndLagAndCanBeDeleted() throws Exception {
+        create("counted", "a", "b", "c");
+        create("billing-totals-changelog");
+        cluster.admin().groups().commit("billing", Map.of(new TopicPartition("counted", 0), 1L));
+
+        JsonNode partition = get("/groups/billing").at("/partitions/0");
+        assertEquals("1 3 2", partition.get("at").asText() + " " + partition.get("end").asText() + " "
+                + partition.get("records").asText());
+        await(List.of("3 false", "0 true"), () -> {
+            var rows = new HashMap<String, String>();
+            get("/topics").get("topics").forEach(each ->
+                    rows.put(each.get("name").asText(), each.get("records") + " " + each.get("streams")));
+            return List.of(rows.getOrDefault("counted", ""), rows.getOrDefault("billing-totals-changelog", ""));
+        });
+
+        assertEquals(200, post("/groups/billing/delete", "{}"));
+        await(false, () -> get("/groups").toString().contains("billing"));
+    }
+
+    @Test
+    void quotasAreSetListedAndRemoved() throws Exception {
+        String entity = "{'entity':{'user':'ann','client-id':null},";
+
+        assertEquals(200, post("/quotas", entity + "'set':{'consumer_byte_rate':'5'},'dry':true}"));
+        assertEquals(200, post("/quotas", entity + "'set':{'producer_byte_rate':'10000000'}}"));
+        await(1, () -> get("/quotas").get("quotas").size());
+        JsonNode quota = get("/quotas").at("/quotas/0");
+        assertEquals("{\"producer_byte_rate\":\"10000000\"}", quota.get("limits").toString());
+        assertTrue(quota.at("/entity/client-id").isNull());
+        assertFalse(quota.get("entity").has("ip"));
+
+        assertEquals(400, post("/quotas", entity + "'set':{'producer_byte_rate':'NaN'}}"));
+        assertEquals(409, post("/quotas", entity + "'set':{'connection_creation_rate':'1'}}"));
+        assertEquals(200, post("/quotas", entity + "'set':{'producer_byte_rate':null}}"));
+        await(0, () -> get("/quotas").get("quotas").size());
+    }
+}

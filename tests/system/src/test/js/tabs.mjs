@@ -1,0 +1,129 @@
+// Opens the topics of TabsInBrowserTest in turn and at once: node tabs.mjs ADDRESS CHROMIUM TOPICS IS_TIMED
+import assert from 'node:assert/strict'
+import { connect, createServer } from 'node:net'
+import { chromium } from 'playwright-core'
+
+const TIME_MAX_MS = 2000
+const [nodeAddress, executablePath, topicCount, timed] = process.argv.slice(2)
+const isTimed = timed === 'true'
+const topics = Array.from({ length: Number(topicCount) }, (_, i) => `t${i}`)
+
+// The browser comes through a relay, which knows the connections that hold an event stream.
+const streams = new Set()
+const relay = createServer({ noDelay: true }, client => {
+  const node = connect({ port: new URL(nodeAddress).port, host: '127.0.0.1', noDelay: true })
+  node.on('data', bytes => bytes.includes('text/event-stream') && streams.add(client))
+  for (const [from, to] of [[client, node], [node, client]]) {
+    from.on('error', () => {}).on('close', () => to.destroy()).pipe(to)
+  }
+  client.on('close', () => streams.delete(client))
+})
+await new Promise(resolve => relay.listen(0, '127.0.0.1', resolve))
+const address = `http://127.0.0.1:${relay.address().port}`
+
+const browser = await chromium.launch({
+  executablePath,
+  ignoreDefaultArgs: ['--disable-back-forward-cache'],
+  args: ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-sync']
+})
+const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, reducedMotion: 'reduce' })
+context.setDefaultTimeout(90_000)
+const errors = []
+context.on('weberror', each => errors.push(String(each.error())))
+await context.addInitScript(() => {
+  new MutationObserver((_, observer) => {
+    if (!document.querySelector('#rows .tr:not(.th)')) return
+    globalThis.shownAfterMs = Math.round(performance.now())
+    observer.disconnect()
+  }).observe(document, { childList: true, subtree: true })
+  // Playwright loses sight of a page that returns from the cache, so such a page reports through the storage.
+  addEventListener('pageshow', ({ persisted }) => persisted && setInterval(() => {
+    localStorage.setItem('restored', document.getElementById('rows').textContent)
+  }, 100))
+})
+
+async function until (what, holds) {
+  for (const deadline = Date.now() + 90_000; !await holds();) {
+    assert.ok(Date.now() < deadline, `${what}, with ${streams.size} streams`)
+    await new Promise(resolve => setTimeout(resolve, 50))
+  }
+}
+const shows = (page, text) => page.locator('#rows').getByText(text).waitFor()
+
+/** Returns the time from the start of the navigation until the page has records. */
+async function open (page, topic) {
+  await page.goto(`${address}/messages?topic=${topic}&live=1`, { waitUntil: 'commit' })
+  await shows(page, `first of ${topic}`)
+  return page.evaluate(() => globalThis.shownAfterMs)
+}
+
+const token = await (await fetch(`${nodeAddress}/api/token`)).text()
+async function write (topic, value) {
+  const headers = { 'Content-Type': 'application/json', 'X-Moldau-Token': token }
+  const body = JSON.stringify({ value })
+  assert.equal((await fetch(`${nodeAddress}/api/topics/${topic}/records`, { method: 'POST', headers, body })).status, 200)
+}
+
+// Deep JSON, a timestamp in nanoseconds, and a choice of reading that outlasts its page.
+const page = await context.newPage()
+await page.goto(`${address}/messages?topic=odd`)
+await page.locator('pre.json').getByText('"green-tea"').waitFor()
+await page.getByText('timestamp 1767225600123456789').waitFor()
+await page.getByLabel('Read keys as').selectOption('integer')
+await shows(page, '4711')
+await page.goto(`${address}/messages?topic=odd&tab=settings`)
+const setting = name => page.locator(`#conf [data-key="${name}"] > :nth-child(2)`).textContent()
+assert.deepEqual([await setting('flush.ms'), await setting('flush.messages'), await setting('local.retention.ms')],
+  ['for ever', 'no limit', 'same as retention.ms'])
+assert.doesNotMatch(await page.locator('#conf').textContent(), /`|9223372036854775807/)
+await page.goto(`${address}/messages?topic=odd`)
+await shows(page, '4711')
+
+await page.goto(`${address}/groups?group=billing`)
+assert.match(await page.locator('.offsets .tr:not(.th)').innerText(), /^0\s+0\s+1\s+1\s/)
+await page.getByRole('button', { name: 'Delete…' }).click()
+await page.getByRole('button', { name: 'Delete group' }).click()
+await page.getByText('No consumer groups yet').waitFor()
+
+await page.getByRole('link', { name: 'Quotas' }).click()
+await page.getByRole('button', { name: 'Add quota' }).click()
+await page.getByLabel('User', { exact: true }).fill('<b>ann')
+await page.getByRole('textbox', { name: 'Produce' }).fill('10 MB')
+await page.getByRole('button', { name: 'Add', exact: true }).click()
+await page.locator('#quotas .tr', { hasText: 'user “<b>ann”' }).getByText('10 MB/s', { exact: true }).waitFor()
+
+// One page after another. A page that is left closes its stream, and follows again when it returns from the cache.
+const inTurn = []
+for (const topic of isTimed ? topics : topics.slice(-1)) inTurn.push(await open(page, topic))
+await until('the page follows its topic', () => streams.size === 1)
+await page.goto(`${address}/recovery`)
+await until('the page that was left closes its stream', () => streams.size === 0)
+await write(topics.at(-1), 'while away')
+const reader = await context.newPage()
+await reader.goto(`${address}/icon.svg`)
+await page.evaluate(() => history.back())
+const restored = text => async () => (await reader.evaluate(() => localStorage.getItem('restored')))?.includes(text)
+await until('the page returns from the cache', restored('while away'))
+await write(topics.at(-1), 'after the return')
+await until('the page follows again', restored('after the return'))
+await page.close()
+
+// Visible pages at once. They keep following when one after another is closed, the carrier of the stream among them.
+const together = topics.slice(0, 10)
+const pages = await Promise.all(together.map(() => context.newPage()))
+const atOnce = await Promise.all(pages.map((each, i) => open(each, together[i])))
+for (const topic of together) await write(topic, 'second')
+for (const each of pages) await shows(each, 'second')
+await until('the pages share one stream', () => streams.size === 1)
+for (const each of pages.slice(0, -1)) await each.close()
+await write(together.at(-1), 'third')
+await shows(pages.at(-1), 'third')
+assert.equal(await pages.at(-1).locator('#rows').getByText('second').count(), 1)
+await pages.at(-1).close()
+await until('the last page closes the stream', () => streams.size === 0)
+
+await browser.close()
+relay.close()
+console.log(`records were shown after these ms, in turn: ${inTurn.join(' ')}; at once: ${atOnce.join(' ')}`)
+assert.deepEqual(errors, [])
+if (isTimed) assert.ok(Math.max(...inTurn, ...atOnce) <= TIME_MAX_MS, `a page took more than ${TIME_MAX_MS} ms`)
