@@ -51,6 +51,23 @@ await dashboard.goto(at('stats', '/dashboard/'))
 await dashboard.getByText('No page view has arrived yet').waitFor()
 assert.deepEqual(await figures(), ['–', '–', '–', '–', '–'])
 
+// The owner's reports go nowhere. They name the page and a paid click without its id, and end on request.
+const owner = await visitor('Mozilla/5.0 (X11; Linux x86_64; rv:140.0) Gecko/20100101 Firefox/140.0')
+await owner.addInitScript(() => {
+  globalThis.reports = []
+  globalThis.fetch = async (_, { body }) => globalThis.reports.push(`${new URL(body.get('u')).search} ${body.get('c')}`)
+  globalThis.moldau = Object.assign(() => {}, { queue: [['Refund', -4990]] })
+  globalThis.confirm = () => true
+})
+async function reportsOf (path) {
+  await owner.goto(at('shop', path))
+  return owner.evaluate(() => globalThis.reports)
+}
+assert.deepEqual(await reportsOf('/?p=7&gclid=A1&code=B2'), ['?p=7&gclid= null', '?p=7&gclid= -4990'])
+assert.deepEqual([await reportsOf('/?moldau=ignore'), await reportsOf('/')], [[], []])
+assert.equal((await reportsOf('/?moldau=count')).length, 2)
+await owner.close()
+
 // Ann comes from the forum and follows a link within the shop. A crawler runs the script too.
 const ann = await visitor('Mozilla/5.0 (Windows NT 10.0; rv:140.0) Gecko/20100101 Firefox/140.0', 'DE')
 await ann.goto(at('forum'))

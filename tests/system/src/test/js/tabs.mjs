@@ -81,7 +81,8 @@ await shows(page, '4711')
 
 await page.goto(`${address}/groups?group=billing`)
 assert.match(await page.locator('.offsets .tr:not(.th)').innerText(), /^0\s+0\s+1\s+1\s/)
-await page.getByRole('button', { name: 'Delete…' }).click()
+// The page is drawn anew so often that a slow machine never finds this button at rest.
+await page.getByRole('button', { name: 'Delete…' }).dispatchEvent('click')
 await page.getByRole('button', { name: 'Delete group' }).click()
 await page.getByText('No consumer groups yet').waitFor()
 

@@ -21,8 +21,8 @@ import moldau.registry.record.CsvColumns;
 import moldau.registry.record.RecordFields;
 
 /// The committed records that a search has found, whole, as a CSV file. They are read twice and never kept: first to
-/// learn the columns, then to send them. A file that lacks a part is named `TOPIC.partial.csv`, and the response has the
-/// reason in the header `Moldau-Partial`.
+/// learn the columns, then to send them. A file that lacks a part is named `TOPIC.partial.csv`, and the response has
+/// the reason in the header `Moldau-Partial`.
 final class RecordExport {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final Duration PATIENCE = Duration.ofSeconds(15);

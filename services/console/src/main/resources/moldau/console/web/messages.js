@@ -8,9 +8,6 @@ import { params } from './address.js';
 import { state } from './talk.js';
 import { redraw } from './rows.js';
 import { records } from './records.js';
-import { topicChart } from './topic-chart.js';
-import { partitions } from './topic-tables.js';
-import { ofTopic, settingList } from './setting-list.js';
 
 const topic = params.get('topic') ?? '';
 const tab = params.get('tab') ?? 'records';
@@ -59,6 +56,20 @@ function clear() {
   $('live').hidden = true;
 }
 
+/** These load their scripts only when they are shown, so that the records come sooner. */
+async function showOtherTab(info) {
+  if (tab === 'partitions') {
+    const { partitions } = await import('./topic-tables.js');
+    $('main').append(partitions(info, head));
+  } else if (tab === 'chart') {
+    const { topicChart } = await import('./topic-chart.js');
+    $('main').append(topicChart(topic));
+  } else {
+    const { ofTopic, settingList } = await import('./setting-list.js');
+    settingList($('main').appendChild(h('section')), ofTopic(topic, head));
+  }
+}
+
 try {
   const info = await get(path);
   head(info);
@@ -68,9 +79,7 @@ try {
   else {
     clear();
     $('send').hidden = true;
-    if (tab === 'partitions') $('main').append(partitions(info, head));
-    else if (tab === 'chart') $('main').append(topicChart(topic));
-    else settingList($('main').appendChild(h('section')), ofTopic(topic, head));
+    await showOtherTab(info);
   }
 } catch (fault) {
   const isMissing = fault.status === 404 || fault.status === 409;

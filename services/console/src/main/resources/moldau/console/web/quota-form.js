@@ -89,7 +89,7 @@ export function editQuota(quota, all, done) {
     const line = ([kind, limit]) =>
       h('div.lv', {}, kind.label, h('span.v', {}, shift(shown(kind, before[kind.key]), shown(kind, limit))));
     return {
-      shows: [h('p.soft', {}, `For ${whoIs(entity)}, at once:`), changes.map(line)],
+      shows: [h('p.soft', {}, `This applies to ${whoIs(entity)} at once:`), changes.map(line)],
       shell: shell(entity, set),
       run: () => post('/api/quotas', { entity, set }).then(() => `The quotas of ${whoIs(entity)} were changed`),
     };

@@ -84,9 +84,9 @@ function pretty(value, depth = 0) {
 const decoded = (how, part) =>
   how.why ? `not decoded: ${how.why}` : chosenFor(part) || `${FORMATS[how.format]}${how.id ? `, schema ${how.id}` : ''}`;
 
-/** Marks a key or value that is not what it was to be read as, and so is shown as it is stored. */
-export const misfitTag = (record, part) =>
-  reading[part] !== 'auto' && record[part]?.why && [h('span.tag.warn', { title: record[part].why }, 'as stored'), ' '];
+/** Why a key or value is not what it was to be read as, and so is shown as it is stored; nothing if it is. */
+export const misfit = (record, part) => (reading[part] === 'auto' ? undefined : record[part]?.why);
+export const misfitTag = (why) => why && [h('span.tag.warn', { title: why }, 'as stored'), ' '];
 
 const age = (ms) => (ms < -60_000 ? `${fmt.span(-ms / 1000)} ahead` : `${fmt.span(Math.max(0, ms) / 1000)} ago`);
 
@@ -118,7 +118,7 @@ export function whole(topic, record, sameKey) {
     ['Position', `partition ${record.partition}, offset ${fmt.int(BigInt(record.offset))}`],
     ['Size', fmt.bytes(record.size)],
     ...outcomeFacts(record),
-    ...(record.keyAs?.format || misfitTag(record, 'keyAs') ? [['Key', decoded(record.keyAs, 'keyAs')]] : []),
+    ...(record.keyAs?.format || misfit(record, 'keyAs') ? [['Key', decoded(record.keyAs, 'keyAs')]] : []),
   ];
   const decode = [...(record.valueAs?.format && reading.valueAs === 'auto' ? ['--decode'] : []), ...readingOptions()];
   const headers = record.headers.map((each) => [each.name, text(each.value)]);

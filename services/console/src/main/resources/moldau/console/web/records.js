@@ -11,7 +11,7 @@ import { follow, onReturn } from './feeds.js';
 import { life } from './life.js';
 import { noteOutcomes, outcomeTag, undecided } from './outcomes.js';
 import { reading, readingControls } from './reading.js';
-import { line, misfitTag, text, timeOf, whole } from './record.js';
+import { line, misfit, misfitTag, text, timeOf, whole } from './record.js';
 import { sendRecord } from './record-form.js';
 
 const PAGE = 200;
@@ -181,7 +181,7 @@ export function records(info) {
     const more = isSearch() ? 'Search further back' : 'Older records';
     hint([
       h('span', { id: 'found', role: 'status' }, count()),
-      isSearch() && h('span.faint', {}, `of ${fmt.int(read)} read${next === null ? '' : '; older ones are not searched yet'}`),
+      isSearch() && h('span.faint', {}, `of ${fmt.int(read)} read${next === null ? '' : ' so far'}`),
       next !== null && h('button.link', { onclick: further }, more),
       found.length > 0 && exportLink(),
       ...(isSearch() ? [] : fields()),
@@ -255,8 +255,12 @@ export function records(info) {
       timeOf(record),
       h('span.num.wide.roomy', {}, fmt.int(record.partition)),
       h('span.num.wide.roomy', {}, fmt.int(BigInt(record.offset))),
-      h('span.cut.wide', { title: key }, misfitTag(record, 'keyAs'), record.key === null ? h('span.faint', {}, record.tooLarge ? 'not read' : '–') : key),
-      h('span.cut', {}, outcomeTag(record), misfitTag(record, 'valueAs'), line(record)),
+      h(
+        `span.cut.wide${misfit(record, 'keyAs') ? '.warn' : ''}`,
+        { title: misfit(record, 'keyAs') || key },
+        record.key === null ? h('span.faint', {}, record.tooLarge ? 'not read' : '–') : key,
+      ),
+      h('span.cut', {}, outcomeTag(record), misfitTag(misfit(record, 'valueAs')), line(record)),
     );
   }
 

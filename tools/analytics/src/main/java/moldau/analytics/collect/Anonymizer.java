@@ -6,8 +6,8 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import moldau.analytics.count.PageView;
 
-/// Turns a request for a page into a page view. The address, the header `User-Agent`, the path of the referrer and all of
-/// the query but campaign tags and page parameters end here: none of them is part of the result.
+/// Turns a request for a page into a page view. The address, the header `User-Agent`, the path of the referrer and all
+/// of the query but campaign tags and page parameters end here: none of them is part of the result.
 public record Anonymizer(DailySalts salts, CountryFile countries, ZoneId zone, PageRules rules) {
     /// What a browser or an access log says about a page.
     ///
