@@ -348,7 +348,7 @@ final class HostedShare implements Requester {
         if (isUnexpected && means.troubles().isDue("unwritten " + key.group())) {
             LOG.error("The share coordinator does not store the progress of share group {} in {}, so acknowledged"
                     + " records will be delivered again: {}", Printable.escape(key.group()), partition,
-                    Errors.message(refusal.error()));
+                    objection.why());
         }
         end(objection.error());
     }
