@@ -54,6 +54,11 @@ final class Platter {
         return machine.look(() -> find(offset));
     }
 
+    /// Whether two results of [#batch] are both batches, and of the same leader epoch.
+    static boolean haveOneEpoch(long one, long other) {
+        return one > NOTHING && other > NOTHING && one >> 32 == other >> 32;
+    }
+
     private long find(long offset) {
         Machine.Home home = machine.home(partition, topic);
         disk = home.disk();

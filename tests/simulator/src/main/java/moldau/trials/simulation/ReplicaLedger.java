@@ -124,7 +124,10 @@ final class ReplicaLedger implements Witness {
 
     /// Whether what is there is what the leader has; where logs are compacted, each in its own time, it may be less.
     private static boolean has(long found, long batch, TopicPartition name) {
-        return found == batch || found == Platter.BEFORE || isCompacted(name) && found != Platter.NOTHING;
+        if (found == batch || found == Platter.BEFORE) return true;
+        // After a leap of the clock, the cleaner rewrites batches of the coordinators' topics, and keeps their epochs.
+        if (name.topic().startsWith("__")) return Platter.haveOneEpoch(found, batch);
+        return isCompacted(name) && found != Platter.NOTHING;
     }
 
     private static boolean isCompacted(TopicPartition name) {

@@ -31,7 +31,10 @@ final class Desertion {
     private static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
     /// A leap fences brokers and moves coordinators, which then begin their timeouts anew. So it takes several.
     private static final int LEAPS_MAX = 8;
-    private static final int LEAP_EVERY_MS = 3000;
+    /// The longest interval of a periodic check in the files of nodes.
+    static final int CHECK_EVERY_MS_MAX = 4000;
+    /// The coordinator that a leap has brought needs time for its first check, or the next leap replaces it before.
+    private static final int LEAP_EVERY_MS = CHECK_EVERY_MS_MAX + 2000;
     /// Longer than a node waits for a client that neither reads nor sends.
     private static final long PATIENCE_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final int ASK_EVERY_MS = 250;

@@ -67,7 +67,7 @@ public final class Wilderness {
                 "transaction.remove.expired.transaction.cleanup.interval.ms", "log.flush.offset.checkpoint.interval.ms",
                 "replica.high.watermark.checkpoint.interval.ms", "unclean.leader.election.interval.ms",
                 "metadata.log.max.snapshot.interval.ms", "share.coordinator.cold.partition.snapshot.interval.ms")) {
-            into.put(each, "" + (250 << chance.below(5)));
+            into.put(each, "" + (Desertion.CHECK_EVERY_MS_MAX / 16 << chance.below(5)));
         }
         into.put("server.max.startup.time.ms", "" + TimeUnit.MINUTES.toMillis(1));
         if (chance.below(3) == 0) into.put("log.cleaner.io.max.bytes.per.second", "" + (50_000 << chance.below(4)));
