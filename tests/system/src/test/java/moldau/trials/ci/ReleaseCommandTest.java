@@ -25,7 +25,7 @@ class ReleaseCommandTest {
     void begin(@TempDir Path home) throws Exception {
         clone = new ScratchClone(home, ".ci/release", STEPS, ".ci/RaceFigures.java", ".ci/install.sh", "bin/launch.sh",
                 "bin/memory.sh", "README.md", "docs/get-started/quickstart.md", "docs/get-started/install.md",
-                "docs/reference/benchmarks.md");
+                "docs/reference/benchmarks.md", "docs/develop/kafka-connect.md");
         clone.commit("");
     }
 
