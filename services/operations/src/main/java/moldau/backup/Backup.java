@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import moldau.backup.Manifest.Partition;
@@ -43,25 +43,29 @@ public final class Backup {
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
     static final String SCHEMAS = "_schemas";
     static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
+    /// No backup has these, and metadata tells that a topic is internal only to those who may describe it.
+    private static final Set<String> INTERNAL =
+            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state", REMOTE_LOG_METADATA);
     private static final long TRANSACTIONS_WAIT_MS = 10_000;
     private static final byte READ_COMMITTED = 1;
-    /// A compacted partition is copied again when its files have doubled, and have grown by at least this much.
-    private static final long COMPACTED_GROWTH_BYTES = 16 << 20;
 
     private final Admin admin;
     private final BackupStore store;
     private final Options options;
     private final Consumer<String> notes;
-    private final long startedMs = System.currentTimeMillis();
-    private final String id = ID.format(Instant.ofEpochMilli(startedMs));
-    private final Set<String> beingRestored = new HashSet<>();
-    private Manifest last;
+    private final long startedMs;
+    private final String id;
+    /// The topics that exist and are chosen, and that this backup still does not stand for.
+    private final Set<String> leftOut = new HashSet<>();
+    private Checkpoint checkpoint;
+    private EarlierCopies earlier;
 
     /// @param topics which topics to copy. The schemas are always copied.
     /// @param isFull whether to copy everything again, whatever earlier backups have
     /// @param keep how many backups of these topics stay in the location; 0 for all
     /// @param threads how many partitions are copied at a time
-    public record Options(Pattern topics, boolean isFull, int keep, int threads) {}
+    /// @param verifies whether the backup reads back all that it writes, before it counts as complete
+    public record Options(Pattern topics, boolean isFull, int keep, int threads, boolean verifies) {}
 
     private record Source(MetadataResponse.Topic topic, int number, List<DescribeConfigsResponse.Config> configs) {
         String config(String key) {
@@ -76,28 +80,84 @@ public final class Backup {
         this.store = store;
         this.options = options;
         this.notes = notes;
+        this.startedMs = admin.links().wallMs();
+        this.id = ID.format(Instant.ofEpochMilli(startedMs));
     }
 
     public Manifest run() {
-        String clusterId = admin.describeCluster().clusterId();
-        try (BackupLock lock = BackupLock.take(store, id)) {
-            List<MetadataResponse.Topic> before = admin.topics();
-            ClusterState state = new StateBackup(admin, notes).read();
-            List<MetadataResponse.Topic> all = admin.topics();
-            last = options.isFull() ? null : lastBackup(clusterId, all);
-            List<Topic> topics = copySchemasLast(sources(all));
-            long bytes = topics.stream().mapToLong(Topic::bytes).sum();
-            long newBytes = Manifest.files(topics).stream()
-                    .filter(each -> each.key().startsWith(BackupStore.recordFolder(id)))
-                    .mapToLong(RecordFile::bytes).sum();
-            assert newBytes <= bytes : newBytes + " of " + bytes;
-            var manifest = new Manifest(new Manifest.Summary(
-                    id, clusterId, startedMs, System.currentTimeMillis(), topics.size(), bytes, newBytes, selection()),
-                    topics, state.withoutOffsetsOf(createdAgain(before, all)));
-            lock.checkHeld();
-            store.put(manifest);
-            if (options.keep() > 0) prune(manifest.summary());
+        var begun = new Manifest.Summary(
+                id, admin.describeCluster().clusterId(), startedMs, startedMs, 0, 0, 0, selection());
+        try (BackupLock lock = BackupLock.take(store, id, admin.links()::wallMs)) {
+            checkpoint = new Checkpoint(store, begun, admin.links()::wallMs);
+            Manifest manifest;
+            try {
+                manifest = copyCluster(begun);
+                lock.checkHeld();
+                write(manifest);
+            } catch (RuntimeException failure) {
+                keepProgress(begun, lock, failure);
+                throw failure;
+            }
+            tidy(manifest.summary());
             return manifest;
+        }
+    }
+
+    private Manifest copyCluster(Manifest.Summary begun) {
+        List<MetadataResponse.Topic> before = admin.topics();
+        ClusterState state = new StateBackup(admin, notes).read();
+        List<MetadataResponse.Topic> all = admin.topics();
+        checkHidden(all);
+        earlier = new EarlierCopies(store, checkpoint, begun, options.isFull(), all, notes);
+        List<Topic> topics = copySchemasLast(sources(all));
+        long bytes = topics.stream().mapToLong(Topic::bytes).sum();
+        long newBytes = Manifest.files(topics).stream().filter(this::isOwn).mapToLong(RecordFile::bytes).sum();
+        assert newBytes <= bytes : newBytes + " of " + bytes;
+        var summary = new Manifest.Summary(
+                id, begun.clusterId(), startedMs, admin.links().wallMs(), topics.size(), bytes, newBytes, selection());
+        return new Manifest(summary, topics, state.withoutOffsetsOf(createdAgain(before, all)));
+    }
+
+    private boolean isOwn(RecordFile file) {
+        return BackupStore.writerOf(file.key()).equals(id);
+    }
+
+    private void write(Manifest manifest) {
+        store.put(manifest);
+        try {
+            if (options.verifies()) store.manifest(id);
+        } catch (BackupFailure damaged) {
+            store.delete(BackupStore.manifestKey(id));
+            throw damaged;
+        }
+    }
+
+    private void keepProgress(Manifest.Summary begun, BackupLock lock, RuntimeException failure) {
+        try {
+            lock.checkHeld();
+            if (!checkpoint.save()) return;
+            notes.accept("What was copied is kept, and the next backup of these topics goes on from there.");
+            new Leftovers(store).ofCheckpoints(begun, false);
+        } catch (BackupFailure | StoreFault e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    /// Metadata leaves out the topics that the user may not describe. A backup without them would look complete, and
+    /// would push out the backups that have them.
+    private void checkHidden(List<MetadataResponse.Topic> visible) {
+        var names = new TreeSet<>(admin.configured(Admin.TOPIC));
+        visible.forEach(each -> names.remove(each.name()));
+        names.removeIf(name -> INTERNAL.contains(name) || !isChosen(name));
+        if (names.isEmpty()) return;
+        for (MetadataResponse.Topic each : admin.links().metadata(List.copyOf(names), false).topics()) {
+            if (each.errorCode() != Errors.TOPIC_AUTHORIZATION_FAILED) continue;
+            String why = "this user may not describe topic " + each.name();
+            if (options.topics().matcher(each.name()).matches()) {
+                throw BackupFailure.refused(why + ". Grant the permission, or choose other topics with --topics");
+            }
+            leftOut.add(each.name());
+            notes.accept("The schemas are left out, because " + why + ".");
         }
     }
 
@@ -115,31 +175,6 @@ public final class Backup {
                 .collect(Collectors.toMap(MetadataResponse.Topic::name, MetadataResponse.Topic::topicId));
         return after.stream().filter(each -> !each.topicId().equals(ids.getOrDefault(each.name(), each.topicId())))
                 .map(MetadataResponse.Topic::name).collect(Collectors.toSet());
-    }
-
-    /// A cluster that was erased must not push the backups of its predecessor out of the location.
-    private Manifest lastBackup(String clusterId, List<MetadataResponse.Topic> live) {
-        List<String> ids = store.ids();
-        if (ids.isEmpty()) return null;
-        if (ids.getLast().compareTo(id) >= 0) {
-            throw BackupFailure.refused("backup " + ids.getLast() + " is newer than this machine's clock");
-        }
-        Manifest found = store.manifest(
-                ids.reversed().stream().filter(this::hasSameSelection).findFirst().orElse(ids.getLast()));
-        Set<String> liveIds = live.stream().map(each -> each.topicId().toString()).collect(Collectors.toSet());
-        boolean sharesTopics = found.topics().stream().anyMatch(each -> liveIds.contains(each.id()));
-        if (found.summary().clusterId().equals(clusterId) && (sharesTopics || found.topics().isEmpty())) return found;
-        throw BackupFailure.refused("the last backup in " + store + " is of another cluster, or none of its topics"
-                + " exists any more. Use another location, or run `moldau backup --full` once to go on here");
-    }
-
-    private boolean hasSameSelection(String backup) {
-        try {
-            return selection().equals(store.summary(backup).selection());
-        } catch (BackupFailure _) {
-            // A damaged old backup must not stop new ones, and pruning reports it.
-            return false;
-        }
     }
 
     private List<Source> sources(List<MetadataResponse.Topic> all) {
@@ -162,7 +197,7 @@ public final class Backup {
                 sources.add(source);
                 continue;
             }
-            beingRestored.add(each.name());
+            leftOut.add(each.name());
             notes.accept("Topic " + each.name() + " is left out, because it is being restored.");
         }
         return sources;
@@ -229,17 +264,12 @@ public final class Backup {
 
     private List<Partition> copy(
             Map<TopicPartition, Source> owners, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
-        Map<String, Topic> earlier = last == null ? Map.of()
-                : last.topics().stream().collect(Collectors.toMap(Topic::id, Function.identity(), (one, _) -> one));
         Set<Uuid> deleted = ConcurrentHashMap.newKeySet();
-        return Workers.map(List.copyOf(owners.keySet()), options.threads(), each -> {
+        return Workers.map(admin, List.copyOf(owners.keySet()), options.threads(), each -> {
             Source source = owners.get(each);
             if (deleted.contains(source.topic.topicId())) return null;
-            Partition before = toBuildOn(source, earlier.get(source.topic.topicId().toString()), each);
-            String stem = BackupStore.recordFolder(id) + source.number + "-" + each.partition() + "-";
             try {
-                return new PartitionBackup(store, admin, each, source.topic.topicId(), notes)
-                        .copy(stem, before, starts.get(each), ends.get(each));
+                return copy(source, each, starts.get(each), ends.get(each));
             } catch (PartitionLeader.TopicGone _) {
                 // It takes seconds to be sure of a deletion, which must not be spent again on each partition.
                 Set<Uuid> live = liveTopicIds();
@@ -250,6 +280,26 @@ public final class Backup {
         });
     }
 
+    private Partition copy(Source source, TopicPartition name, long start, long end) {
+        String topicId = source.topic.topicId().toString();
+        boolean isCompacted = source.config("cleanup.policy").contains("compact");
+        Partition before = earlier.toBuildOn(topicId, name, admin.links().wallMs(),
+                isCompacted ? Long.parseLong(source.config("delete.retention.ms")) : EarlierCopies.NOT_COMPACTED);
+        String stem = BackupStore.recordFolder(id) + source.number + "-" + name.partition() + "-";
+        Partition copied = new PartitionBackup(store, admin, name, source.topic.topicId(), notes,
+                part -> checkpoint.reached(topicId, name, part)).copy(stem, before, start, end);
+        try {
+            for (RecordFile each : copied.files()) {
+                if (options.verifies() && earlier.isNew(each)) store.read(each, _ -> {});
+            }
+        } catch (BackupFailure damaged) {
+            checkpoint.forget(topicId, name);
+            throw damaged;
+        }
+        if (copied.files().stream().anyMatch(this::isOwn)) checkpoint.reached(topicId, name, copied);
+        return copied;
+    }
+
     /// @param copied in the order of `sources`, with null where a topic is gone
     private List<Topic> topics(List<Source> sources, List<Partition> copied) {
         var topics = new ArrayList<Topic>();
@@ -258,8 +308,8 @@ public final class Backup {
             List<Partition> own = copied.subList(at, at += each.topic.partitions().size());
             if (own.contains(null)) {
                 noteDeleted(each.topic);
-                own.stream().filter(Objects::nonNull).flatMap(it -> it.files().stream()).map(RecordFile::key)
-                        .filter(key -> key.startsWith(BackupStore.recordFolder(id))).forEach(store::delete);
+                own.stream().filter(Objects::nonNull).flatMap(it -> it.files().stream()).filter(this::isOwn)
+                        .map(RecordFile::key).forEach(store::delete);
                 continue;
             }
             int replicas = each.topic.partitions().stream().mapToInt(it -> it.replicaNodes().size()).min().orElse(1);
@@ -286,29 +336,11 @@ public final class Backup {
                 : " and " + (open.size() - 1) + " more") + ". A restore of this backup aborts it.");
     }
 
-    /// @return null if the partition has to be copied from its start
-    private Partition toBuildOn(Source source, Topic earlier, TopicPartition partition) {
-        if (earlier == null || partition.partition() >= earlier.partitions().size()) return null;
-        Partition before = earlier.partitions().get(partition.partition());
-        if (source.config("cleanup.policy").contains("compact")) {
-            // Compaction may have removed tombstones and markers that no backup has seen. Deleted keys would live on.
-            long sinceMs = System.currentTimeMillis() - last.summary().startedMs();
-            if (sinceMs >= Long.parseLong(source.config("delete.retention.ms")) / 2) return null;
-            if (before.bytes() > 2 * before.fullBytes() + COMPACTED_GROWTH_BYTES) return null;
-        }
+    private void tidy(Manifest.Summary written) {
         try {
-            before.files().forEach(store::probe);
-            return before;
-        } catch (BackupFailure | StoreFault e) {
-            notes.accept(partition + " is copied again, because " + e.getMessage() + ".");
-            return null;
-        }
-    }
-
-    private void prune(Manifest.Summary written) {
-        try {
-            new Pruning(store, written, topic -> isChosen(topic) && !beingRestored.contains(topic))
-                    .keep(options.keep());
+            new Leftovers(store).ofCheckpoints(written, true);
+            if (options.keep() == 0) return;
+            new Pruning(store, written, topic -> isChosen(topic) && !leftOut.contains(topic)).keep(options.keep());
         } catch (BackupFailure | StoreFault e) {
             notes.accept("Old backups were not removed, because " + e.getMessage() + ".");
         }

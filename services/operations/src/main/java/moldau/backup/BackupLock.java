@@ -2,6 +2,7 @@ package moldau.backup;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import moldau.base.os.JobGuard;
 import moldau.base.os.Periodic;
 import moldau.log.tier.StoreFault;
@@ -17,22 +18,24 @@ final class BackupLock implements AutoCloseable {
 
     private final BackupStore store;
     private final String id;
+    private final LongSupplier wallMs;
     private final Periodic renewer;
     /// A bug in a renewal fails the backup.
     private volatile Throwable renewalBug;
     private volatile long renewedMs;
     private volatile boolean hasLapsed;
 
-    private BackupLock(BackupStore store, String id) {
+    private BackupLock(BackupStore store, String id, LongSupplier wallMs) {
         this.store = store;
         this.id = id;
+        this.wallMs = wallMs;
         // After a fault of the store the next renewal may succeed, and checkHeld notices if none does.
         var guard = new JobGuard("backup-lock", bug -> renewalBug = bug).expecting(StoreFault.class::isInstance, 0);
         this.renewer = new Periodic(guard, RENEW::toMillis, this::renew);
     }
 
-    static BackupLock take(BackupStore store, String id) {
-        var lock = new BackupLock(store, id);
+    static BackupLock take(BackupStore store, String id, LongSupplier wallMs) {
+        var lock = new BackupLock(store, id, wallMs);
         lock.renew();
         lock.renewer.start();
         try {
@@ -52,35 +55,30 @@ final class BackupLock implements AutoCloseable {
 
     private void clearAway(String other) {
         String text = new String(store.readWhole(FOLDER + other), StandardCharsets.UTF_8).strip();
-        if (text.matches("\\d{1,18}") && System.currentTimeMillis() - Long.parseLong(text) < STALE_MS) {
+        if (text.matches("\\d{1,18}") && wallMs.getAsLong() - Long.parseLong(text) < STALE_MS) {
             throw BackupFailure.busy("backup " + other + " is writing to " + store + ". If it was killed, try again"
                     + " in two minutes");
         }
         release(other);
     }
 
-    /// Removes the marker of a backup, and all its files unless its manifest is complete.
+    /// Removes the marker of a backup. Unless its manifest is complete, only the files of its checkpoint stay.
     private void release(String backup) {
-        if (!store.ids().contains(backup)) {
-            String folder = BackupStore.recordFolder(backup);
-            for (String each : store.list(folder)) store.delete(folder + each);
-            for (String each : store.listUnfinished(folder)) store.delete(folder + each);
-            store.deleteUnfinishedManifest(backup);
-        }
+        if (!store.ids().contains(backup)) new Leftovers(store).ofBackup(backup);
         store.delete(FOLDER + backup);
     }
 
     private void renew() {
-        long nowMs = System.currentTimeMillis();
+        long nowMs = wallMs.getAsLong();
         store.put(FOLDER + id, (nowMs + "\n").getBytes(StandardCharsets.UTF_8));
-        hasLapsed |= renewedMs > 0 && System.currentTimeMillis() - renewedMs >= STALE_MS;
+        hasLapsed |= renewedMs > 0 && wallMs.getAsLong() - renewedMs >= STALE_MS;
         renewedMs = nowMs;
     }
 
     /// Throws if another backup may have taken this one for dead and removed its files.
     void checkHeld() {
         if (renewalBug != null) throw new IllegalStateException("the backup's lock was not renewed", renewalBug);
-        if (hasLapsed || System.currentTimeMillis() - renewedMs >= STALE_MS - RENEW.toMillis()) {
+        if (hasLapsed || wallMs.getAsLong() - renewedMs >= STALE_MS - RENEW.toMillis()) {
             throw BackupFailure.refused("the backup could not write to " + store + " for two minutes. Run it again");
         }
     }

@@ -6,6 +6,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
@@ -18,12 +21,15 @@ import moldau.log.tier.StoreFault;
 /// ```text
 ///   backups/<id>.jsonl      a manifest. It is written last, so a backup exists only when it is complete.
 ///   records/<id>/...        the record files that backup <id> wrote
+///   unfinished/<id>.jsonl   see Checkpoint
 ///   running/<id>            see BackupLock
 /// ```
 public final class BackupStore implements AutoCloseable {
     static final String ID = "\\d{8}T\\d{6}\\.\\d{3}Z";
 
     private static final String MANIFESTS = "backups/";
+    private static final String CHECKPOINTS = "unfinished/";
+    private static final String RECORDS = "records/";
     private static final String SUFFIX = ".jsonl";
     private static final int READ_BYTES = 4 << 20;
     private static final int PROBED_WHOLE_BYTES = 256 << 10;
@@ -45,7 +51,15 @@ public final class BackupStore implements AutoCloseable {
 
     /// The ids of all complete backups, the oldest first.
     public List<String> ids() {
-        return list(MANIFESTS).stream().filter(each -> each.matches(ID + Pattern.quote(SUFFIX)))
+        return idsIn(MANIFESTS);
+    }
+
+    List<String> checkpointIds() {
+        return idsIn(CHECKPOINTS);
+    }
+
+    private List<String> idsIn(String folder) {
+        return list(folder).stream().filter(each -> each.matches(ID + Pattern.quote(SUFFIX)))
                 .map(each -> each.substring(0, each.length() - SUFFIX.length())).sorted().toList();
     }
 
@@ -74,8 +88,27 @@ public final class BackupStore implements AutoCloseable {
         put(manifestKey(manifest.summary().id()), text);
     }
 
-    void deleteUnfinishedManifest(String id) {
-        if (listUnfinished(MANIFESTS).contains(id + SUFFIX)) delete(manifestKey(id));
+    /// @return empty if it cannot be read, because a checkpoint only saves time
+    Optional<Manifest> checkpoint(String id) {
+        try {
+            return Optional.of(ManifestText.read(readWhole(checkpointKey(id)), nameOf(checkpointKey(id))));
+        } catch (BackupFailure _) {
+            return Optional.empty();
+        }
+    }
+
+    void putCheckpoint(Manifest checkpoint) {
+        put(checkpointKey(checkpoint.summary().id()), ManifestText.write(checkpoint));
+    }
+
+    void deleteUnfinishedManifests(String id) {
+        for (String folder : List.of(MANIFESTS, CHECKPOINTS)) {
+            if (listUnfinished(folder).contains(id + SUFFIX)) delete(folder + id + SUFFIX);
+        }
+    }
+
+    static String checkpointKey(String id) {
+        return CHECKPOINTS + id + SUFFIX;
     }
 
     static String manifestKey(String id) {
@@ -83,7 +116,12 @@ public final class BackupStore implements AutoCloseable {
     }
 
     static String recordFolder(String id) {
-        return "records/" + id + "/";
+        return RECORDS + id + "/";
+    }
+
+    /// The id of the backup that wrote a record file.
+    static String writerOf(String key) {
+        return key.substring(RECORDS.length(), key.lastIndexOf('/'));
     }
 
     /// Passes a record file on in pieces, and throws after the last one if the file is not what the manifest says.
@@ -137,6 +175,23 @@ public final class BackupStore implements AutoCloseable {
             progress.accept(each.bytes());
             return each;
         });
+    }
+
+    /// As [#verify], and goes on after a damaged file.
+    ///
+    /// @return what is wrong with each damaged file
+    Map<RecordFile, String> findDamaged(List<RecordFile> files, LongConsumer progress) {
+        var damaged = new ConcurrentHashMap<RecordFile, String>();
+        Workers.map(files, Workers.COMMAND_THREADS, each -> {
+            try {
+                read(each, _ -> {});
+            } catch (BackupFailure e) {
+                damaged.put(each, e.getMessage());
+            }
+            progress.accept(each.bytes());
+            return each;
+        });
+        return damaged;
     }
 
     byte[] readWhole(String key) {

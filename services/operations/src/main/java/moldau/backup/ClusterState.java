@@ -7,13 +7,18 @@ import java.util.Set;
 /// What a backup holds besides topics and their records.
 public record ClusterState(
         List<GroupOffsets> groups, List<Settings> settings, List<Acl> acls, List<User> users, List<Quota> quotas) {
+    static final ClusterState EMPTY = ofAcls(List.of());
+
+    static ClusterState ofAcls(List<Acl> acls) {
+        return new ClusterState(List.of(), List.of(), acls, List.of(), List.of());
+    }
+
     ClusterState withoutOffsetsOf(Set<String> topics) {
         List<GroupOffsets> left = groups.stream().map(group -> new GroupOffsets(group.group, group.isShare,
                 group.offsets.stream().filter(each -> !topics.contains(each.topic)).toList()))
                 .filter(group -> !group.offsets.isEmpty()).toList();
         return new ClusterState(left, settings, acls, users, quotas);
     }
-
 
     /// @param isShare whether the offsets are the start offsets of a share group
     public record GroupOffsets(String group, boolean isShare, List<Offset> offsets) {}

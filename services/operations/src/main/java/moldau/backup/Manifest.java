@@ -49,6 +49,10 @@ public record Manifest(Summary summary, List<Topic> topics, ClusterState state) 
     /// @param lastEpoch the leader epoch of the last batch, or -1. The next backup detects a log truncation by it.
     /// @param fullBytes the size when the partition was last copied from its start
     public record Partition(long start, long end, int lastEpoch, long fullBytes, List<RecordFile> files) {
+        public Partition {
+            assert start >= 0 && start <= end : "a partition from " + start + " to " + end;
+        }
+
         long bytes() {
             return files.stream().mapToLong(RecordFile::bytes).sum();
         }

@@ -158,8 +158,10 @@ final class ManifestText {
             // Pruning deletes these keys, so none may lead out of the backup.
             if (!FILE_KEY.matcher(each.key()).matches()) throw new IllegalArgumentException("bad key " + each.key());
         }
-        return new Partition(whole(it, "start"), whole(it, "end"), it.number("lastEpoch"), whole(it, "fullBytes"),
-                files);
+        long start = whole(it, "start");
+        long end = whole(it, "end");
+        if (start < 0 || start > end) throw new IllegalArgumentException("a partition from " + start + " to " + end);
+        return new Partition(start, end, it.number("lastEpoch"), whole(it, "fullBytes"), files);
     }
 
     private static Map<String, String> texts(JsonFields it) {

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import moldau.backup.Manifest.Partition;
 import moldau.backup.Manifest.RecordFile;
 import moldau.client.Admin;
@@ -32,20 +33,26 @@ final class PartitionBackup {
     private final PartitionLeader leader;
     private final TopicPartition name;
     private final Consumer<String> notes;
+    private final Consumer<Partition> progress;
     private final List<RecordFile> files = new ArrayList<>();
+    /// What the copy goes on from; null if it begins at the partition's start.
+    private Partition continued;
     private long start;
     private long position;
     private int lastEpoch = -1;
     /// The high watermark of the last fetch that showed compaction. What replaced the removed records lies below it.
     private long replacedBelow;
 
-    PartitionBackup(BackupStore store, Admin admin, TopicPartition name, Uuid topicId, Consumer<String> notes) {
+    /// @param progress gets the copy so far whenever a file is full
+    PartitionBackup(BackupStore store, Admin admin, TopicPartition name, Uuid topicId, Consumer<String> notes,
+            Consumer<Partition> progress) {
         this.store = store;
         this.admin = admin;
         this.log = new StoredBatches(admin, name, topicId);
         this.leader = new PartitionLeader(admin, name, topicId);
         this.name = name;
         this.notes = notes;
+        this.progress = progress;
     }
 
     /// @param stem the beginning of the keys of new files
@@ -55,8 +62,9 @@ final class PartitionBackup {
         long end = leastEnd;
         start = first;
         position = first;
-        boolean continues = before != null && continues(before, end);
-        if (continues) {
+        lastEpoch = -1;
+        continued = before != null && continues(before, end) ? before : null;
+        if (continued != null) {
             before.files().stream().filter(each -> each.end() > first).forEach(files::add);
             position = before.end();
             lastEpoch = before.lastEpoch();
@@ -64,12 +72,17 @@ final class PartitionBackup {
         try (var writer = new RecordFileWriter(store, stem)) {
             if (position < end && !takeOverSmallFile(writer)) return copy(stem, null, first, end);
             end = fetchAllKeys(end, writer);
-            files.addAll(writer.finish());
+            assert position >= end && end >= leastEnd : name + " is at " + position + " of " + end + ", " + leastEnd;
+            return copied(end, writer);
         }
-        assert position >= end && end >= leastEnd : name + " is at " + position + " of " + end + ", from " + leastEnd;
-        long bytes = files.stream().mapToLong(RecordFile::bytes).sum();
-        return new Partition(Math.min(start, end), end, lastEpoch, continues ? before.fullBytes() : bytes,
-                List.copyOf(files));
+    }
+
+    private Partition copied(long end, RecordFileWriter writer) {
+        List<RecordFile> all = Stream.concat(files.stream(), writer.finish().stream()).toList();
+        assert all.isEmpty() || all.getLast().end() <= end : name + " has " + all.getLast() + " beyond " + end;
+        long bytes = all.stream().mapToLong(RecordFile::bytes).sum();
+        long fullBytes = continued == null ? bytes : continued.fullBytes();
+        return new Partition(Math.min(start, end), end, lastEpoch, fullBytes, all);
     }
 
     /// Whether the log still goes on from what the last backup has.
@@ -85,6 +98,7 @@ final class PartitionBackup {
     }
 
     private long endOf(int epoch) {
+        assert epoch >= 0 : name + " has no epoch to ask for";
         var request = OffsetForLeaderEpochRequest.DEFAULT.withReplicaId(-1).withTopics(List.of(
                 new OffsetForLeaderEpochRequest.Topic(name.topic(),
                         List.of(new OffsetForLeaderEpochRequest.Partition(name.partition(), -1, epoch)))));
@@ -181,6 +195,8 @@ final class PartitionBackup {
             lastEpoch = batch.leaderEpoch();
         }
         assert written <= position && position <= end : name + " at " + written + ", " + position + " of " + end;
-        if (from >= 0) writer.write(records.slice(from, to - from), written);
+        if (from >= 0 && writer.write(records.slice(from, to - from), written)) {
+            progress.accept(copied(written, writer));
+        }
     }
 }

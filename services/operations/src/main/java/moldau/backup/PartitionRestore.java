@@ -3,6 +3,9 @@ package moldau.backup;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import moldau.backup.Manifest.Partition;
 import moldau.backup.Manifest.RecordFile;
@@ -17,6 +20,7 @@ import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.Compression;
+import moldau.wire.batch.EndMarker;
 import moldau.wire.batch.Head;
 import moldau.wire.batch.Record;
 import moldau.wire.batch.Records;
@@ -51,11 +55,18 @@ final class PartitionRestore {
     /// The offset after the last batch that was looked at, also beyond the end.
     private long seen;
     private long earlyRecordsLeftOut;
+    /// The epoch of each producer that has a transaction open at `position`.
+    private final Map<Long, Short> openTransactions = new TreeMap<>();
+    private boolean followsDamage;
+    /// The leader epoch of the batch before `position`, as it was backed up.
+    private int lastEpoch = Batch.NO_LEADER_EPOCH;
+    private boolean isTruncated;
 
     /// @param end without the markers of the aborted transactions
     /// @param oldestMs the timestamp of the oldest batch
     /// @param earlyRecordsLeftOut at least so many records after the end have timestamps before the point in time
-    record Result(long end, int abortedTransactions, long oldestMs, long earlyRecordsLeftOut) {}
+    /// @param isTruncated whether the later of two backups has other records, so that only the earlier one is restored
+    record Result(long end, int abortedTransactions, long oldestMs, long earlyRecordsLeftOut, boolean isTruncated) {}
 
     /// @param earlierEnd below this offset, no timestamp ends the partition
     PartitionRestore(BackupStore store, Admin admin, TopicPartition name, Uuid topicId, Partition partition,
@@ -78,16 +89,24 @@ final class PartitionRestore {
                 .endOffset() == 0;
     }
 
+    /// @param damaged files whose offsets stay without records
     /// @param progress gets the number of bytes that were read
-    Result run(LongConsumer progress) {
+    Result run(Set<RecordFile> damaged, LongConsumer progress) {
         send(false);
         for (RecordFile file : partition.files()) {
-            store.read(file, piece -> take(file, piece));
+            if (damaged.contains(file)) followsDamage = true;
+            else store.read(file, piece -> take(file, piece));
             progress.accept(file.bytes());
         }
         // An empty batch holds the end where the last offsets have no records.
         if (end > 0 && (position < end || end == partition.start())) add(empty(end - 1));
-        return new Result(end, send(true).abortedTransactions(), oldestMs, earlyRecordsLeftOut);
+        assert position <= end && end <= partition.end() : name + " is at " + position + " of " + end;
+        int aborted = send(true).abortedTransactions();
+        if (confirmed < end) {
+            throw BackupFailure.refused(name + " ends at offset " + confirmed + " instead of " + end
+                    + ". Run the restore again");
+        }
+        return new Result(end, aborted, oldestMs, earlyRecordsLeftOut, isTruncated);
     }
 
     private void take(RecordFile file, ByteBuffer piece) {
@@ -108,17 +127,52 @@ final class PartitionRestore {
     }
 
     private void leaveOut(Batch batch) {
-        if (!batch.isControl() && batch.maxTimestamp() <= untilMs) earlyRecordsLeftOut += batch.recordCount();
+        if (isTruncated || batch.isControl()) return;
+        if (batch.maxTimestamp() <= untilMs) earlyRecordsLeftOut += batch.recordCount();
     }
 
     private void take(Batch batch) {
         assert position < end : name + " reads on at " + position + ", and ends at " + end;
-        if (batch.lastOffset() < position) return;
+        if (differsFromTheLast(batch)) {
+            isTruncated = true;
+            end = position;
+        }
+        if (isTruncated || batch.lastOffset() < position) return;
         if (!batch.isIntact()) throw new Malformed("the batch at offset " + batch.baseOffset() + " fails its checksum");
+        if (followsDamage && !abortOpenTransactions(batch)) return;
         if (batch.maxTimestamp() > untilMs && batch.lastOffset() >= earlierEnd && cut(batch)) return;
         if (batch.maxTimestamp() >= 0) oldestMs = Math.min(oldestMs, batch.maxTimestamp());
         position = batch.nextOffset();
+        lastEpoch = batch.leaderEpoch();
+        if (batch.isTransactional() && batch.isControl()) openTransactions.remove(batch.producerId());
+        else if (batch.isTransactional()) openTransactions.put(batch.producerId(), batch.producerEpoch());
         add(batch);
+    }
+
+    /// After a failback or an unclean election, two backups have different records at the same offsets. Joined, they
+    /// would make a log that never existed.
+    private boolean differsFromTheLast(Batch batch) {
+        boolean hasLastOffset = batch.baseOffset() < position && batch.nextOffset() >= position;
+        return hasLastOffset && !followsDamage && lastEpoch >= 0 && batch.leaderEpoch() != lastEpoch;
+    }
+
+    /// The marker that aborted a transaction may be in the damaged file. The producer's next commit would then show the
+    /// aborted records, so each open transaction gets a marker at one of the lost offsets.
+    ///
+    /// @param next the first batch after the damaged file
+    /// @return false if the markers need the offsets of `next` too
+    private boolean abortOpenTransactions(Batch next) {
+        if (next.baseOffset() > position) {
+            openTransactions.forEach((producerId, epoch) -> {
+                if (position == end) return;
+                Batch marker = new Batch().wrap(new EndMarker(false, 0).batch(producerId, epoch, next.maxTimestamp()));
+                marker.patchBaseOffset(position++);
+                add(marker);
+            });
+            openTransactions.clear();
+        }
+        followsDamage = next.baseOffset() < position && position > partition.start();
+        return !followsDamage;
     }
 
     /// Ends the partition before the first record that is too late, and keeps the records of the batch before it.
@@ -155,6 +209,7 @@ final class PartitionRestore {
     }
 
     private void add(Batch batch) {
+        assert batch.lastOffset() < end : name + " gets " + batch + ", and ends at " + end;
         if (batch.lastOffset() < confirmed) return;
         if (!batch.isLegacy() && batch.hasProducerId()) {
             batch.patchProducer(batch.producerId() + PRODUCER_ID_SHIFT, batch.producerEpoch(), batch.baseSequence());
@@ -168,6 +223,7 @@ final class PartitionRestore {
                 topicId, name.partition(), confirmed, partition.start(), isLast, unsent.toByteArray());
         unsent.reset();
         WriteTxnMarkersResponse.Restored answer = ask(restore);
+        assert answer.endOffset() >= confirmed : name + " went back from " + confirmed + " to " + answer.endOffset();
         confirmed = answer.endOffset();
         return answer;
     }

@@ -26,7 +26,9 @@ final class RecordFileWriter implements AutoCloseable {
     }
 
     /// @param endOffset the offset after the last of these batches
-    void write(ByteBuffer batches, long endOffset) {
+    /// @return whether they filled a file, so that all batches are durable
+    boolean write(ByteBuffer batches, long endOffset) {
+        assert endOffset >= end : stem + " goes back from offset " + end + " to " + endOffset;
         if (upload == null) {
             upload = store.upload(key());
             digest = BackupStore.sha256();
@@ -37,6 +39,7 @@ final class RecordFileWriter implements AutoCloseable {
         digest.update(batches.duplicate());
         upload.write(batches);
         if (bytes >= FILE_BYTES_MAX) finishFile();
+        return upload == null;
     }
 
     private String key() {
@@ -52,7 +55,7 @@ final class RecordFileWriter implements AutoCloseable {
     /// @return all files, each of them durable
     List<RecordFile> finish() {
         if (upload != null) finishFile();
-        return files;
+        return List.copyOf(files);
     }
 
     @Override

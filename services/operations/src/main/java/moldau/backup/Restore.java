@@ -5,13 +5,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import moldau.backup.Manifest.RecordFile;
 import moldau.backup.Manifest.Topic;
 import moldau.base.Printable;
 import moldau.client.Admin;
@@ -46,15 +47,19 @@ public final class Restore {
     private final Consumer<String> notes;
     private final List<Target> targets = new ArrayList<>();
     private final StateChanges stateChanges;
+    private final GroupRestore groups;
+    /// The files that are left out; null until all files have been read.
+    private Set<RecordFile> damaged;
 
     /// @param newName for the only topic; null to keep the names
     /// @param replicas -1 for those of the backup, as far as there are brokers
     /// @param configs topic settings that replace those of the backup
     /// @param skipsExisting whether topics that have records are left alone, instead of stopping the restore
     /// @param includesClusterState whether settings, users, quotas and ACLs are written into a cluster in use too
+    /// @param skipsDamaged whether the records of damaged files are left out, instead of stopping the restore
     public record Options(
             String newName, int replicas, Map<String, String> configs, boolean skipsExisting,
-            boolean includesClusterState) {}
+            boolean includesClusterState, boolean skipsDamaged) {}
 
     /// @param failures a sentence for each thing that the cluster refused after the records were restored
     public record Report(int groups, List<String> failures) {}
@@ -74,13 +79,16 @@ public final class Restore {
         this.plan = plan;
         this.options = options;
         this.notes = notes;
-        if (options.newName() != null && plan.topics().size() != 1) {
-            throw BackupFailure.refused("a new name needs exactly one topic, and " + plan.topics().size() + " match");
-        }
+        plan.checkNewName(options.newName());
         plan.gaps().forEach(each -> notes.accept(each.note()));
         int brokers = checkBrokers();
         for (Topic each : plan.topics()) consider(each, brokers);
         stateChanges = plan.isWhole() ? considerState() : null;
+        groups = GroupRestore.of(admin, plan.state().groups(), names());
+        for (ClusterState.GroupOffsets each : groups.active()) {
+            notes.accept("Group " + each.group() + " has active members, and gets no offsets. To set them later, stop"
+                    + " the group and restore with --only offsets.");
+        }
     }
 
     /// A cluster in use may have newer settings than the backup, and may have removed users and ACLs on purpose.
@@ -105,7 +113,7 @@ public final class Restore {
 
     /// Whether this is the cluster that was backed up, or has topics besides those that the restore fills.
     private boolean isInUse() {
-        if (admin.describeCluster().clusterId().equals(plan.clusterId())) return true;
+        if (admin.describeCluster().clusterId().equals(plan.base().clusterId())) return true;
         var expected = new HashSet<>(List.of(Backup.SCHEMAS, Backup.REMOTE_LOG_METADATA));
         targets.forEach(each -> expected.add(each.wanted.name()));
         return targets.size() < plan.topics().size()
@@ -130,13 +138,7 @@ public final class Restore {
             if (inherited.isEmpty()) continue;
             lines.add("set " + inherited + " for topic " + each.wanted.name() + " where the brokers' defaults differ");
         }
-        Map<String, String> names = names();
-        for (ClusterState.GroupOffsets group : plan.state().groups()) {
-            List<String> topics = group.offsets().stream().map(it -> names.get(it.topic())).filter(Objects::nonNull)
-                    .distinct().toList();
-            if (topics.isEmpty()) continue;
-            lines.add("set the offsets of group " + group.group() + " in " + String.join(", ", topics));
-        }
+        lines.addAll(groups.lines());
         if (stateChanges != null) lines.addAll(stateChanges.lines());
         return lines;
     }
@@ -231,7 +233,25 @@ public final class Restore {
     ///
     /// @param progress gets numbers of bytes that were read, on several threads
     public void verify(LongConsumer progress) {
-        store.verify(Manifest.files(topics()), progress);
+        List<RecordFile> files = Manifest.files(topics());
+        if (!options.skipsDamaged()) store.verify(files, progress);
+        Map<RecordFile, String> found = options.skipsDamaged() ? store.findDamaged(files, progress) : Map.of();
+        targets.forEach(each -> noteDamaged(each, found));
+        damaged = found.keySet();
+    }
+
+    private void noteDamaged(Target target, Map<RecordFile, String> found) {
+        for (int i = 0; i < target.wanted.partitions(); i++) {
+            Manifest.Partition partition = target.topic.partitions().get(i);
+            long from = partition.start();
+            for (RecordFile each : partition.files()) {
+                if (found.containsKey(each)) {
+                    notes.accept("Offsets " + from + " to " + (each.end() - 1) + " of " + target.wanted.name() + "-" + i
+                            + " are left out, because " + found.get(each) + ".");
+                }
+                from = Math.max(from, each.end());
+            }
+        }
     }
 
     /// @param progress as for [#verify]. Each file is read twice.
@@ -242,8 +262,8 @@ public final class Restore {
         var jobs = new ArrayList<Job>();
         for (Target each : targets) jobs.addAll(prepare(each));
         targets.forEach(this::keepInherited);
-        List<PartitionRestore.Result> results =
-                Workers.map(jobs, Workers.COMMAND_THREADS, job -> atLeader(job, it -> it.run(progress)));
+        List<PartitionRestore.Result> results = Workers.map(admin, jobs, Workers.COMMAND_THREADS,
+                job -> atLeader(job, it -> it.run(damaged, progress)));
         var ends = new HashMap<TopicPartition, Long>();
         var oldestMs = new TreeMap<String, Long>();
         for (int i = 0; i < jobs.size(); i++) {
@@ -252,16 +272,26 @@ public final class Restore {
             oldestMs.merge(name.topic(), results.get(i).oldestMs(), Math::min);
             int aborted = results.get(i).abortedTransactions();
             if (aborted > 0) notes.accept("Open transactions that were aborted at the end of " + name + ": " + aborted);
-            noteEarlyRecords(name, results.get(i));
+            noteEnd(name, results.get(i));
         }
         oldestMs.forEach(this::warnOfRetention);
-        int groups = state.groups(plan.state().groups(), names(), ends);
+        int restored = state.groups(groups.idle(), ends);
         targets.forEach(this::unmark);
         if (stateChanges != null) state.access(stateChanges);
-        return new Report(groups, state.failures());
+        var failures = new ArrayList<>(state.failures());
+        // A group that reads the original has no use for offsets in a copy beside it.
+        if (options.newName() == null) {
+            groups.active().forEach(each -> failures.add("The offsets of group " + each.group()
+                    + " could not be restored: the group has active members"));
+        }
+        return new Report(restored, failures);
     }
 
-    private void noteEarlyRecords(TopicPartition name, PartitionRestore.Result result) {
+    private void noteEnd(TopicPartition name, PartitionRestore.Result result) {
+        if (result.isTruncated()) {
+            notes.accept(name + " ends as in backup " + plan.base().id() + ", because it was truncated before the next"
+                    + " one. To get the records that replaced these, restore that one with --backup.");
+        }
         if (result.earlyRecordsLeftOut() == 0) return;
         notes.accept(name + " ends before offset " + result.end() + ", whose timestamp is too late. After it, at least "
                 + result.earlyRecordsLeftOut() + " records with earlier timestamps are left out. If a producer's clock"
@@ -269,6 +299,7 @@ public final class Restore {
     }
 
     private List<Job> prepare(Target target) {
+        assert damaged != null : "a topic is changed before the backup is verified";
         if (target.found == Found.NOTHING) return jobs(target, admin.createTopic(target.wanted, false).topicId());
         String name = target.wanted.name();
         if (target.found == Found.EMPTY_TOPIC) {
@@ -345,7 +376,7 @@ public final class Restore {
                 .forEach(each -> configs.put(each.name(), each.value()));
         long retentionMs = Long.parseLong(configs.get("retention.ms"));
         boolean deletes = configs.get("cleanup.policy").contains("delete") && retentionMs >= 0;
-        if (!deletes || System.currentTimeMillis() - oldestMs <= retentionMs) return;
+        if (!deletes || admin.links().wallMs() - oldestMs <= retentionMs) return;
         notes.accept("Topic " + topic + " has records that are older than its retention, and brokers will delete them."
                 + " To keep them, restore it with -c retention.ms=-1.");
     }

@@ -23,10 +23,10 @@ import moldau.client.TopicPartition;
 /// @param gaps where the backups do not reach the point in time, or lack topics
 /// @param earlierEnds where partitions end in a backup that was complete at the point in time. The cluster had these
 ///     records then, whatever the clocks of their producers said.
-/// @param clusterId of the cluster that was backed up
+/// @param base the backup that gives the state
 public record RestorePlan(
         String source, List<Topic> topics, ClusterState state, long untilMs, boolean isWhole, List<Gap> gaps,
-        Map<TopicPartition, Long> earlierEnds, String clusterId) {
+        Map<TopicPartition, Long> earlierEnds, Manifest.Summary base) {
 
     /// Stands for the topics that a backup was not asked for. No topic has this name.
     private static final String OTHER_TOPICS = "";
@@ -67,7 +67,7 @@ public record RestorePlan(
             all.add(new Gap(OTHER_TOPICS, "Backup " + summary.id() + " has only the topics that match "
                     + summary.selection() + "."));
         }
-        return new RestorePlan(source, topics, base.state(), untilMs, true, all, ends, summary.clusterId());
+        return new RestorePlan(source, topics, base.state(), untilMs, true, all, ends, summary);
     }
 
     /// The last backup before a point in time gives the state, with group offsets that skip nothing. The first backup
@@ -135,11 +135,13 @@ public record RestorePlan(
         return before.with(partitions);
     }
 
-    /// The files may overlap, and a restore passes over the batches that it already has.
+    /// The files may overlap, and a restore passes over the batches that it already has. The later file
+    /// with the earlier backup's last offset is always among them, because it shows whether the log was truncated.
     private static Partition continued(Partition before, Partition after) {
         if (after.end() <= before.end() || after.start() > before.end()) return before;
         var files = new ArrayList<RecordFile>(before.files());
-        after.files().stream().filter(each -> each.end() > before.end()).forEach(files::add);
+        after.files().stream().filter(each -> each.end() >= before.end() && !before.files().contains(each))
+                .forEach(files::add);
         return new Partition(before.start(), after.end(), after.lastEpoch(), after.fullBytes(), files);
     }
 
@@ -149,6 +151,12 @@ public record RestorePlan(
         if (chosen.isEmpty()) throw BackupFailure.notFound("backup " + source + " has no topic that matches " + names);
         return new RestorePlan(source, chosen, state, untilMs, false, gaps.stream()
                 .filter(each -> each.topic == null || names.matcher(each.topic).matches()).toList(),
-                earlierEnds, clusterId);
+                earlierEnds, base);
+    }
+
+    /// @param newName null if the topics keep their names
+    void checkNewName(String newName) {
+        if (newName == null || topics.size() == 1) return;
+        throw BackupFailure.refused("a new name needs exactly one topic, and " + topics.size() + " match");
     }
 }

@@ -107,18 +107,30 @@ final class StateBackup {
             RuntimeException failure;
             try {
                 Map<Integer, Lead> before = coordinators();
-                List<ListGroupsResponse.Group> groups = admin.groups().list(List.of(), List.of());
+                List<ListGroupsResponse.Group> groups = listLoadedGroups();
                 String doubt = whyIncomplete(before, coordinators());
                 if (before.isEmpty() && !groups.isEmpty()) {
                     notes.accept("Groups may be missing, because this user may not describe " + OFFSETS + ".");
                 }
                 if (doubt == null) return groups;
                 failure = BackupFailure.refused("the backup would lack groups, because " + doubt);
-            } catch (Refused | Unreachable e) {
-                if (e instanceof Refused it && it.code() != Errors.COORDINATOR_LOAD_IN_PROGRESS) throw e;
+            } catch (Unreachable e) {
                 failure = e;
             }
             if (links.nowMs() >= deadlineMs || !links.pause()) throw failure;
+        }
+    }
+
+    /// The groups of the coordinators that run, which must have loaded them.
+    List<ListGroupsResponse.Group> listLoadedGroups() {
+        long deadlineMs = links.nowMs() + links.timeoutMs();
+        while (true) {
+            try {
+                return admin.groups().list(List.of(), List.of());
+            } catch (Refused e) {
+                boolean mayPass = e.code() == Errors.COORDINATOR_LOAD_IN_PROGRESS;
+                if (!mayPass || links.nowMs() >= deadlineMs || !links.pause()) throw e;
+            }
         }
     }
 
@@ -150,7 +162,7 @@ final class StateBackup {
         return all;
     }
 
-    private List<Acl> acls() {
+    List<Acl> acls() {
         var answer = links.askAny(
                 new DescribeAclsRequest(ANY, null, ANY, null, null, ANY, ANY), DescribeAclsResponse.class);
         if (answer.errorCode() == Errors.SECURITY_DISABLED) return List.of();

@@ -40,17 +40,16 @@ final class StateRestore {
         return failures;
     }
 
-    /// @param names the restored name of each topic, by its name in the backup
     /// @param ends where each restored partition ends. A consumer that began beyond the end would reset its offset.
     /// @return how many groups got offsets
-    int groups(List<GroupOffsets> groups, Map<String, String> names, Map<TopicPartition, Long> ends) {
+    int groups(List<GroupOffsets> groups, Map<TopicPartition, Long> ends) {
         int count = 0;
         for (GroupOffsets group : groups) {
             var offsets = new TreeMap<TopicPartition, OffsetAndMetadata>();
             for (Offset each : group.offsets()) {
-                if (!names.containsKey(each.topic())) continue;
-                var partition = new TopicPartition(names.get(each.topic()), each.partition());
+                var partition = new TopicPartition(each.topic(), each.partition());
                 if (!ends.containsKey(partition)) continue;
+                assert ends.get(partition) >= 0 : partition + " has no end";
                 offsets.put(partition,
                         new OffsetAndMetadata(Math.min(each.offset(), ends.get(partition)), each.metadata()));
             }

@@ -6,12 +6,20 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import moldau.base.SteppedWorld;
+import moldau.client.Admin;
 
 /// Works on a few partitions or files at a time. Each thread holds some megabytes, so their number bounds the memory.
 final class Workers {
     static final int COMMAND_THREADS = 4;
 
     private Workers() {}
+
+    /// As below, for work with a cluster. In a stepped world, only the caller's thread may use the client.
+    static <A, B> List<B> map(Admin admin, List<A> all, int threads, Function<A, B> work) {
+        if (admin.links().lentWorld() instanceof SteppedWorld) return all.stream().map(work).toList();
+        return map(all, threads, work);
+    }
 
     /// Returns when no thread works any more. After the first failure nothing new begins, and that failure is thrown.
     static <A, B> List<B> map(List<A> all, int threads, Function<A, B> work) {

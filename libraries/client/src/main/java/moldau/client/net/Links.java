@@ -419,7 +419,7 @@ public final class Links implements AutoCloseable {
         try {
             long leftMs = Math.max(1, deadlineMs - nowMs());
             if (!(world instanceof SteppedWorld stepped)) return answer.get(leftMs, TimeUnit.MILLISECONDS);
-            stepped.runUntil(answer::isDone, leftMs);
+            if (!answer.isDone()) stepped.runUntil(answer::isDone, leftMs);
             return answer.get(0, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             failure.check();

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import moldau.backup.BackupFailure;
 import moldau.backup.BackupStore;
 import moldau.base.LogDir;
@@ -40,7 +41,8 @@ public final class BackupLocation {
         String[] parts = bare.substring(S3.length()).split("/", 2);
         var all = new HashMap<>(settings);
         all.put(TierStoreSettings.BUCKET.key(), parts[0]);
-        all.putIfAbsent(TierStoreSettings.REGION.key(), environment.getOrDefault("AWS_REGION", "us-east-1"));
+        all.putIfAbsent(TierStoreSettings.REGION.key(), Stream.of("AWS_REGION", "AWS_DEFAULT_REGION")
+                .map(environment::get).filter(it -> it != null && !it.isBlank()).findFirst().orElse("us-east-1"));
         all.computeIfAbsent(TierStoreSettings.ENDPOINT.key(), _ -> environment.get("AWS_ENDPOINT_URL"));
         return new BackupStore(bucket(world, all), parts.length == 1 ? "" : parts[1] + "/", bare);
     }

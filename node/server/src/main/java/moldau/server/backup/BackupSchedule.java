@@ -157,7 +157,7 @@ public final class BackupSchedule implements AutoCloseable {
 
     private void backUp() {
         var options = new Backup.Options(Pattern.compile(settings.get(BrokerSettings.MOLDAU_BACKUP_TOPICS)), false,
-                settings.get(BrokerSettings.MOLDAU_BACKUP_KEEP), THREADS);
+                settings.get(BrokerSettings.MOLDAU_BACKUP_KEEP), THREADS, true);
         isRunning = true;
         try {
             var backup = new Backup(cluster.admin(Job.BACKUP), store, options, note -> LOG.warn("{}", note));

@@ -238,7 +238,7 @@ class BackupTest {
         backUp("raced");
         withStore(store -> {
             var restore = new Restore(site.admin, store, RestorePlan.of(store, null).only(Pattern.compile("raced")),
-                    new Restore.Options("raced-back", -1, Map.of(), false, false), _ -> {});
+                    new Restore.Options("raced-back", -1, Map.of(), false, false, false), _ -> {});
             site.write("raced-back", "of a producer");
             assertThrows(BackupFailure.class, () -> restore.run(_ -> {}));
         });
@@ -272,7 +272,7 @@ class BackupTest {
         try (Admin marker = Admin.open(site.as("marker", "secret"))) {
             withStore(store -> {
                 var restore = new Restore(marker, store, RestorePlan.of(store, null).only(Pattern.compile(topic)),
-                        new Restore.Options(target, -1, Map.of(), false, false), _ -> {});
+                        new Restore.Options(target, -1, Map.of(), false, false, false), _ -> {});
                 beforeTheMark.run();
                 assertEquals(Errors.CLUSTER_AUTHORIZATION_FAILED,
                         assertThrows(Refused.class, () -> restore.run(_ -> {})).code());
@@ -339,8 +339,8 @@ class BackupTest {
     }
 
     private void backUpWith(String topics, Consumer<String> notes) {
-        withStore(store ->
-                new Backup(site.admin, store, new Backup.Options(Pattern.compile(topics), false, 0, 1), notes).run());
+        var options = new Backup.Options(Pattern.compile(topics), false, 0, 1, false);
+        withStore(store -> new Backup(site.admin, store, options, notes).run());
     }
 
     private void withStore(Consumer<BackupStore> work) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.base.settings.Secret;
 import moldau.client.Admin;
+import moldau.client.Consumer;
+import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.TopicPartition;
 import moldau.trials.backup.Site.Said;
@@ -142,6 +145,62 @@ class ClusterInUseTest {
         site.run("backup", backups, "--topics", "cut-.*", "--keep", 1);
 
         assertEquals(0, Site.offline("backup", "verify", backups).exit());
+    }
+
+    @Test
+    void aGroupThatReadsKeepsItsOffsetsAndDoesNotStopARestoreBesideItsTopic() {
+        var partition = new TopicPartition("read", 0);
+        site.run("topic", "create", "read");
+        site.write("read", "one", "two");
+        site.admin.groups().commit("reader", Map.of(partition, 1L));
+        site.run("backup", backups, "--topics", "read");
+        site.admin.groups().commit("reader", Map.of(partition, 2L));
+        try (Consumer consumer = Consumer.open(site.client(Map.of("group.id", "reader")))) {
+            consumer.subscribe(List.of("read"));
+            Site.await("the assignment", () -> consumer.poll(Duration.ofMillis(10)).isEmpty()
+                    && !consumer.assignment().isEmpty());
+
+            Said beside = site.say("restore", backups, "--topics", "read", "--as", "read-old");
+            Said offsets = site.say("restore", backups, "--only", "offsets");
+
+            assertTrue(beside.exit() == 0 && beside.err().contains("reader has active members"), beside::toString);
+            assertEquals(List.of("0 one", "1 two"), site.values("read-old"));
+            assertTrue(offsets.exit() == 1 && offsets.err().contains("reader has active members"), offsets::toString);
+            assertEquals(2, site.admin.groups().committed("reader").get(partition).offset());
+        }
+        Site.await("the empty group", () -> site.say("restore", backups, "--only", "offsets").exit() == 0);
+        assertEquals(1, site.admin.groups().committed("reader").get(partition).offset());
+    }
+
+    @Test
+    void aTransactionWhoseAbortIsInADamagedFileStaysAborted() throws IOException {
+        site.run("topic", "create", "holed");
+        String large = "a".repeat(300_000);
+        try (Producer producer = Producer.open(site.client(Map.of("transactional.id", "holed")))) {
+            producer.initTransactions();
+            // A later backup does not write a file of this size again.
+            site.write("holed", large, large);
+            producer.send(Site.event("holed", 0, Event.NOW, "key", "aborted")).join();
+            site.run("backup", backups, "--topics", "holed");
+            producer.abortTransaction();
+            Site.await("the marker", () -> end("holed") == 4);
+            site.write("holed", large, large);
+            site.run("backup", backups, "--topics", "holed");
+            producer.send(Site.event("holed", 0, Event.NOW, "key", "committed")).join();
+            producer.commitTransaction();
+        }
+        site.run("backup", backups, "--topics", "holed");
+        Files.delete(Site.files(backups, ".batches").get(1));
+
+        Said said = site.say("restore", backups, "--topics", "holed", "--as", "holed-back", "--skip-damaged");
+
+        assertTrue(said.exit() == 0 && said.err().contains("Offsets 3 to 5 of holed-back-0 are left"), said::toString);
+        assertEquals(List.of("0 large", "1 large", "6 committed"),
+                site.values("holed-back").stream().map(each -> each.replace(large, "large")).toList());
+    }
+
+    private static long end(String topic) {
+        return site.admin.offsets(site.admin.partitions(topic), Admin.LATEST).get(new TopicPartition(topic, 0));
     }
 
     @Test

@@ -138,7 +138,7 @@ final class Site implements AutoCloseable {
 
     /// The committed values of a topic, each as `offset value`.
     List<String> values(String topic) {
-        return records(topic, "read_committed").stream().map(it -> it.replaceAll(".*@(\\d+) .*=", "$1 ")).toList();
+        return records(topic, "read_committed").stream().map(it -> it.replaceAll("^\\d+@(\\d+) .*=", "$1 ")).toList();
     }
 
     private static String text(byte[] bytes) {

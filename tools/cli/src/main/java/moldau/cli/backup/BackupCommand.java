@@ -48,12 +48,12 @@ public final class BackupCommand {
                 .value("--keep", "count", "afterwards, keep only this many of the newest backups of these topics")
                 .flag("--full", "copy all records again, instead of only the new ones"), words);
         if (given == null) return Exit.OK;
-        var options = new Backup.Options(Location.topics(given), given.has("--full"),
-                given.has("--keep") ? given.integer("--keep", 1, 1) : 0, THREADS);
+        var options = new Backup.Options(Location.pattern(given, "--topics"), given.has("--full"),
+                given.has("--keep") ? given.integer("--keep", 1, 1) : 0, THREADS, false);
         return Location.use(terminal, given, true, store -> Session.run(terminal, given, null, cluster -> {
             var settings = new HashMap<>(cluster.settings());
             settings.replace("client.id", "moldau", Backup.CLIENT_ID);
-            try (Admin admin = Admin.open(settings)) {
+            try (Admin admin = cluster.admin().openAnother(settings)) {
                 Manifest done = new Backup(admin, store, options, Location.notes(terminal)).run();
                 Manifest.Summary it = done.summary();
                 if (given.has("--topics") && done.topics().stream().noneMatch(

@@ -36,13 +36,16 @@ final class Location {
         String location = given.onlyWord("a directory or s3://bucket/prefix");
         Map<String, String> settings =
                 given.has(STORE_CONFIG) ? SettingsFile.read(given.get(STORE_CONFIG, "")) : Map.of();
-        try (var world = new OsWorld(OsWorld.Options.standard().withName("backup").withLoops(1));
-                BackupStore store = BackupLocation.open(world, location, settings, terminal.environment(), creates)) {
+        try (OsWorld own = terminal.world() != null ? null
+                    : new OsWorld(OsWorld.Options.standard().withName("backup").withLoops(1));
+                BackupStore store = BackupLocation.open(
+                        own == null ? terminal.world() : own, location, settings, terminal.environment(), creates)) {
             return work.applyAsInt(store);
         } catch (BackupFailure e) {
             throw switch (e.kind()) {
                 case DAMAGED -> Failure.of(Exit.FAILED, "M-2150 BACKUP_DAMAGED", e.getMessage())
-                        .hint("other backups", "moldau backup ls " + location);
+                        .hint("other backups", "moldau backup ls " + location)
+                        .hint("without a damaged file of records", "moldau restore " + location + " --skip-damaged");
                 case NOT_FOUND -> Failure.of(Exit.NOT_FOUND, "M-2151 NO_BACKUP", e.getMessage());
                 case BUSY, REFUSED -> Failure.of(Exit.FAILED, "M-2152 BACKUP_REFUSED", e.getMessage());
             };
@@ -51,11 +54,11 @@ final class Location {
         }
     }
 
-    static Pattern topics(Arguments given) {
+    static Pattern pattern(Arguments given, String option) {
         try {
-            return Pattern.compile(given.get("--topics", ".*"));
+            return Pattern.compile(given.get(option, ".*"));
         } catch (PatternSyntaxException e) {
-            throw given.grammar().misused("--topics needs a regular expression: " + e.getDescription());
+            throw given.grammar().misused(option + " needs a regular expression: " + e.getDescription());
         }
     }
 

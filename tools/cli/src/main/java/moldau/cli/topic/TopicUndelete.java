@@ -11,12 +11,17 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.client.Refused;
 import moldau.client.TopicTrash;
+import moldau.client.Unreachable;
 import moldau.wire.message.DescribeClusterResponse.DeletedTopic;
 import moldau.wire.message.MetadataResponse;
 
 /// `moldau topic undelete`, and what `moldau topic delete` has to do with the topics that are kept for it.
 final class TopicUndelete {
+    private static final String FREE_PERCENT = "moldau.topic.undelete.min.free.percent";
+
     private TopicUndelete() {}
 
     static int run(Terminal terminal, List<String> words) {
@@ -84,9 +89,29 @@ final class TopicUndelete {
     static void tellIfKept(Terminal terminal, ClusterClients cluster, MetadataResponse.Topic deleted) {
         for (DeletedTopic each : named(cluster, deleted.name())) {
             if (!each.topicId().equals(deleted.topicId())) continue;
-            terminal.err().println("note: its data is kept for " + span(each.keptUntilMs() - each.deletedMs())
-                    + "; `moldau topic undelete " + each.name() + "` brings it back, and --purge deletes it for good");
+            String shortage = shortage(cluster.admin(), deleted);
+            terminal.err().println(shortage != null ? "note: its data may be purged at once, because " + shortage
+                    : "note: its data is kept for " + span(each.keptUntilMs() - each.deletedMs())
+                    + " unless a disk fills; `moldau topic undelete " + each.name() + "` brings it back, and"
+                    + " --purge deletes it for good");
         }
+    }
+
+    /// @return null if the brokers of a topic have room to keep it
+    private static String shortage(Admin admin, MetadataResponse.Topic topic) {
+        for (int broker : topic.partitions().stream().flatMap(it -> it.replicaNodes().stream()).distinct().toList()) {
+            try {
+                int percent = admin.configs(Admin.BROKER, Integer.toString(broker), List.of(FREE_PERCENT)).stream()
+                        .mapToInt(it -> Integer.parseInt(it.value())).findFirst().orElse(0);
+                if (admin.replicas().logDirs(broker).stream()
+                        .anyMatch(it -> it.usableBytes() >= 0 && it.usableBytes() < it.totalBytes() / 100 * percent)) {
+                    return "a disk of broker " + broker + " has less than " + percent + "% free";
+                }
+            } catch (Refused | Unreachable _) {
+                // The topic is deleted all the same, and its owner need not be allowed to look at the brokers.
+            }
+        }
+        return null;
     }
 
     /// Deletes a topic for good, with every deleted topic of its name.

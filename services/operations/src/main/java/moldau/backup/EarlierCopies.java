@@ -1,0 +1,110 @@
+package moldau.backup;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import moldau.backup.Manifest.Partition;
+import moldau.backup.Manifest.RecordFile;
+import moldau.backup.Manifest.Summary;
+import moldau.backup.Manifest.Topic;
+import moldau.client.TopicPartition;
+import moldau.log.tier.StoreFault;
+import moldau.wire.message.MetadataResponse;
+
+/// Decides what a backup need not copy again, because the last complete backup or a failed attempt has it.
+final class EarlierCopies {
+    static final long NOT_COMPACTED = -1;
+
+    /// A compacted partition is copied again when its files have doubled, and have grown by at least this much.
+    private static final long COMPACTED_GROWTH_BYTES = 16 << 20;
+
+    private final BackupStore store;
+    private final Checkpoint checkpoint;
+    private final boolean isFull;
+    private final Consumer<String> notes;
+    /// Those of the last backup, by topic id.
+    private final Map<String, Topic> topics = new HashMap<>();
+    private long lastStartedMs;
+    /// The id of the last backup of the same topics that is older than the new one; empty if there is none.
+    private final String lastId;
+
+    /// @param begun says which backup is running, and of which topics
+    /// @param isFull whether nothing of a complete backup is used
+    EarlierCopies(BackupStore store, Checkpoint checkpoint, Summary begun, boolean isFull,
+            List<MetadataResponse.Topic> live, Consumer<String> notes) {
+        this.store = store;
+        this.checkpoint = checkpoint;
+        this.isFull = isFull;
+        this.notes = notes;
+        List<String> ids = store.ids();
+        this.lastId = ids.reversed().stream().filter(id -> id.compareTo(begun.id()) < 0)
+                .filter(id -> hasSelection(id, begun.selection())).findFirst().orElse("");
+        if (isFull || ids.isEmpty()) return;
+        if (ids.getLast().compareTo(begun.id()) >= 0) {
+            throw BackupFailure.refused("backup " + ids.getLast() + " is newer than this machine's clock");
+        }
+        Manifest last = store.manifest(lastId.isEmpty() ? ids.getLast() : lastId);
+        checkCluster(last, begun.clusterId(), live);
+        last.topics().forEach(each -> topics.putIfAbsent(each.id(), each));
+        lastStartedMs = last.summary().startedMs();
+    }
+
+    private boolean hasSelection(String id, String selection) {
+        try {
+            return selection.equals(store.summary(id).selection());
+        } catch (BackupFailure _) {
+            // A damaged old backup must not stop new ones, and pruning reports it.
+            return false;
+        }
+    }
+
+    /// A cluster that was erased must not push the backups of its predecessor out of the location.
+    private void checkCluster(Manifest last, String clusterId, List<MetadataResponse.Topic> live) {
+        Set<String> liveIds = live.stream().map(each -> each.topicId().toString()).collect(Collectors.toSet());
+        boolean sharesTopics = last.topics().stream().anyMatch(each -> liveIds.contains(each.id()));
+        if (last.summary().clusterId().equals(clusterId) && (sharesTopics || last.topics().isEmpty())) return;
+        throw BackupFailure.refused("the last backup in " + store + " is of another cluster, or none of its topics"
+                + " exists any more. Use another location, or run `moldau backup --full` once to go on here");
+    }
+
+    /// Whether a file was written after the last backup of the same topics.
+    boolean isNew(RecordFile file) {
+        return BackupStore.writerOf(file.key()).compareTo(lastId) > 0;
+    }
+
+    /// @param tombstoneMs the topic's `delete.retention.ms`, or [#NOT_COMPACTED]
+    /// @return null if the partition has to be copied from its start
+    Partition toBuildOn(String topicId, TopicPartition name, long wallMs, long tombstoneMs) {
+        Partition attempt = checkpoint.of(topicId, name.partition());
+        boolean isResumed = attempt != null && isNew(attempt.files().getLast())
+                && (!isFull || attempt.files().stream().allMatch(this::isNew))
+                && isCurrent(attempt, wallMs - checkpoint.startedMs(), tombstoneMs) && whatIsWrong(attempt) == null;
+        if (isResumed) return attempt;
+        Topic topic = topics.get(topicId);
+        if (topic == null || name.partition() >= topic.partitions().size()) return null;
+        Partition before = topic.partitions().get(name.partition());
+        if (!isCurrent(before, wallMs - lastStartedMs, tombstoneMs)) return null;
+        String wrong = whatIsWrong(before);
+        if (wrong != null) notes.accept(name + " is copied again, because " + wrong + ".");
+        return wrong == null ? before : null;
+    }
+
+    /// Compaction may have removed tombstones and markers that no backup has seen. Deleted keys would live on.
+    private static boolean isCurrent(Partition copy, long ageMs, long tombstoneMs) {
+        return tombstoneMs == NOT_COMPACTED
+                || ageMs < tombstoneMs / 2 && copy.bytes() <= 2 * copy.fullBytes() + COMPACTED_GROWTH_BYTES;
+    }
+
+    /// @return null if all files are there
+    private String whatIsWrong(Partition copy) {
+        try {
+            copy.files().forEach(store::probe);
+            return null;
+        } catch (BackupFailure | StoreFault e) {
+            return e.getMessage();
+        }
+    }
+}

@@ -1,0 +1,38 @@
+package moldau.backup;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import moldau.backup.ClusterState.GroupOffsets;
+import moldau.backup.ClusterState.Offset;
+import moldau.client.Admin;
+import moldau.wire.message.ListGroupsResponse;
+
+/// The offsets of a backup's groups in the topics of one restore, under the names that the topics get.
+///
+/// @param idle the groups whose offsets can be set
+/// @param active the groups that have members, and take offsets only from them
+record GroupRestore(List<GroupOffsets> idle, List<GroupOffsets> active) {
+    private static final Set<String> WITHOUT_MEMBERS = Set.of("Empty", "Dead");
+
+    /// @param names the restored name of each topic, by its name in the backup
+    static GroupRestore of(Admin admin, List<GroupOffsets> groups, Map<String, String> names) {
+        List<GroupOffsets> renamed = groups.stream().map(group -> new GroupOffsets(group.group(), group.isShare(),
+                group.offsets().stream().filter(it -> names.containsKey(it.topic()))
+                        .map(it -> new Offset(names.get(it.topic()), it.partition(), it.offset(), it.metadata()))
+                        .toList())).filter(group -> !group.offsets().isEmpty()).toList();
+        Set<String> withMembers = renamed.isEmpty() ? Set.of() : new StateBackup(admin, _ -> {}).listLoadedGroups()
+                .stream().filter(it -> !WITHOUT_MEMBERS.contains(it.groupState()))
+                .map(ListGroupsResponse.Group::groupId).collect(Collectors.toSet());
+        Map<Boolean, List<GroupOffsets>> isActive =
+                renamed.stream().collect(Collectors.partitioningBy(it -> withMembers.contains(it.group())));
+        return new GroupRestore(isActive.get(false), isActive.get(true));
+    }
+
+    /// A line for each group that gets offsets.
+    List<String> lines() {
+        return idle.stream().map(group -> "set the offsets of group " + group.group() + " in "
+                + group.offsets().stream().map(Offset::topic).distinct().collect(Collectors.joining(", "))).toList();
+    }
+}

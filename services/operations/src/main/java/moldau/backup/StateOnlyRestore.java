@@ -1,0 +1,119 @@
+package moldau.backup;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import moldau.backup.ClusterState.Acl;
+import moldau.backup.ClusterState.GroupOffsets;
+import moldau.backup.ClusterState.Offset;
+import moldau.backup.Manifest.Topic;
+import moldau.client.Admin;
+import moldau.client.TopicPartition;
+import moldau.status.MirrorStatus;
+import moldau.wire.message.MetadataResponse;
+import moldau.wire.mirror.TopicMirror;
+
+/// A restore of only the group offsets or only the ACLs of a backup. It reads no file of records, and creating it
+/// changes nothing.
+public final class StateOnlyRestore {
+    private final Admin admin;
+    private final List<String> changes;
+    /// Returns how many groups got offsets.
+    private final ToIntFunction<StateRestore> write;
+
+    private StateOnlyRestore(Admin admin, List<String> changes, ToIntFunction<StateRestore> write) {
+        this.admin = admin;
+        this.changes = changes;
+        this.write = write;
+    }
+
+    /// Creates the ACLs that the cluster lacks, and deletes none.
+    public static StateOnlyRestore ofAcls(Admin admin, RestorePlan plan, Consumer<String> notes) {
+        checkTime(plan);
+        List<Acl> present = new StateBackup(admin, notes).acls();
+        var changes = StateChanges.between(ClusterState.ofAcls(present), ClusterState.ofAcls(plan.state().acls()));
+        int newer = present.size() - (plan.state().acls().size() - changes.acls().size());
+        if (newer > 0) notes.accept("ACLs that the backup does not have, and that stay: " + newer);
+        return new StateOnlyRestore(admin, changes.lines(), state -> {
+            state.access(changes);
+            return 0;
+        });
+    }
+
+    /// Sets the offsets of groups in topics that exist.
+    ///
+    /// @param newName of the plan's only topic; null if the topics have their old names
+    public static StateOnlyRestore ofOffsets(
+            Admin admin, RestorePlan plan, String newName, Pattern groups, Consumer<String> notes) {
+        checkTime(plan);
+        plan.checkNewName(newName);
+        Map<String, String> names = plan.topics().stream()
+                .collect(Collectors.toMap(Topic::name, it -> newName == null ? it.name() : newName));
+        var offsets = GroupRestore.of(admin,
+                plan.state().groups().stream().filter(it -> groups.matcher(it.group()).matches()).toList(), names);
+        if (!offsets.active().isEmpty()) {
+            throw BackupFailure.refused("group " + offsets.active().getFirst().group() + " has active members. Stop"
+                    + " them, or choose other groups with --groups");
+        }
+        if (offsets.idle().isEmpty()) {
+            throw BackupFailure.notFound("backup " + plan.source() + " has no offsets of these groups in these topics");
+        }
+        List<Offset> all = offsets.idle().stream().flatMap(it -> it.offsets().stream()).toList();
+        var ends = new HashMap<TopicPartition, Long>();
+        for (Topic each : plan.topics()) {
+            String name = names.get(each.name());
+            if (all.stream().noneMatch(it -> it.topic().equals(name))) continue;
+            checkTopic(admin, name, each, notes);
+            ends.putAll(admin.offsets(admin.partitions(name), Admin.LATEST));
+        }
+        offsets.idle().forEach(group -> noteLowered(group, ends, notes));
+        return new StateOnlyRestore(admin, offsets.lines(), state -> state.groups(offsets.idle(), ends));
+    }
+
+    /// Records have timestamps to cut them by. Offsets and ACLs of a later backup would simply be the wrong ones.
+    private static void checkTime(RestorePlan plan) {
+        if (plan.base().startedMs() <= plan.untilMs()) return;
+        throw BackupFailure.notFound("no backup began before that time. The first is " + plan.base().id());
+    }
+
+    private static void checkTopic(Admin admin, String name, Topic backedUp, Consumer<String> notes) {
+        MetadataResponse.Topic topic = admin.topic(name);
+        String obstacle = topic == null ? "does not exist"
+                : topic.partitions().size() < backedUp.partitions().size() ? "has fewer partitions than in the backup"
+                : has(admin, topic, TopicMirror.NAME) ? "gets its groups' offsets from a mirror"
+                : has(admin, topic, Restore.MARK) ? "is partly restored" : null;
+        if (obstacle != null) {
+            throw BackupFailure.refused("topic " + name + " " + obstacle + ". Choose other topics with --topics");
+        }
+        if (topic.topicId().toString().equals(backedUp.id())) return;
+        notes.accept("Topic " + name + " is not the one that was backed up. The offsets fit only if it was restored or"
+                + " mirrored from that one.");
+    }
+
+    private static boolean has(Admin admin, MetadataResponse.Topic topic, String setting) {
+        return MirrorStatus.topicSetting(admin, List.of(topic), setting).containsKey(topic.name());
+    }
+
+    private static void noteLowered(GroupOffsets group, Map<TopicPartition, Long> ends, Consumer<String> notes) {
+        for (Offset each : group.offsets()) {
+            var partition = new TopicPartition(each.topic(), each.partition());
+            if (each.offset() <= ends.getOrDefault(partition, Long.MAX_VALUE)) continue;
+            notes.accept("Group " + group.group() + " was at offset " + each.offset() + " of " + partition
+                    + ", and gets the partition's end, " + ends.get(partition) + ".");
+        }
+    }
+
+    /// A line for each change that [#run] makes.
+    public List<String> changes() {
+        return changes;
+    }
+
+    public Restore.Report run() {
+        var state = new StateRestore(admin);
+        return new Restore.Report(write.applyAsInt(state), state.failures());
+    }
+}
