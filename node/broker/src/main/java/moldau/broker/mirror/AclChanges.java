@@ -17,6 +17,7 @@ import moldau.wire.acl.ResourceType;
 import moldau.wire.message.DescribeAclsRequest;
 import moldau.wire.message.DescribeAclsResponse;
 import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.TopicMirror;
 
 /// Decides which ACLs a mirror creates and deletes.
 ///
@@ -68,7 +69,10 @@ public record AclChanges(List<Acl> created, List<Acl> deleted, Set<Acl> seen) {
         var administrators = new TreeSet<String>();
         for (Acl each : theirs) {
             String name = each.resourceName();
-            if (isOnOneTopic(each) && !topics.matches(name) && local.mirrorOf(name) == null) continue;
+            // Another mirror's topic may come from another source, or that mirror may be meant to copy no ACLs.
+            TopicMirror here = local.mirrorOf(name);
+            boolean isOurs = here == null ? topics.matches(name) : here.name().equals(mirror.name());
+            if (isOnOneTopic(each) && !isOurs) continue;
             if (isAdministrative(each)) administrators.add(each.principal());
             else wanted.add(each);
         }
