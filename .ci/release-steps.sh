@@ -34,6 +34,10 @@ swarm() { # NUMBER SEEDS
 # The first seed follows from the step's hash, as a swarm's does.
 client_twins() { .ci/test system ClientTwinsTest -Dtwins.seeds=300 -Dtwins.from="0x${HASH:0:12}"; }
 
+operator() { # SEEDS
+  .ci/test system RandomOperatorTest "-Doperator.from=$((0x${HASH:0:14}))" "-Doperator.seeds=$1"
+}
+
 soak() { # PREVIOUS_COMMIT
   local previous=$RESULTS/previous-$1
   [ -d "$previous" ] || git clone --quiet --no-checkout . "$previous" || return
@@ -76,6 +80,7 @@ step client-twins client_twins "${product[@]}" tests/system
 for number in $(seq -w $SWARMS); do
   step "swarm-$number" "swarm $number $SEEDS_IN_A_SWARM" "${simulated[@]}"
 done
+step operator 'operator 500' "${product[@]}" tests/system
 step mutants tests/simulator/mutants.sh "${code[@]}"
 if [ -x $FAULTS/run ]; then
   while read -r name; do

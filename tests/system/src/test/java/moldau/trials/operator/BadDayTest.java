@@ -1,0 +1,151 @@
+package moldau.trials.operator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import moldau.backup.Backup;
+import moldau.backup.BackupFailure;
+import moldau.backup.BackupStore;
+import moldau.backup.Manifest;
+import moldau.server.backup.BackupLocation;
+import moldau.trials.operator.Workplace.Said;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What backups, restores and mirrors do in situations that the random operator meets seldom or never.
+class BadDayTest {
+    private static final String LOCATION = "s3://backups/west";
+
+    private Workplace at;
+    private OperatedSite west;
+    private BackupStore store;
+
+    @BeforeEach
+    void start(@TempDir Path files) {
+        at = new Workplace(1, files, new TreeMap<>());
+        west = at.sites.getFirst();
+        store = new BackupStore(at.bucket, "west/", LOCATION);
+        at.must(west, "topic", "create", "orders", "-p", "3");
+        west.model.topics.put("orders", new TopicModel("orders", 3));
+        write(west);
+    }
+
+    private void write(OperatedSite site) {
+        at.universe.run(100 * Workplace.MILLI);
+        for (TopicModel.Part each : site.model.topics.get("orders").partitions) {
+            for (long end = each.end; each.end == end;) at.underLoad((it, _) -> it == site, 1, () -> null);
+        }
+    }
+
+    @Test
+    void aBackupThatVerifiesCountsOnlyWhenAllOfItCanBeReadBack() {
+        var options = new Backup.Options(Pattern.compile(".*"), false, 1, 1, true);
+        Runnable backUp = () -> new Backup(west.admin, store, options, _ -> {}).run();
+        backUp.run();
+        List<String> good = store.ids();
+        write(west);
+
+        for (String garbled : List.of("west/records/", "west/backups/")) {
+            at.bucket.garble(key -> key.startsWith(garbled));
+            assertEquals(BackupFailure.Kind.DAMAGED, assertThrows(BackupFailure.class, backUp::run).kind());
+            assertEquals(good, store.ids());
+        }
+
+        at.bucket.garble(_ -> false);
+        backUp.run();
+        assertTrue(at.runOffline(List.of("backup", "verify", LOCATION)).succeeded());
+        assertEquals(3, at.bucket.keys("west/records/").size());
+    }
+
+    @Test
+    void aSlowBackupThatLosesItsBucketIsResumedFromItsLastCheckpoint() {
+        at.bucket.refuse(key -> {
+            if (key.endsWith("/0-1-0.batches")) at.universe.leap(30_000 * Workplace.MILLI);
+            if (key.endsWith("/0-2-0.batches")) at.bucket.refuse(_ -> true);
+            return key.endsWith("/0-2-0.batches");
+        });
+        assertFalse(at.run(west, List.of("backup", LOCATION)).succeeded());
+        List<String> finished = at.bucket.keys("west/records/");
+        at.bucket.refuse(_ -> false);
+
+        at.must(west, "backup", LOCATION);
+
+        Manifest manifest = store.manifest(null);
+        assertEquals(finished, manifest.files().stream().limit(2).map(each -> "west/" + each.key()).toList());
+        assertEquals(manifest.files().getLast().bytes(), manifest.summary().newBytes());
+        assertEquals(List.of(), at.bucket.keys("west/unfinished/"));
+    }
+
+    @Test
+    void aTopicThatTheUserMayNotDescribeStopsTheBackup() {
+        at.must(west, "topic", "create", "secrets");
+        at.must(west, "acl", "grant", "limited", "all", "cluster");
+        at.must(west, "acl", "grant", "limited", "all", "topic", "orders");
+        at.universe.run(100 * Workplace.MILLI);
+
+        Said said = at.runLimited(west, List.of("backup", LOCATION));
+
+        assertTrue(!said.succeeded() && said.err().contains("may not describe topic secrets"), said::toString);
+        assertTrue(at.runLimited(west, List.of("backup", LOCATION, "--topics", "orders")).succeeded());
+    }
+
+    @Test
+    void aPointInTimeDoesNotJoinTheRecordsFromBeforeAndAfterAFailback() {
+        OperatedSite east = at.sites.getLast();
+        at.must(east, "mirror", "create", "out", "--from", west.at(OperatedSite.OPEN_PORT));
+        at.universe.run(5_000 * Workplace.MILLI);
+        at.must(east, "mirror", "failover", "out", "--yes");
+        east.model.topics.put("orders", west.model.topics.get("orders").copy());
+        write(west);
+        at.must(west, "backup", LOCATION);
+        long untilMs = at.wallMs() + 1_000;
+        for (int i = 0; i < 10; i++) write(east);
+        at.must(west, "mirror", "create", "back", "--from", east.at(OperatedSite.OPEN_PORT), "--failback");
+        at.universe.run(5_000 * Workplace.MILLI);
+        at.must(west, "mirror", "resume", "back", "--truncate", at.files.toString());
+        at.universe.run(5_000 * Workplace.MILLI);
+        at.must(west, "backup", LOCATION);
+
+        Said said = at.must(west, "restore", LOCATION, "--topics", "orders", "--as", "then", "--until", "" + untilMs);
+
+        TopicModel restored = SiteReader.topic(west.admin, west.admin.topic("then"));
+        for (int i = 0; i < 3; i++) {
+            assertEquals(west.model.topics.get("orders").partitions.get(i).records, restored.partitions.get(i).records);
+        }
+        assertTrue(said.err().contains("because it was truncated"), said::toString);
+    }
+
+    @Test
+    void aMirrorCopiesNoAclsOfAnotherMirrorsTopics() {
+        OperatedSite east = at.sites.getLast();
+        at.must(west, "topic", "create", "audit");
+        for (String each : List.of("orders", "audit")) at.must(west, "acl", "grant", "reader", "read", "topic", each);
+        String from = west.at(OperatedSite.OPEN_PORT);
+        at.must(east, "mirror", "create", "bare", "--from", from, "--topics", "audit", "--copy", "none");
+        at.must(east, "mirror", "create", "full", "--from", from, "--topics", "orders", "--copy", "acls");
+
+        at.universe.run(40_000 * Workplace.MILLI);
+
+        assertEquals(List.of("orders"),
+                SiteReader.read(east.admin).acls.stream().map(SiteModel.Permit::name).distinct().toList());
+    }
+
+    @Test
+    void theRegionComesFromEitherOfAmazonsVariables() {
+        var world = at.universe.host("operator").life();
+
+        BackupLocation.open(world, LOCATION, Map.of(), Map.of("AWS_DEFAULT_REGION", "eu-west-1"), false);
+        assertEquals("eu-west-1", at.bucket.region);
+        BackupLocation.open(world, LOCATION, Map.of(),
+                Map.of("AWS_DEFAULT_REGION", "eu-west-1", "AWS_REGION", "eu-north-1"), false);
+        assertEquals("eu-north-1", at.bucket.region);
+    }
+}

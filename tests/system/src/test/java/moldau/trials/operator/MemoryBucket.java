@@ -1,0 +1,103 @@
+package moldau.trials.operator;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
+import moldau.base.sim.RemoteService;
+import moldau.log.tier.ObjectStore;
+import moldau.log.tier.StoreFault;
+
+/// A bucket in memory, whose uploads can be made to fail.
+final class MemoryBucket implements ObjectStore, ObjectStore.Buckets, RemoteService {
+    /// With which the bucket was last opened.
+    String region;
+
+    private final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
+    private volatile Predicate<String> refuses = _ -> false;
+    private volatile Predicate<String> garbles = _ -> false;
+
+    /// @param keys is asked at the end of each upload
+    void refuse(Predicate<String> keys) {
+        refuses = keys;
+    }
+
+    /// Lets uploads succeed, and store something else.
+    void garble(Predicate<String> keys) {
+        garbles = keys;
+    }
+
+    List<String> keys(String prefix) {
+        return objects.keySet().stream().filter(each -> each.startsWith(prefix)).toList();
+    }
+
+    /// Changes a byte in the middle of an object.
+    void corrupt(String key) {
+        byte[] bytes = objects.get(key);
+        bytes[bytes.length / 2]++;
+    }
+
+    void cut(String key) {
+        objects.compute(key, (_, bytes) -> Arrays.copyOf(bytes, bytes.length / 2));
+    }
+
+    @Override
+    public Upload upload(String key) {
+        var bytes = new ByteArrayOutputStream();
+        return new Upload() {
+            @Override
+            public void write(ByteBuffer piece) {
+                var array = new byte[piece.remaining()];
+                piece.get(array);
+                bytes.writeBytes(array);
+            }
+
+            @Override
+            public void finish() {
+                if (refuses.test(key)) throw new StoreFault("the bucket refuses " + key, null);
+                objects.put(key, bytes.toByteArray());
+                if (garbles.test(key)) corrupt(key);
+            }
+
+            @Override
+            public void close() {}
+        };
+    }
+
+    @Override
+    public ByteBuffer read(String key, long position, int count) {
+        byte[] bytes = objects.get(key);
+        if (bytes == null) throw new StoreFault("there is no " + key, null);
+        int from = (int) Math.min(position, bytes.length);
+        return ByteBuffer.wrap(Arrays.copyOfRange(bytes, from, Math.min(bytes.length, from + count)));
+    }
+
+    @Override
+    public void delete(String key) {
+        objects.remove(key);
+    }
+
+    @Override
+    public List<String> list(String folder) {
+        return keys(folder).stream().filter(each -> each.indexOf('/', folder.length()) < 0).toList();
+    }
+
+    @Override
+    public ObjectStore open(Bucket bucket) {
+        region = bucket.region();
+        return this;
+    }
+
+    @Override
+    public long stalledUntilNanos() {
+        return 0;
+    }
+
+    @Override
+    public long delayNanos() {
+        return 0;
+    }
+}
