@@ -1,15 +1,18 @@
 package moldau.trials.streams;
 
 import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import moldau.client.TopicPartition;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serdes;
 import moldau.client.consumer.ConsumerRecord;
+import moldau.client.producer.Producer;
 import moldau.client.producer.ProducerRecord;
 import moldau.streams.KafkaStreams;
 import moldau.streams.StreamsBuilder;
@@ -20,15 +23,18 @@ import moldau.streams.errors.DeserializationExceptionHandler;
 import moldau.streams.errors.ErrorHandlerContext;
 import moldau.streams.errors.ProcessingExceptionHandler;
 import moldau.streams.errors.ProductionExceptionHandler;
+import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import moldau.streams.errors.TaskMigratedException;
 import moldau.streams.kstream.Consumed;
 import moldau.streams.kstream.Grouped;
 import moldau.streams.kstream.Materialized;
 import moldau.streams.kstream.Produced;
 import moldau.streams.processor.PunctuationType;
+import moldau.streams.processor.StandbyUpdateListener;
 import moldau.streams.processor.StateRestoreListener;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
+import moldau.streams.processor.TaskId;
 import moldau.streams.processor.api.FixedKeyProcessor;
 import moldau.streams.processor.api.FixedKeyProcessorContext;
 import moldau.streams.processor.api.FixedKeyRecord;
@@ -36,6 +42,7 @@ import moldau.streams.processor.api.Record;
 import moldau.streams.processor.assignment.ApplicationState;
 import moldau.streams.processor.assignment.TaskAssignor;
 import moldau.streams.processor.assignment.assignors.StickyTaskAssignor;
+import moldau.streams.processor.internals.DefaultKafkaClientSupplier;
 import moldau.streams.state.Stores;
 
 /// Reads the numbers 1, 2, 3 and so on from topic `NAME`, and writes to `NAME-out` up to which its store has seen them
@@ -44,19 +51,36 @@ final class FailingProgram {
     enum Call {
         SOURCE_DESERIALIZER, TIMESTAMP_EXTRACTOR, PROCESSOR, PUNCTUATOR, REDUCER, STORE_SERIALIZER, STORE_DESERIALIZER,
         DESERIALIZER_IN_CACHE_FLUSH, TOPIC_CHOOSER, SINK_SERIALIZER, PARTITIONER, DESERIALIZATION_HANDLER,
-        PROCESSING_HANDLER, PRODUCTION_HANDLER,
+        PROCESSING_HANDLER, PRODUCTION_HANDLER, HANDLER_IN_PRODUCER_CALLBACK,
         // These are made only when the task is closed and opened again.
         PROCESSOR_CLOSE, STORE_CLOSE, TASK_ASSIGNOR, STORE_BUILDER, STORE_INIT, RESTORE_START, RESTORE_CALLBACK,
-        BATCH_RESTORED, RESTORE_END, STORE_COMMIT, PROCESSOR_SUPPLIER, PROCESSOR_INIT;
+        BATCH_RESTORED, RESTORE_END, STORE_COMMIT, PROCESSOR_SUPPLIER, PROCESSOR_INIT, STATE_LISTENER,
+        // These need the FailingHooks.
+        CLIENT_SUPPLIER, PRODUCER_PARTITIONER, SEND_INTERCEPTOR, ACKNOWLEDGEMENT_INTERCEPTOR, CONSUME_INTERCEPTOR,
+        COMMIT_INTERCEPTOR,
+        // These need a second instance.
+        STANDBY_START, STANDBY_BATCH, STANDBY_SUSPENDED;
 
         boolean needsRestart() {
-            return compareTo(PROCESSOR_CLOSE) >= 0;
+            return EnumSet.range(PROCESSOR_CLOSE, CLIENT_SUPPLIER).contains(this);
+        }
+
+        /// Whether this is only logged, and the work goes on.
+        boolean tolerates(Throwable thrown) {
+            return this == STATE_LISTENER || name().endsWith("_INTERCEPTOR") && thrown instanceof Exception;
         }
     }
 
     private record Fault(Call call, Throwable thrown) {}
 
+    /// The topic of the results is to refuse a record of this size.
+    static final int TOO_LARGE_BYTES = 2_000;
     private static final Serde<String> TEXT = Serdes.String();
+
+    /// What the uncaught exception handler and the production exception handler were given.
+    final List<Throwable> told = new CopyOnWriteArrayList<>();
+    /// Whether a standby task has begun to read since a call threw last.
+    volatile boolean standsBy;
 
     private final String name;
     private final AtomicReference<Fault> fault = new AtomicReference<>();
@@ -70,6 +94,7 @@ final class FailingProgram {
 
     /// Has the call throw once, around the next record.
     void plan(Call call, Throwable thrown, int number) {
+        told.clear();
         lastPlanned = call;
         nextNumber = String.valueOf(number);
         restarts = call.needsRestart();
@@ -87,8 +112,12 @@ final class FailingProgram {
 
     /// Throws checked exceptions without declaring them, as Kotlin does.
     @SuppressWarnings("unchecked")
-    private <T, E extends Throwable> T at(Call call, T result) throws E {
-        if (isPlanned(call)) throw (E) fault.getAndSet(null).thrown;
+    <T, E extends Throwable> T at(Call call, T result) throws E {
+        Fault planned = fault.get();
+        if (planned == null || planned.call != call) return result;
+        standsBy = false;
+        // Several threads may make the same call at once.
+        if (fault.compareAndSet(planned, null)) throw (E) planned.thrown;
         return result;
     }
 
@@ -102,8 +131,15 @@ final class FailingProgram {
         settings.put("processing.exception.handler", Processing.class);
         settings.put("production.exception.handler", Writing.class);
         settings.put("task.assignor.class", Assigning.class.getName());
-        KafkaStreams streams = new KafkaStreams(topology(), settings);
+        KafkaStreams streams = settings.containsKey("producer.interceptor.classes")
+                ? new KafkaStreams(topology(), settings, new Supplying()) : new KafkaStreams(topology(), settings);
         streams.setGlobalStateRestoreListener(new Restoring());
+        streams.setStandbyUpdateListener(new Restoring());
+        streams.setStateListener((_, _) -> at(Call.STATE_LISTENER, null));
+        streams.setUncaughtExceptionHandler(thrown -> {
+            told.add(thrown);
+            return StreamThreadExceptionResponse.REPLACE_THREAD;
+        });
         return streams;
     }
 
@@ -118,6 +154,7 @@ final class FailingProgram {
         });
         Serde<String> written = Serdes.serdeFrom((_, seen) -> {
             failIfPlanned(Call.PRODUCTION_HANDLER);
+            if (isPlanned(Call.HANDLER_IN_PRODUCER_CALLBACK)) return new byte[TOO_LARGE_BYTES];
             return at(Call.SINK_SERIALIZER, seen.getBytes());
         }, TEXT.deserializer());
         StreamsBuilder builder = new StreamsBuilder();
@@ -131,7 +168,7 @@ final class FailingProgram {
                                 .withKeySerde(TEXT).withValueSerde(stored))
                 .toStream()
                 .to((_, _, _) -> at(Call.TOPIC_CHOOSER, name + "-out"), Produced.with(TEXT, written)
-                        .withStreamPartitioner((_, _, _, _) -> at(Call.PARTITIONER, Optional.of(Set.of(0)))));
+                        .withStreamPartitioner((_, _, _, _) -> at(Call.PARTITIONER, Optional.empty())));
         return builder.build();
     }
 
@@ -155,6 +192,7 @@ final class FailingProgram {
                 throw new TaskMigratedException("The test restarts the task.");
             }
             failIfPlanned(Call.PROCESSING_HANDLER);
+            if (hasThrown()) context.commit();
             try {
                 context.forward(at(Call.PROCESSOR, record));
             } catch (RuntimeException thrown) {
@@ -201,7 +239,7 @@ final class FailingProgram {
         }
     }
 
-    private final class Restoring implements StateRestoreListener {
+    private final class Restoring implements StateRestoreListener, StandbyUpdateListener {
         @Override
         public void onRestoreStart(TopicPartition changelog, String store, long start, long end) {
             at(Call.RESTORE_START, null);
@@ -215,6 +253,29 @@ final class FailingProgram {
         @Override
         public void onRestoreEnd(TopicPartition changelog, String store, long count) {
             at(Call.RESTORE_END, null);
+        }
+
+        @Override
+        public void onUpdateStart(TopicPartition changelog, String store, long start) {
+            standsBy = at(Call.STANDBY_START, true);
+        }
+
+        @Override
+        public void onBatchLoaded(TopicPartition changelog, String store, TaskId task, long last, long count,
+                long end) {
+            at(Call.STANDBY_BATCH, null);
+        }
+
+        @Override
+        public void onUpdateSuspended(TopicPartition changelog, String store, long last, long end, SuspendReason why) {
+            at(Call.STANDBY_SUSPENDED, null);
+        }
+    }
+
+    private final class Supplying extends DefaultKafkaClientSupplier {
+        @Override
+        public Producer<byte[], byte[]> getProducer(Map<String, Object> settings) {
+            return super.getProducer(at(Call.CLIENT_SUPPLIER, settings));
         }
     }
 
@@ -247,6 +308,12 @@ final class FailingProgram {
         public Response handleSerializationError(ErrorHandlerContext context, ProducerRecord record, Exception why,
                 SerializationExceptionOrigin origin) {
             return program.at(Call.PRODUCTION_HANDLER, Response.fail());
+        }
+
+        @Override
+        public Response handleError(ErrorHandlerContext context, ProducerRecord<byte[], byte[]> record, Exception why) {
+            program.told.add(why);
+            return program.at(Call.HANDLER_IN_PRODUCER_CALLBACK, Response.fail());
         }
     }
 

@@ -1,20 +1,24 @@
 package moldau.trials.streams;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.errors.WakeupException;
@@ -25,7 +29,6 @@ import moldau.streams.KafkaStreams;
 import moldau.streams.StreamsBuilder;
 import moldau.streams.errors.LogAndContinueExceptionHandler;
 import moldau.streams.errors.LogAndContinueProcessingExceptionHandler;
-import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import moldau.streams.errors.TaskCorruptedException;
 import moldau.streams.errors.TaskMigratedException;
 import moldau.streams.kstream.Consumed;
@@ -44,6 +47,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UserCodeFailuresTest {
     private static final String ONCE = "exactly_once_v2";
     private static final long LARGE_CACHE = 1 << 20;
+    private static final Kind TIMEOUT =
+            new Kind("timeout", ONCE, LARGE_CACHE, () -> new TimeoutException("a slow registry"));
+    private static final List<Kind> OTHER_KINDS = List.of(
+            new Kind("unchecked", ONCE, LARGE_CACHE, IllegalStateException::new),
+            new Kind("checked", ONCE, LARGE_CACHE, IOException::new),
+            new Kind("error", ONCE, LARGE_CACHE, NoClassDefFoundError::new),
+            new Kind("wakeup", ONCE, LARGE_CACHE, WakeupException::new),
+            new Kind("migrated", ONCE, LARGE_CACHE, () -> new TaskMigratedException("thrown")),
+            new Kind("overflow", "at_least_once", LARGE_CACHE, StackOverflowError::new),
+            new Kind("offset", "at_least_once", 1,
+                    () -> new NoOffsetForPartitionException(new TopicPartition("offset", 0))),
+            // It names no task, so only the task's own knowledge of the failure has the record processed again.
+            new Kind("corrupted", "at_least_once", 1, () -> new TaskCorruptedException(Set.of())));
+    private static final List<Kind> ALL_KINDS = Stream.concat(Stream.of(TIMEOUT), OTHER_KINDS.stream()).toList();
 
     @TempDir
     static Path home;
@@ -60,66 +77,169 @@ class UserCodeFailuresTest {
         lab.close();
     }
 
+    /// A kind of exception, with the settings under which it is thrown.
+    private record Kind(String name, String guarantee, long cacheBytes, Supplier<Throwable> thrown) {}
+
+    private interface Trial {
+        void run(Kind kind) throws InterruptedException;
+    }
+
     @Test
     void noTimeoutOfTheApplicationIsTakenForOneOfTheCluster() throws InterruptedException {
-        failAtEachCall("timeout", ONCE, LARGE_CACHE, () -> new TimeoutException("a slow registry"));
+        failAtEachCall(TIMEOUT);
     }
 
     @Test
     @Tag("long")
     void everyCallMayThrowEverything() throws Exception {
-        List<Callable<Void>> runs = List.of(
-                () -> failAtEachCall("unchecked", ONCE, LARGE_CACHE, IllegalStateException::new),
-                () -> failAtEachCall("checked", ONCE, LARGE_CACHE, IOException::new),
-                () -> failAtEachCall("error", ONCE, LARGE_CACHE, NoClassDefFoundError::new),
-                () -> failAtEachCall("wakeup", ONCE, LARGE_CACHE, WakeupException::new),
-                () -> failAtEachCall("migrated", ONCE, LARGE_CACHE, () -> new TaskMigratedException("thrown")),
-                () -> failAtEachCall("offset", "at_least_once", 1,
-                        () -> new NoOffsetForPartitionException(new TopicPartition("offset", 0))),
-                // It names no task, so only the task's own knowledge of the failure has the record processed again.
-                () -> failAtEachCall("corrupted", "at_least_once", 1, () -> new TaskCorruptedException(Set.of())));
+        tryAtOnce(OTHER_KINDS, this::failAtEachCall);
+    }
+
+    @Test
+    @Tag("long")
+    void hooksOfTheClientsMayThrowEverything() throws Exception {
+        tryAtOnce(ALL_KINDS, kind -> {
+            Set<Call> calls = EnumSet.range(Call.CLIENT_SUPPLIER, Call.COMMIT_INTERCEPTOR);
+            // A transaction carries its own offsets, and a producer is replaced only to abort one.
+            calls.remove(kind.guarantee.equals(ONCE) ? Call.COMMIT_INTERCEPTOR : Call.CLIENT_SUPPLIER);
+            calls.addAll(Set.of(Call.HANDLER_IN_PRODUCER_CALLBACK, Call.TASK_ASSIGNOR));
+            String name = kind.name + "-hooks";
+            Properties settings = settings(name, kind);
+            FailingHooks.addTo(settings);
+            failAt(calls, name, kind, settings);
+        });
+    }
+
+    @Test
+    @Tag("long")
+    void aStandbyListenerMayThrowEverything() throws Exception {
+        tryAtOnce(ALL_KINDS, kind -> {
+            String name = kind.name + "-standby";
+            FailingProgram program = new FailingProgram(name);
+            Properties settings = settings(name, kind);
+            settings.put("num.standby.replicas", "1");
+            try (KafkaStreams active = program.instance(settings); KafkaStreams standby = second(program, settings)) {
+                active.start();
+                add(name, 1);
+                failOnce(program, name, Call.STANDBY_START, kind, 2, standby::start);
+                failOnce(program, name, Call.STANDBY_BATCH, kind, 3, () -> { });
+                Lab.until("standing by again", () -> program.standsBy);
+                failOnce(program, name, Call.STANDBY_SUSPENDED, kind, 4, active::close);
+            }
+            mustHaveResults(name, kind, numbered("key", 4));
+        });
+    }
+
+    /// No commit is due before the second instance takes one of the two tasks, so the rebalance flushes the caches.
+    @Test
+    @Tag("long")
+    void aCacheFlushInARebalanceMayThrowEverything() throws Exception {
+        tryAtOnce(ALL_KINDS, kind -> {
+            String name = kind.name + "-rebalance";
+            FailingProgram program = new FailingProgram(name);
+            Properties settings = settings(name, kind.guarantee, 2);
+            settings.putAll(Map.of("commit.interval.ms", "300000", "transaction.timeout.ms", "600000"));
+            Throwable thrown = kind.thrown.get();
+            try (KafkaStreams first = program.instance(settings); KafkaStreams second = second(program, settings)) {
+                first.start();
+                Lab.untilRunning(first);
+                program.plan(Call.DESERIALIZER_IN_CACHE_FLUSH, thrown, 1);
+                lab.write(name, "a=1", "d=1");
+                untilProcessed(first, 2);
+                assertFalse(program.hasThrown(), "the caches were flushed before the rebalance");
+                second.start();
+                mustBeReported(program, name, Call.DESERIALIZER_IN_CACHE_FLUSH, thrown);
+                Lab.until(name + " has committed both partitions", () -> lab.admin().groups().committed(name).values()
+                        .stream().filter(each -> each.offset() == 1).count() == 2);
+            }
+            assertEquals(List.of("a=1", "d=1"), results(name, kind, 2).stream().sorted().toList(), name);
+        });
+    }
+
+    private static KafkaStreams second(FailingProgram program, Properties ofFirst) {
+        Properties settings = (Properties) ofFirst.clone();
+        settings.put("state.dir", ofFirst.get("state.dir") + "-second");
+        return program.instance(settings);
+    }
+
+    private static void tryAtOnce(List<Kind> kinds, Trial trial) throws Exception {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            for (Future<Void> each : threads.invokeAll(runs)) each.get();
+            for (Future<Kind> each : threads.invokeAll(kinds.stream().<Callable<Kind>>map(kind -> () -> {
+                trial.run(kind);
+                return kind;
+            }).toList())) {
+                each.get();
+            }
         }
     }
 
-    private Void failAtEachCall(String name, String guarantee, long cacheBytes, Supplier<Throwable> kind)
+    private void failAtEachCall(Kind kind) throws InterruptedException {
+        failAt(EnumSet.range(Call.SOURCE_DESERIALIZER, Call.STATE_LISTENER), kind.name, kind,
+                settings(kind.name, kind));
+    }
+
+    private static void failAt(Set<Call> calls, String name, Kind kind, Properties settings)
             throws InterruptedException {
         FailingProgram program = new FailingProgram(name);
-        Properties settings = settings(name, guarantee);
-        settings.put("statestore.cache.max.bytes", cacheBytes);
-        settings.put("commit.interval.ms", "10");
-        List<Throwable> told = new CopyOnWriteArrayList<>();
         int number = 1;
         try (KafkaStreams streams = program.instance(settings)) {
-            streams.setUncaughtExceptionHandler(thrown -> {
-                told.add(thrown);
-                return StreamThreadExceptionResponse.REPLACE_THREAD;
-            });
             streams.start();
             add(name, number);
             lab.write(name + "-own-changelog", "something=to restore");
-            for (Call call : Call.values()) {
-                Throwable thrown = kind.get();
-                told.clear();
-                program.plan(call, thrown, ++number);
-                add(name, number);
-                assertTrue(program.hasThrown(), name + " was thrown by " + call);
-                boolean asksForRestart =
-                        thrown instanceof TaskMigratedException || thrown instanceof TaskCorruptedException;
-                assertTrue(asksForRestart || told.stream().anyMatch(each -> isCausedBy(each, thrown)),
-                        () -> name + " in " + call + " was not reported, but " + told);
-            }
+            for (Call call : calls) failOnce(program, name, call, kind, ++number, () -> { });
         }
-        List<String> expected = IntStream.rangeClosed(1, number).mapToObj(each -> "key=" + each).toList();
-        if (guarantee.equals(ONCE)) assertEquals(expected, lab.read(name + "-out", number), name);
-        else assertEquals(expected, lab.readAll(name + "-out").stream().distinct().toList(), name);
-        return null;
+        mustHaveResults(name, kind, numbered("key", number));
     }
 
-    private static Properties settings(String name, String guarantee) {
-        lab.create(name, 1);
-        lab.create(name + "-out", 1);
+    /// @param cause leads to the call, unless the record with this number does
+    private static void failOnce(FailingProgram program, String name, Call call, Kind kind, int number, Runnable cause)
+            throws InterruptedException {
+        Throwable thrown = kind.thrown.get();
+        program.plan(call, thrown, number);
+        cause.run();
+        add(name, number);
+        mustBeReported(program, name, call, thrown);
+    }
+
+    private static void mustBeReported(FailingProgram program, String name, Call call, Throwable thrown)
+            throws InterruptedException {
+        Lab.until(name + " thrown by " + call, program::hasThrown);
+        boolean asksForRestart = thrown instanceof TaskMigratedException || thrown instanceof TaskCorruptedException;
+        if (asksForRestart || call.tolerates(thrown)) return;
+        Lab.until(name + " in " + call + " reported",
+                () -> program.told.stream().anyMatch(each -> isCausedBy(each, thrown)));
+    }
+
+    private static List<String> numbered(String key, int count) {
+        return IntStream.rangeClosed(1, count).mapToObj(each -> key + "=" + each).toList();
+    }
+
+    private static void mustHaveResults(String name, Kind kind, List<String> expected) {
+        assertEquals(expected, results(name, kind, expected.size()), name);
+    }
+
+    private static List<String> results(String name, Kind kind, int count) {
+        return kind.guarantee.equals(ONCE) ? lab.read(name + "-out", count)
+                : lab.readAll(name + "-out").stream().distinct().toList();
+    }
+
+    private static void untilProcessed(KafkaStreams streams, double count) throws InterruptedException {
+        Lab.until("processed", () -> streams.metrics().entrySet().stream().anyMatch(each ->
+                each.getKey().group().equals("stream-thread-metrics") && each.getKey().name().equals("process-total")
+                        && each.getValue().metricValue().equals(count)));
+    }
+
+    private static Properties settings(String name, Kind kind) {
+        Properties settings = settings(name, kind.guarantee, 1);
+        settings.put("statestore.cache.max.bytes", kind.cacheBytes);
+        settings.put("commit.interval.ms", "10");
+        return settings;
+    }
+
+    private static Properties settings(String name, String guarantee, int partitions) {
+        lab.create(name, partitions);
+        lab.admin().createTopic(new Admin.NewTopic(name + "-out", 1, (short) 1,
+                Map.of("retention.ms", "-1", "max.message.bytes", "" + FailingProgram.TOO_LARGE_BYTES)), false);
         Properties settings = lab.settings(name, name);
         settings.put("processing.guarantee", guarantee);
         settings.put("retry.backoff.ms", "10");
@@ -140,15 +260,14 @@ class UserCodeFailuresTest {
     @Test
     void aCacheFlushThatFailsAtCloseCommitsNothing() throws InterruptedException {
         FailingProgram program = new FailingProgram("closing");
-        Properties settings = settings("closing", "at_least_once");
+        Properties settings = settings("closing", "at_least_once", 1);
         settings.put("commit.interval.ms", Long.MAX_VALUE);
         try (KafkaStreams streams = program.instance(settings)) {
             streams.start();
             Lab.untilRunning(streams);
             program.plan(Call.DESERIALIZER_IN_CACHE_FLUSH, new TimeoutException("a slow registry"), 1);
             lab.write("closing", "key=1");
-            Lab.until("processed", () -> streams.metrics().values().stream().anyMatch(
-                    each -> each.metricName().name().equals("process-total") && each.metricValue().equals(1.0)));
+            untilProcessed(streams, 1);
         }
 
         assertTrue(program.hasThrown());
@@ -158,7 +277,7 @@ class UserCodeFailuresTest {
     @ParameterizedTest
     @ValueSource(strings = {"deserializer", "processor"})
     void aCheckedExceptionGoesToItsHandler(String name) throws InterruptedException {
-        Properties settings = settings(name, "at_least_once");
+        Properties settings = settings(name, "at_least_once", 1);
         settings.put("deserialization.exception.handler", LogAndContinueExceptionHandler.class);
         settings.put("processing.exception.handler", LogAndContinueProcessingExceptionHandler.class);
         settings.put("errors.dead.letter.queue.topic.name", name + "-dead");

@@ -29,6 +29,7 @@ import moldau.streams.AutoOffsetReset;
 import moldau.streams.KafkaClientSupplier;
 import moldau.streams.StreamsConfig;
 import moldau.streams.engine.store.MemoryShares;
+import moldau.streams.engine.task.UserCode;
 import moldau.streams.processor.internals.DefaultKafkaClientSupplier;
 
 /// Opens the clients of an instance, with the settings that [StreamsConfig] has for them. Their names are made as in
@@ -139,7 +140,10 @@ public final class InnerClients {
         Given its = new Given(settings);
         // A tracing agent sees only what is sent through Kafka's interface.
         if (!isPlain(its) || TracingAgent.IS_PRESENT) {
-            return new SuppliedTaskProducer(() -> supplier.getProducer(copy(its)), config.exactlyOnce());
+            // It is also called while the thread runs, whenever a transaction is aborted.
+            return new SuppliedTaskProducer(
+                    () -> UserCode.call("The client supplier", () -> supplier.getProducer(copy(its))),
+                    config.exactlyOnce());
         }
         return counted("kafka.producer", its, registry ->
                 new PlainTaskProducer(Producer.open(world, its.texts(), new ProducerMetrics(registry)), registry));

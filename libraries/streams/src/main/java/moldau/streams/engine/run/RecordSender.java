@@ -225,7 +225,16 @@ final class RecordSender implements AutoCloseable {
         if (!isForHandler(errand, why)) return;
         TaskId task = errand.task();
         String topic = errand.event().topic();
-        Response response = ask(errand, why);
+        Response response;
+        try {
+            response = ask(errand, why);
+        } catch (Throwable broken) {
+            StreamsException failed = new StreamsException("The production exception handler failed for a record of"
+                    + " task " + task + " that topic " + topic + " did not take: " + broken, broken, task);
+            failed.addSuppressed(why);
+            fail(failed);
+            return;
+        }
         Result result = response == null ? Result.FAIL : response.result();
         if (response != null) {
             for (ProducerRecord<byte[], byte[]> letter : response.deadLetterQueueRecords()) {
@@ -266,13 +275,8 @@ final class RecordSender implements AutoCloseable {
     /// @return null if the handler has no answer
     private Response ask(Errand errand, KafkaException why) {
         RecordOrigin origin = errand.origin() != null ? errand.origin() : RecordOrigin.at(-1);
-        try {
-            return handler.handleError(new FailureSite(origin, errand.sink(), errand.task(), null),
-                    ProducerRecords.of(errand.event()), why);
-        } catch (Throwable broken) {
-            LOG.error("The production exception handler threw an exception", broken);
-            return null;
-        }
+        return handler.handleError(new FailureSite(origin, errand.sink(), errand.task(), null),
+                ProducerRecords.of(errand.event()), why);
     }
 
     /// The task of each record that a handler has let go since the last call.

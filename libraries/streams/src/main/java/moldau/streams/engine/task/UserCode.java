@@ -18,7 +18,9 @@ import moldau.streams.errors.TaskMigratedException;
 /// | serializer of a sink | the production exception handler |
 /// | processor or punctuator, with the stores and partitioners that it calls | the processing exception handler |
 /// | anything else that a task calls | the uncaught exception handler, through [#ofTask] |
-/// | restore listener, standby listener, task assignor | the uncaught exception handler, through [#call] |
+/// | restore and standby listeners, task assignor, client supplier | the uncaught exception handler, through [#call] |
+/// | any of the three exception handlers above | the uncaught exception handler |
+/// | state listener, interceptors of the clients | the log; the record or the change of state goes on |
 ///
 /// A task whose call ended with an exception is never committed: see [StreamTask#failure].
 public final class UserCode {
