@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.cli.Main;
@@ -55,6 +57,8 @@ class MovingStateTest {
     private int rounds;
     /// Records that instances have read from changelogs.
     private final LongAdder replayed = new LongAdder();
+    /// How long a standby task takes for each batch of its changelog.
+    private volatile long batchMs;
 
     @BeforeEach
     void start() {
@@ -92,6 +96,7 @@ class MovingStateTest {
         public void onBatchLoaded(TopicPartition changelog, String store, TaskId task, long last, long count,
                 long end) {
             replayed.add(count);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(batchMs));
         }
 
         @Override
@@ -195,6 +200,56 @@ class MovingStateTest {
                 mustHaveCountedOnce();
             }
         }
+    }
+
+    @Test
+    void aCopyGoesOnWhenItsSourceHasLeftTheGroup() throws Exception {
+        write();
+        // No progress is published within a second, so the handover ends long before the copies do.
+        try (KafkaStreams one = instance("one", "moldau.snapshot.bytes.per.second=10000",
+                "moldau.handover.timeout.ms=1500")) {
+            mustHaveCountedOnce();
+            try (KafkaStreams two = instance("two")) {
+                Lab.until("copying", () -> receivedBytes() > 0);
+
+                one.close();
+
+                Lab.until("taken over", () -> tasks(two).size() == 4);
+                assertTrue(replayed.sum() < KEYS * 0.7, "the two copies on their way were given up: " + replayed);
+                write();
+                mustHaveCountedOnce();
+            }
+        }
+    }
+
+    @Test
+    void aCopyIsResumedWhenItsSourceIsBack() throws Exception {
+        write();
+        batchMs = 500;
+        try (KafkaStreams one = instance("one", "moldau.snapshot.bytes.per.second=300")) {
+            mustHaveCountedOnce();
+            try (KafkaStreams two = instance("two", "restore.consumer.max.poll.records=1")) {
+                Lab.until("copying", () -> receivedBytes() > 0);
+
+                one.close(CloseOptions.groupMembershipOperation(CloseOptions.GroupMembershipOperation.REMAIN_IN_GROUP));
+                Lab.until("replaying", () -> replayed.sum() > 1);
+                assertTrue(receivedBytes() > 0, "what had come of the snapshots was deleted");
+
+                try (KafkaStreams again = instance("one")) {
+                    Lab.until("shared", () -> tasks(again).size() == 2 && tasks(two).size() == 2);
+                    assertTrue(replayed.sum() < KEYS * 0.2, "the changelogs were read to their ends");
+                    assertEquals(0, receivedBytes());
+                    batchMs = 0;
+                    write();
+                    mustHaveCountedOnce();
+                }
+            }
+        }
+    }
+
+    /// Of the snapshots that have not fully arrived at the second instance.
+    private long receivedBytes() {
+        return StateBenchmark.size(home.resolve("state-two/moving/moldau-snapshots").toFile());
     }
 
     /// At this rate a copy takes minutes, so that it cannot be over before it was seen.

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
@@ -19,6 +20,7 @@ import moldau.client.Event;
 import moldau.client.Murmur2;
 import moldau.client.Producer;
 import moldau.streams.engine.group.Census;
+import moldau.streams.processor.TaskId;
 import moldau.trials.node.NodeProcess;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -40,7 +42,8 @@ class StateBenchmark {
     /// For which brokers have a new group wait unless told otherwise. It is no part of a replay.
     private static final long NEW_GROUP_MS = 3_000;
     private static final long WORK_MS = Long.getLong("work.ms", 3_000);
-    private static final long HANDOVER_MS = Long.getLong("handover.ms", 20_000);
+    /// Of each instance in a deployment, as `key=value,key=value`.
+    private static final String SETTINGS = System.getProperty("settings", "");
     /// An instance that has just started compiles and compacts, which takes the cores that it shares with the new one.
     private static final long SETTLE_MS = 15_000;
     private static final long PATIENCE_MS = 600_000;
@@ -147,17 +150,41 @@ class StateBenchmark {
                     seconds(closedMs - sinceMs), seconds(SteadyLoad.nowMs() - closedMs),
                             seconds(load.takeLongestPauseMs()));
         }
+        kill(instances.getFirst());
+    }
+
+    /// The group notices after `session.timeout.ms`, and the others then restore its tasks from the changelog.
+    private void kill(Started instance) throws InterruptedException {
+        Set<Integer> others = members().stream().filter(each -> !each.endpoint().equals(endpoint(0)))
+                .flatMap(each -> each.active().keySet().stream()).map(TaskId::partition).collect(Collectors.toSet());
+        load.takeLongestPauseMs();
+        instance.process.destroyForcibly().waitFor();
+        long sinceMs = SteadyLoad.nowMs();
+        until(() -> load.hasFlowedSince(sinceMs + 5_000));
+        say("kill -9: its partitions have results again after %s; longest pause of the other %d partitions %s",
+                seconds(SteadyLoad.nowMs() - sinceMs), others.size(),
+                seconds(load.takeLongestPauseMs(others::contains)));
+    }
+
+    private List<Census.Process> members() {
+        return Census.of(lab.admin().groups().participants(APPLICATION).all()).processes();
     }
 
     private Started deployed(int number) throws IOException {
         // What an instance had for another is deleted soon, for the sake of the disk.
-        return start("moldau", "" + number, 0, "num.standby.replicas=0", "state.cleanup.delay.ms=5000",
-                "moldau.snapshot.bytes.per.second=" + (256 << 20), "moldau.handover.timeout.ms=" + HANDOVER_MS);
+        String settings = "application.server=" + endpoint(number) + ",num.standby.replicas=0,"
+                + "state.cleanup.delay.ms=5000,moldau.snapshot.bytes.per.second=" + (256 << 20) + "," + SETTINGS;
+        return start("moldau", "" + number, 0, settings.split(","));
+    }
+
+    /// It only names the instance in its group: nobody connects to it.
+    private static String endpoint(int number) {
+        return "127.0.0.1:" + (number + 1);
     }
 
     private void untilEven() throws InterruptedException {
         until(() -> {
-            var all = Census.of(lab.admin().groups().participants(APPLICATION).all()).processes();
+            var all = members();
             return all.size() == 3 && all.stream().allMatch(each -> each.active().size() == PARTITIONS / 3);
         });
         long sinceMs = SteadyLoad.nowMs();
@@ -230,7 +257,7 @@ class StateBenchmark {
     }
 
     /// Files come and go meanwhile.
-    private static long size(File file) {
+    static long size(File file) {
         File[] inside = file.listFiles();
         return inside == null ? file.length() : Stream.of(inside).mapToLong(StateBenchmark::size).sum();
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.IntPredicate;
 import moldau.client.Consumer;
 import moldau.client.Event;
 import moldau.client.Murmur2;
@@ -75,9 +76,15 @@ final class SteadyLoad implements AutoCloseable {
 
     /// The longest time for which a partition had no result, since this was asked last.
     long takeLongestPauseMs() {
+        return takeLongestPauseMs(_ -> true);
+    }
+
+    /// The same, of some partitions.
+    long takeLongestPauseMs(IntPredicate counts) {
         long longest = 0;
         for (int i = 0; i < lastMs.length(); i++) {
-            longest = Math.max(longest, Math.max(longestMs.getAndSet(i, 0), nowMs() - lastMs.get(i)));
+            long pauseMs = Math.max(longestMs.getAndSet(i, 0), nowMs() - lastMs.get(i));
+            if (counts.test(i)) longest = Math.max(longest, pauseMs);
         }
         return longest;
     }

@@ -429,6 +429,7 @@ public final class Engine {
                 && (membership == GroupMembershipOperation.LEAVE_GROUP || !application.clients().isStatic())
                 && threads.values().stream().allMatch(TaskLoop::mayHandOver);
         boolean leavesGroup = leavesGroup(membership);
+        if (isHandingOver) application.snapshots().finishWithin(timeoutMs - timeoutMs / 10);
         if (isHandingOver) for (TaskLoop each : threads.values()) each.handOver(patienceMs, limitMs, leavesGroup);
         else endThreads(leavesGroup);
     }

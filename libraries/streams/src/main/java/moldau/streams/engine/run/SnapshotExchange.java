@@ -25,6 +25,8 @@ import moldau.streams.engine.snapshot.SnapshotArchive;
 import moldau.streams.engine.snapshot.SnapshotFolder;
 import moldau.streams.engine.snapshot.SnapshotServer;
 import moldau.streams.engine.snapshot.SnapshotSource;
+import moldau.streams.engine.store.Times;
+import moldau.streams.engine.store.Trees;
 import moldau.streams.errors.ProcessorStateException;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.TaskId;
@@ -57,7 +59,10 @@ final class SnapshotExchange implements SnapshotSource {
     /// The tasks that each thread is to have.
     private final Map<Object, Set<TaskId>> wanted = new HashMap<>();
     private final Map<TaskId, Long> installedAtMs = new HashMap<>();
-    private final Map<TaskId, Future<?>> syncs = new HashMap<>();
+    /// Work on a task's files in the background, during which no snapshot is fetched for it.
+    private final Map<TaskId, Future<?>> chores = new HashMap<>();
+    /// Tasks that restore from their changelogs, and keep a part of a snapshot in case its source comes back.
+    private final Set<TaskId> brokenOff = new HashSet<>();
     private Supplier<List<OpenTask>> open;
     /// Null if there are no snapshots.
     private ExecutorService threads;
@@ -68,6 +73,8 @@ final class SnapshotExchange implements SnapshotSource {
     private MemberCertificate certificate;
     private SnapshotServer server;
     private String address = "";
+    /// Until when snapshots that are being sent go on after the tasks are closed.
+    private volatile long finishByMs = Long.MIN_VALUE;
 
     SnapshotExchange(Application application) {
         this.application = application;
@@ -207,8 +214,30 @@ final class SnapshotExchange implements SnapshotSource {
         if (tasks.isEmpty()) wanted.remove(thread);
         else wanted.put(thread, Set.copyOf(tasks));
         jobs.forEach((task, job) -> {
-            if (wanted.values().stream().noneMatch(each -> each.contains(task))) job.cancel();
+            if (!isWanted(task)) job.cancel();
         });
+        brokenOff.removeIf(task -> !isWanted(task));
+    }
+
+    private boolean isWanted(TaskId task) {
+        return wanted.values().stream().anyMatch(each -> each.contains(task));
+    }
+
+    /// Whether a part of a snapshot is here, with which [#bring] would go on.
+    synchronized boolean isBrokenOff(TaskId task) {
+        return brokenOff.contains(task);
+    }
+
+    /// Tells that a task's stores have caught up with their changelogs, so that no part of a snapshot is needed.
+    synchronized void caughtUp(TaskId task) {
+        if (!brokenOff.remove(task)) return;
+        chores.put(task, submit(() -> {
+            try {
+                Trees.delete(folder.incoming(task));
+            } catch (IOException failure) {
+                LOG.warn("The incomplete snapshot of task {} could not be deleted", task, failure);
+            }
+        }));
     }
 
     /// Looks for a snapshot, and puts it in place when it has come. Asked again and again by the thread that is about
@@ -216,17 +245,20 @@ final class SnapshotExchange implements SnapshotSource {
     ///
     /// @param changelogs by store
     /// @param inputs of the task, which may be changelogs too
-    Outcome bring(TaskId task, Map<String, TopicPartition> changelogs, Set<TopicPartition> inputs) {
+    /// @param isToRun false for a standby task
+    Outcome bring(TaskId task, Map<String, TopicPartition> changelogs, Set<TopicPartition> inputs, boolean isToRun) {
         if (threads == null || changelogs.isEmpty()) return Outcome.NONE;
         SnapshotJob job = finished(task, changelogs, inputs);
-        if (job == null) return isFetching(task) ? Outcome.UNDER_WAY : Outcome.NONE;
+        if (job == null) return isFetching(task, isToRun) ? Outcome.UNDER_WAY : Outcome.NONE;
         if (job.fetched() == null) return Outcome.NONE;
         install(task, job.fetched());
         return Outcome.INSTALLED;
     }
 
-    private synchronized boolean isFetching(TaskId task) {
-        return jobs.containsKey(task);
+    private synchronized boolean isFetching(TaskId task, boolean isToRun) {
+        SnapshotJob job = jobs.get(task);
+        if (job != null && isToRun) job.await();
+        return job != null;
     }
 
     /// Begins a job if there is none.
@@ -235,11 +267,15 @@ final class SnapshotExchange implements SnapshotSource {
         SnapshotJob job = jobs.get(task);
         if (job != null && !job.isDone()) return null;
         jobs.remove(task);
-        if (job != null && !job.isCancelled()) return job;
+        brokenOff.remove(task);
+        if (job != null && !job.isCancelled()) {
+            if (job.isBrokenOff()) brokenOff.add(task);
+            return job;
+        }
         long nowMs = application.world().clock().nowMs();
         installedAtMs.values().removeIf(each -> nowMs - each > DISTRUST_MS);
-        syncs.values().removeIf(Future::isDone);
-        if (installedAtMs.containsKey(task) || syncs.containsKey(task)) return null;
+        chores.values().removeIf(Future::isDone);
+        if (installedAtMs.containsKey(task) || chores.containsKey(task)) return null;
         job = new SnapshotJob(application, this, task, changelogs, inputs);
         jobs.put(task, job);
         threads.execute(job);
@@ -261,7 +297,7 @@ final class SnapshotExchange implements SnapshotSource {
         StoreAge.replaced(own, fetched.asOfMs());
         synchronized (this) {
             installedAtMs.put(task, application.world().clock().nowMs());
-            syncs.put(task, submit(() -> sync(task, files)));
+            chores.put(task, submit(() -> sync(task, files)));
         }
     }
 
@@ -288,19 +324,31 @@ final class SnapshotExchange implements SnapshotSource {
         }
     }
 
+    /// Has [#close] wait for snapshots that are being sent, as long as they can arrive within this time from now.
+    void finishWithin(long limitMs) {
+        finishByMs = Times.sum(application.world().clock().nowMs(), limitMs);
+    }
+
     /// Waits until the snapshots that were put in place are on the disk.
     void close() {
         if (threads == null) return;
         synchronized (this) {
             jobs.values().forEach(SnapshotJob::cancel);
         }
-        if (server != null) server.close();
         if (archiving != null) archiving.cancel(true);
+        if (server != null) closeServer();
         threads.close();
         try {
             folder.close();
         } catch (IOException failure) {
             LOG.warn("The snapshot directory could not be deleted", failure);
         }
+    }
+
+    private void closeServer() {
+        long nowMs = application.world().clock().nowMs();
+        long patienceMs = application.config().settings().get(StreamsSettings.MOLDAU_HANDOVER_TIMEOUT_MS);
+        if (nowMs < finishByMs) server.finish(finishByMs - nowMs, patienceMs);
+        server.close();
     }
 }

@@ -33,7 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds out whether a snapshot would bring a task here sooner than its changelogs, and fetches it. It has a thread of
-/// its own and does not touch the task's directory. Whatever goes wrong, the changelogs are still there.
+/// its own and does not touch the task's directory. Whatever goes wrong, the changelogs are still there. What has come
+/// of a snapshot whose source has ended is kept, for a later job to go on with.
 final class SnapshotJob implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotJob.class);
     /// To copy so many bytes takes about as long as to put one record back.
@@ -42,6 +43,8 @@ final class SnapshotJob implements Runnable {
     private static final long REPLAYED_BYTE_COST = 3;
     /// Rounds in a row in which no instance has brought the snapshot further.
     private static final int FAILURES_MAX = 3;
+    /// The same, while the rest of a snapshot is at an instance that is still opening the task.
+    private static final int OPENING_ROUNDS_MAX = 40;
     private static final long AGAIN_MS = 500;
 
     private final Application application;
@@ -55,7 +58,11 @@ final class SnapshotJob implements Runnable {
     private volatile SnapshotFetch fetch;
     private volatile boolean isCancelled;
     private volatile boolean isDone;
+    private volatile boolean isAwaited;
+    private volatile boolean isBrokenOff;
     private volatile Fetched fetched;
+    /// Of the last offer that was taken.
+    private long offeredBytes;
     /// Bytes of the offer that are here, and the most that ever were.
     private long here;
     private long furthest;
@@ -63,6 +70,12 @@ final class SnapshotJob implements Runnable {
     /// @param topicIds of the task's changelogs
     /// @param asOfMs when its stores were up to date, by the wall clock, or [StoreAge#CURRENT]
     record Fetched(SnapshotOffer offer, Map<String, String> topicIds, long asOfMs) {}
+
+    private static final class NotOpenYet extends IOException {
+        NotOpenYet() {
+            super("it has not opened the task yet");
+        }
+    }
 
     /// @param changelogs by store
     /// @param inputs of the task, which may be changelogs too
@@ -86,6 +99,16 @@ final class SnapshotJob implements Runnable {
         return fetched;
     }
 
+    /// Whether a part of a snapshot is kept.
+    boolean isBrokenOff() {
+        return isBrokenOff;
+    }
+
+    /// Tells that the task is to run here, and stands still until this job is done.
+    void await() {
+        isAwaited = true;
+    }
+
     /// Has it end soon. What has come stays for the next.
     void cancel() {
         isCancelled = true;
@@ -107,8 +130,10 @@ final class SnapshotJob implements Runnable {
             if (ends - application.idleState().offsetSums().getOrDefault(task, 0L) > lagAcceptable && mayRead()) {
                 Fetched found = fromPeers();
                 fetched = found == null && exchange.archive() != null ? fromArchive() : found;
+                // The task's stores are about to need as much room as the whole snapshot.
+                isBrokenOff = fetched == null && hasBegun() && freeBytes() > offeredBytes;
             }
-            if (fetched == null && !isCancelled) Trees.delete(exchange.folder().incoming(task));
+            if (fetched == null && !isCancelled && !isBrokenOff) Trees.delete(exchange.folder().incoming(task));
         } catch (IOException | Refused | Unreachable | InterruptedException failure) {
             if (!isCancelled) LOG.warn("Task {} restores from its changelogs, because it got no snapshot: {}", task,
                     failure.toString());
@@ -116,6 +141,14 @@ final class SnapshotJob implements Runnable {
             application.moves().arrived(task);
             isDone = true;
         }
+    }
+
+    private boolean hasBegun() {
+        return Files.exists(exchange.folder().incoming(task));
+    }
+
+    private long freeBytes() throws IOException {
+        return Files.getFileStore(application.directory().path()).getUsableSpace();
     }
 
     private boolean mayRead() {
@@ -135,6 +168,7 @@ final class SnapshotJob implements Runnable {
             List<Peer> peers = exchange.holders(task).stream().filter(each -> !useless.contains(each)).toList();
             long before = furthest;
             String why = null;
+            int failuresMax = FAILURES_MAX;
             for (Peer each : peers) {
                 try {
                     Fetched found = from(each);
@@ -143,13 +177,16 @@ final class SnapshotJob implements Runnable {
                 } catch (ReadProof.Denied denied) {
                     LOG.warn("Task {} gets no snapshot from other instances: {}", task, denied.getMessage());
                     return null;
+                } catch (NotOpenYet opening) {
+                    why = each + ": " + opening.getMessage();
+                    failuresMax = OPENING_ROUNDS_MAX;
                 } catch (IOException broken) {
                     why = each + ": " + broken;
                 }
             }
             if (why == null || isCancelled) return null;
             if (furthest > before) failures = 0;
-            if (failures == FAILURES_MAX) {
+            if (failures >= failuresMax) {
                 LOG.warn("Task {} got no snapshot from {}. If instances cannot reach each other there,"
                         + " set moldau.snapshot.host.", task, why);
                 return null;
@@ -169,6 +206,7 @@ final class SnapshotJob implements Runnable {
             long sinceMs = clock.nowMs();
             InetSocketAddress address = new InetSocketAddress(peer.address().getHostString(), peer.address().getPort());
             SnapshotOffer offer = call.ask(address, peer.certificate(), task, changelogs.values());
+            if (offer.stores().isEmpty() && !isAwaited && hasBegun()) throw new NotOpenYet();
             Map<String, String> ids = topicIds();
             String objection = objection(offer, ids);
             if (objection != null) {
@@ -251,6 +289,7 @@ final class SnapshotJob implements Runnable {
     }
 
     private void came(long count, long all) {
+        offeredBytes = all;
         here += count;
         furthest = Math.max(furthest, here);
         application.moves().moving(task, Collections.min(changelogs.values()),
@@ -286,9 +325,8 @@ final class SnapshotJob implements Runnable {
         if (gained <= lagAcceptable || gained * recordCost < offer.bytes()) {
             return "replaying the " + Math.max(0, gained) + " records by which it is ahead is faster";
         }
-        long free = Files.getFileStore(application.directory().path()).getUsableSpace();
-        boolean hasBegun = Files.exists(exchange.folder().incoming(task));
-        return free < offer.bytes() && !hasBegun ? "it has " + offer.bytes() + " bytes, and " + free
-                + " are free" : null;
+        long free = freeBytes();
+        if (free >= offer.bytes() || hasBegun()) return null;
+        return "it has " + offer.bytes() + " bytes, and " + free + " are free";
     }
 }

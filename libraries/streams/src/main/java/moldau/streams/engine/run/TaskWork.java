@@ -145,7 +145,10 @@ final class TaskWork {
             restorer.step(isUrgent && tasks.isRestoring() ? BESIDE : Duration.ZERO);
             readOn(coming, nowMs);
             tasks.wipeThoseAheadOfLogs();
-            if (restorer.hasCaughtUp()) watch.copiesCaughtUp();
+            if (restorer.hasCaughtUp()) {
+                tasks.standbysCaughtUp();
+                watch.copiesCaughtUp();
+            }
         }
         if (nowMs >= tellMovesAtMs) {
             tellMovesAtMs = nowMs + TELL_MOVES_MS;

@@ -156,7 +156,9 @@ final class Tasks {
         for (HeldTask each : List.copyOf(held.values())) {
             boolean isActive = active.containsKey(each.id);
             // Inputs change when a topic comes or goes that a pattern matches. The task is opened anew then.
-            if (!each.task.inputs().equals((isActive ? active : standby).get(each.id))) {
+            boolean hasOtherInputs = !each.task.inputs().equals((isActive ? active : standby).get(each.id));
+            // So is a standby task whose snapshot has broken off, since its source may be back.
+            if (hasOtherInputs || !isActive && application.snapshots().isBrokenOff(each.id)) {
                 if (each.isRunning() || !active.isEmpty()) each.task.files().values().forEach(StoreFiles::hurry);
                 close(each, true);
             } else if (isActive == (each.stage == Stage.STANDBY)) {
@@ -200,7 +202,7 @@ final class Tasks {
         StoreAge age;
         SnapshotExchange.Outcome snapshot = SnapshotExchange.Outcome.NONE;
         try {
-            snapshot = application.snapshots().bring(id, changelogs(sub, id, inputs), inputs);
+            snapshot = application.snapshots().bring(id, changelogs(sub, id, inputs), inputs, stage != Stage.STANDBY);
             if (snapshot == SnapshotExchange.Outcome.UNDER_WAY) {
                 fetching.add(id);
                 application.directory().unlock(id, this);
@@ -326,6 +328,13 @@ final class Tasks {
         }
     }
 
+    /// Tells that all standby tasks whose changelogs are being read have caught up.
+    void standbysCaughtUp() {
+        for (HeldTask each : held.values()) {
+            if (each.stage == Stage.STANDBY && each.isPrepared) application.snapshots().caughtUp(each.id);
+        }
+    }
+
     private static TopicPartition firstChangelog(HeldTask task) {
         return task.task.changelogs().stream().map(StreamTask.ChangelogState::changelog).sorted().toList().getFirst();
     }
@@ -347,6 +356,7 @@ final class Tasks {
         // If the thread has to drop the task, what was restored need not be read again.
         task.task.checkpoint();
         task.age.caughtUp();
+        application.snapshots().caughtUp(task.id);
         // From here on its stores may have what is not committed: processors write to them as they are made.
         if (application.config().exactlyOnce() && hasOwnLoggedStore(task)) application.directory().markUnclean(task.id);
         task.stage = Stage.RUNNING;

@@ -43,6 +43,7 @@ public final class SnapshotServer implements AutoCloseable {
     /// Within which a caller has to prove that it is a member.
     private static final int GREETING_MS = 10_000;
     private static final int LOOK_MS = 1_000;
+    private static final int FINISH_LOOK_MS = 50;
 
     private final ServerSocket listener;
     private final MemberCertificate own;
@@ -130,6 +131,8 @@ public final class SnapshotServer implements AutoCloseable {
         private final Thread thread;
         private volatile long deadlineNanos;
         private volatile boolean isOfMember;
+        /// Null until there is a snapshot to send.
+        private volatile SendingProgress progress;
 
         Call(Socket socket, SnapshotSource source, SnapshotFolder folder) {
             this.socket = socket;
@@ -165,6 +168,7 @@ public final class SnapshotServer implements AutoCloseable {
             Path made = folder.outgoing();
             try {
                 SnapshotOffer offer = folder.snapshot(task, stores, made);
+                progress = new SendingProgress(offer.bytes(), nowMs());
                 line.send(offer.write());
                 for (SnapshotOffer.File each : offer.files()) {
                     give(line, made.resolve(each.path()), each.bytes(), stores);
@@ -203,6 +207,7 @@ public final class SnapshotServer implements AutoCloseable {
                     sum = FileSums.of(file, 0, buffer);
                 }
                 line.sendNumbers(from);
+                progress.advanced(from, nowMs());
                 for (long left = bytes - from; left > 0; ) {
                     int count = (int) Math.min(allowance.pieceBytes(), left);
                     long waitNanos = allowance.take(count, System.nanoTime());
@@ -212,6 +217,7 @@ public final class SnapshotServer implements AutoCloseable {
                     sum.update(buffer, 0, count);
                     line.sendPiece(buffer, count);
                     left -= count;
+                    progress.advanced(count, nowMs());
                 }
                 line.sendNumbers(sum.getValue());
             }
@@ -226,16 +232,50 @@ public final class SnapshotServer implements AutoCloseable {
         }
     }
 
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    /// Takes no more calls, and waits for the snapshots that are on their way. These have files of their own, so their
+    /// stores may be closed.
+    ///
+    /// @param limitMs how long it waits at most
+    /// @param patienceMs how long it waits for a snapshot that makes no progress
+    public void finish(long limitMs, long patienceMs) {
+        long sinceMs = nowMs();
+        try {
+            stopAccepting();
+            while (!calls.isEmpty() && nowMs() - sinceMs < limitMs) {
+                long nowMs = nowMs();
+                for (Call each : calls) {
+                    SendingProgress progress = each.progress;
+                    if (progress == null || !progress.isWorthWaiting(nowMs, limitMs - (nowMs - sinceMs), patienceMs)) {
+                        each.hangUp();
+                    }
+                }
+                Thread.sleep(FINISH_LOOK_MS);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void stopAccepting() throws InterruptedException {
+        try {
+            listener.close();
+            if (accepting != null) accepting.join();
+        } catch (IOException failure) {
+            LOG.warn("The port for snapshots could not be closed", failure);
+        }
+    }
+
     /// Ends all calls, and waits until they have deleted their snapshots.
     @Override
     public void close() {
         try {
-            listener.close();
-            if (accepting != null) accepting.join();
+            stopAccepting();
             for (Call each : calls) each.hangUp();
             for (Call each : calls) each.thread.join(GREETING_MS);
-        } catch (IOException failure) {
-            LOG.warn("The port for snapshots could not be closed", failure);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -1,0 +1,30 @@
+package moldau.streams.engine.snapshot;
+
+import moldau.streams.engine.task.Filling;
+import moldau.streams.engine.task.Pace;
+
+/// How far one snapshot has been sent, and so whether an instance that is closing should wait for the rest. The
+/// receiver's task may stand still meanwhile, so a snapshot that would not arrive in time is best given up at once.
+final class SendingProgress {
+    private final Pace pace = new Pace();
+    private long leftBytes;
+    private long leftMs;
+    private long advancedAtMs;
+
+    SendingProgress(long bytes, long nowMs) {
+        leftBytes = bytes;
+        advanced(0, nowMs);
+    }
+
+    synchronized void advanced(long bytes, long nowMs) {
+        leftBytes -= bytes;
+        leftMs = pace.leftMs(leftBytes, nowMs);
+        advancedAtMs = nowMs;
+    }
+
+    /// @param timeLeftMs until the instance must have ended
+    /// @param patienceMs how long a snapshot may make no progress
+    synchronized boolean isWorthWaiting(long nowMs, long timeLeftMs, long patienceMs) {
+        return nowMs - advancedAtMs < patienceMs && (leftMs == Filling.UNKNOWN || leftMs <= timeLeftMs);
+    }
+}
