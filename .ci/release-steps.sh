@@ -31,8 +31,9 @@ swarm() { # NUMBER SEEDS
   ./moldau simulate swarm --from "0x${HASH:0:14}" --seeds "$2" --threads "$(nproc)"
 }
 
-# The first seed follows from the step's hash, as a swarm's does.
+# The first seed of a twin run follows from the step's hash, as a swarm's does.
 client_twins() { .ci/test system ClientTwinsTest -Dtwins.seeds=300 -Dtwins.from="0x${HASH:0:12}"; }
+streams_twins() { .ci/test streams-test RuntimeTwinTest -Dstreams.seeds=300 -Dstreams.from="0x${HASH:0:12}"; }
 
 operator() { # SEEDS
   .ci/test system RandomOperatorTest "-Doperator.from=$((0x${HASH:0:14}))" "-Doperator.seeds=$1"
@@ -81,6 +82,7 @@ for number in $(seq -w $SWARMS); do
   step "swarm-$number" "swarm $number $SEEDS_IN_A_SWARM" "${simulated[@]}"
 done
 step operator 'operator 500' "${product[@]}" tests/system
+step streams-twins streams_twins "${product[@]}" libraries/streams-test
 step mutants tests/simulator/mutants.sh "${code[@]}"
 if [ -x $FAULTS/run ]; then
   while read -r name; do

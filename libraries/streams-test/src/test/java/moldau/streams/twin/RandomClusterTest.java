@@ -2,6 +2,7 @@ package moldau.streams.twin;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -73,12 +74,17 @@ class RandomClusterTest {
     }
 
     static Node start(OsWorld world, Path directory) {
-        var settings = NodeSettings.development(Map.of(
+        return start(world, directory, Map.of());
+    }
+
+    static Node start(OsWorld world, Path directory, Map<String, String> more) {
+        Map<String, String> all = new HashMap<>(more);
+        all.putAll(Map.of(
                 "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                 "log.dirs", directory.resolve("data").toString(), "moldau.durability", "replicated",
                 "offsets.topic.num.partitions", "1", "transaction.state.log.num.partitions", "1",
                 "auto.create.topics.enable", "false", "group.initial.rebalance.delay.ms", "0"));
-        return Node.start(world, ((NodeSettings.Read.Good) settings).node(), "");
+        return Node.start(world, ((NodeSettings.Read.Good) NodeSettings.development(all)).node(), "");
     }
 
     static String address(Node node) {
