@@ -83,7 +83,8 @@ final class Reassignments {
                     "Unable to find partition " + name + ":" + index + ".");
         }
         if (asked.replicas() == null) return cancel(topic, index);
-        Problem problem = Assignments.check(scene, asked.replicas(), -1);
+        Problem problem = onlyReorders(partition, asked.replicas()) ? Problem.NONE
+                : Assignments.check(scene, asked.replicas(), -1);
         if (!problem.isNone()) return problem;
         Ids target = Ids.of(asked.replicas());
         int size = partition.replicas().without(partition.removing()).size();
@@ -92,17 +93,22 @@ final class Reassignments {
             return new Problem(Errors.INVALID_REPLICATION_FACTOR, "The replication factor is"
                     + " changed from " + size + " to " + target.size());
         }
-        Ids had = partition.replicas();
-        Ids removing = had.without(target).sorted();
-        Ids adding = target.without(had).sorted();
-        // Of a reassignment that replaces another only what is new is named: what the first one
-        // added is still taken back when the second is cancelled. But nobody waits for a replica that
-        // goes, and none that is asked for goes: with Apache Kafka the first never ends.
+        // When a reassignment replaces another, a copy that the first one has not finished must not pass for a whole
+        // replica. So it is still being added if the target has it, and otherwise goes at once.
+        Ids unfinished = partition.adding().without(partition.complete()).without(partition.lastKnownElr());
+        Ids removing = partition.replicas().without(unfinished).without(target).sorted();
+        Ids adding = target.without(partition.replicas()).with(partition.adding().where(target::has)).sorted();
         change(topic, index, PartitionChange.Wanted.unchanged(partition)
-                .withAssignment(target.with(removing),
-                        removing.isEmpty() ? partition.removing().without(target) : removing,
-                        adding.isEmpty() ? partition.adding().without(removing) : adding));
+                .withAssignment(target.with(removing), removing, adding));
         return Problem.NONE;
+    }
+
+    /// Another order of the same replicas puts nothing new on a broker, so a cordon does not forbid it. That is how a
+    /// cordoned leader whose disk is full hands over.
+    private boolean onlyReorders(PartitionImage partition, List<Integer> asked) {
+        Ids staying = partition.replicas().without(partition.removing());
+        return !asked.isEmpty() && asked.size() == staying.size() && asked.containsAll(staying.toList())
+                && asked.stream().allMatch(each -> scene.image().broker(each) != null);
     }
 
     private Problem cancel(TopicImage topic, int index) {

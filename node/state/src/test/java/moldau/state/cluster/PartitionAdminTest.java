@@ -226,6 +226,33 @@ class PartitionAdminTest {
     }
 
     @Test
+    void theHalfMadeCopyOfAReplacedReassignmentGoesAtOnceOrIsStillBeingAdded() {
+        stage.start(1, 2, 3, 4);
+        stage.create(Stage.topic("a", new int[] {1}));
+        reassign(2);
+
+        reassign(3);
+        assertEquals(Ids.of(3, 1), stage.partition("a", 0).replicas());
+
+        reassign(3, 4);
+        assertEquals(Ids.of(3, 4), stage.partition("a", 0).adding());
+        assertEquals(Errors.NONE, reassign((int[]) null));
+        assertEquals(Ids.of(1), stage.partition("a", 0).replicas());
+    }
+
+    @Test
+    void aCordonedBrokerCanChangeItsPlaceInTheOrderButGetsNoReplica() {
+        stage.start(1, 2, 3);
+        stage.create(Stage.topic("a", new int[] {1, 2}));
+        for (int id : List.of(1, 3)) stage.heartbeat(stage.beat(id).withCordonedLogDirs(List.of(Stage.directory(id))));
+
+        assertEquals(Errors.INVALID_REPLICA_ASSIGNMENT, reassign(2, 3));
+        assertEquals(Errors.INVALID_REPLICA_ASSIGNMENT, reassign(2, 2));
+        assertEquals(Errors.NONE, reassign(2, 1));
+        assertEquals(Ids.of(2, 1), stage.partition("a", 0).replicas());
+    }
+
+    @Test
     void aReplicaThatWasToGoAndIsToStayAfterAllStays() {
         stage.start(1, 2, 3);
         stage.create(Stage.topic("a", new int[] {1, 2}));

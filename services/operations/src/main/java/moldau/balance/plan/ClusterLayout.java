@@ -52,8 +52,8 @@ public record ClusterLayout(
             return !isApache || !topic.needsMoldau();
         }
 
-        /// Whether the controller accepts this broker in a reassignment. It refuses a cordoned broker even for a
-        /// replica that the broker already has.
+        /// Whether the controller accepts this broker in a reassignment that moves replicas. It refuses a cordoned
+        /// broker even for a replica that the broker already has.
         public boolean isAssignable() {
             return presence != Presence.UNREGISTERED
                     && (disks.isEmpty() || !disks.stream().allMatch(Disk::isCordoned));

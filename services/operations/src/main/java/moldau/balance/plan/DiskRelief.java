@@ -14,6 +14,7 @@ final class DiskRelief {
 
     /// A leader whose disk is full refuses all writes, while a follower whose disk is full only leaves the ISR. So the
     /// leader hands over to an in-sync replica that has room. That copies nothing, and must not wait for a copy.
+    /// Moldau's controller accepts the new order of the replicas also if one of them is cordoned.
     void handOver() {
         if (draft.brokers.stream().flatMap(each -> each.source.disks().stream())
                 .noneMatch(ClusterLayout.Disk::isFull)) {
@@ -25,14 +26,14 @@ final class DiskRelief {
             }
             List<Integer> successors = draft.layout.successors(each.source, each.brokerIds());
             int best = -1;
-            boolean isAssignable = true;
+            boolean areRegistered = true;
             for (int slot = 0; slot < each.brokers.length; slot++) {
                 DraftBroker broker = each.brokers[slot];
-                isAssignable &= broker.isAssignable;
+                areRegistered &= broker.source.presence() != ClusterLayout.Presence.UNREGISTERED;
                 boolean canLead = successors.contains(broker.id);
                 if (canLead && (best < 0 || best > 0 && broker.leads < each.brokers[best].leads)) best = slot;
             }
-            if (best < 0 || best > 0 && !isAssignable) continue;
+            if (best < 0 || best > 0 && !areRegistered) continue;
             draft.reorder(each, best, 0, MoveReason.FULL_LEADER);
             each.fix();
         }

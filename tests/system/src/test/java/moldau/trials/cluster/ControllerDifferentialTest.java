@@ -484,9 +484,16 @@ class ControllerDifferentialTest {
         }
 
         /// Taking back all that are in sync: Apache Kafka then calls one in sync that is not up.
-        /// And dropping what is being added: it then never gets to the end.
+        /// And dropping what is being added: it then never gets to the end. Adding more: it forgets what was being
+        /// added. Another order of the same replicas: it refuses a cordoned one.
         private boolean isLeftOut(PartitionImage was, List<Integer> replicas) {
-            if (replicas != null) return !Ids.of(replicas).hasAll(was.adding());
+            if (replicas != null) {
+                Ids target = Ids.of(replicas);
+                boolean reordersCordoned = target.sorted().equals(was.replicas().without(was.removing()).sorted())
+                        && replicas.stream().map(both.image()::broker).anyMatch(it -> it != null && !it.hasRoom());
+                return reordersCordoned
+                        || !was.adding().isEmpty() && !(target.hasAll(was.adding()) && was.replicas().hasAll(target));
+            }
             Ids staying = was.isr().without(was.adding());
             boolean shrinks = staying.size() < was.isr().size();
             return staying.isEmpty() || both.image().isElrEnabled() && shrinks;
