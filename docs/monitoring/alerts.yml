@@ -87,6 +87,11 @@ groups:
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "Replicas or leaders should move. The console's Cluster page shows which."}
+      - alert: StrayLogs
+        expr: moldau_warning{rule="stray-logs"}
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "Logs that are not assigned to the broker take up its disk. The node's log says why they stay."}
       - alert: BackupFails
         expr: max by (job, subject) (moldau_warning{rule="backup-fails"})
         for: 0m

@@ -14,7 +14,7 @@ controllers: 3
 # The defaults of new topics, including the internal ones.
 replicationFactor: 3
 minInSyncReplicas: 2
-# The default is derived from the namespace and the release's name. It cannot change later.
+# By default, a new cluster draws its own id. It cannot change later.
 clusterId: ""
 clusterDomain: cluster.local
 

@@ -1,5 +1,6 @@
 # The Helm hooks. Before a change, `hook before` moves the replicas off the brokers whose pods are about to go. After
-# it, `hook after` unregisters those brokers, and gives the users of the Secret their passwords.
+# it, `hook after` unregisters those brokers, and gives the users of the Secret their passwords. Both call off the
+# removal of brokers that are to have a pod after all, as when a scale-down is rolled back.
 set -euo pipefail
 shopt -s nullglob
 printf '%s\n' "$ADMIN_PROPERTIES" > /tmp/admin.properties
@@ -24,6 +25,12 @@ surplus_brokers() {
     | sort -rn
 }
 
+# Prints the ids of the brokers that are being removed.
+removed_brokers() {
+  kafka-configs.sh --describe --entity-type brokers --entity-default --bootstrap-server "$servers" "${admin[@]}" \
+    | sed -n 's/^ *moldau.balance.removed.brokers=\([0-9,]*\).*/\1/p' | tr , ' '
+}
+
 set_users() {
   local file files=(/etc/moldau/users/*)
   [ ${#files[@]} -gt 0 ] || return 0
@@ -41,6 +48,11 @@ if ! is_any_ready || ! surplus=$(surplus_brokers); then
   fi
   exit 0
 fi
+
+# A failure here must not hold up an upgrade. The balancer warns of a removed broker that keeps running.
+for id in $(removed_brokers); do
+  ((id >= REPLICAS)) || moldau broker remove "$id" --cancel "${admin[@]}" || echo "broker $id may stay cordoned" >&2
+done
 
 for id in $surplus; do
   # A broker that still runs would register again.

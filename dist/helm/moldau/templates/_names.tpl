@@ -17,8 +17,11 @@
 {{- end -}}
 {{- end -}}
 
-{{/* A derived id is the same at every rendering, also by `helm template`, and fits the volumes of a reinstallation. */}}
-{{- define "moldau.clusterId" -}}
+{{/*
+The cluster id of an installation by chart 0.4.0, which derived it from the names. Without the value clusterId, the first
+pod of a new cluster draws one, and it lives in the volumes.
+*/}}
+{{- define "moldau.formerClusterId" -}}
 {{- $digest := printf "%s/%s" .Release.Namespace .Release.Name | sha256sum -}}
 {{- .Values.clusterId | default (printf "%sA" (trunc 21 $digest)) -}}
 {{- end -}}
@@ -61,7 +64,7 @@ imagePullSecrets:
 {{/* The values that a running cluster cannot take up. _checks.tpl compares them with those of the installation. */}}
 {{- define "moldau.fixed" -}}
 controllers: {{ .Values.controllers | quote }}
-clusterId: {{ include "moldau.clusterId" . | quote }}
+clusterId: {{ include "moldau.formerClusterId" . | quote }}
 clusterDomain: {{ .Values.clusterDomain | quote }}
 minInSyncReplicas: {{ .Values.minInSyncReplicas | quote }}
 tls: {{ empty .Values.tls.secretName | ternary "off" "on" | quote }}

@@ -29,6 +29,8 @@ restart every pod.
 {{- $nodes := empty .Values.tls.secretName | ternary "PLAINTEXT" "SSL" -}}
 {{- $clients := empty .Values.users.secretName | ternary $nodes "SASL_SSL" -}}
 log.dirs=/var/lib/kafka/data/logs
+# The metadata log is on the same volume, and must still be written when that is full.
+moldau.metadata.reserve.bytes=67108864
 listener.security.protocol.map=CLIENT:{{ $clients }},EXTERNAL:{{ $clients }},INTERNAL:{{ $nodes }},CONTROLLER:{{ $nodes }}
 inter.broker.listener.name=INTERNAL
 controller.listener.names=CONTROLLER

@@ -143,7 +143,8 @@ env:
   - {name: POD_IP, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
   - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
   - {name: POD_DOMAIN, value: {{ include "moldau.domain" . | quote }}}
-  - {name: CLUSTER_ID, value: {{ include "moldau.clusterId" . | quote }}}
+  - {name: CLUSTER_ID, value: {{ quote .Values.clusterId }}}
+  - {name: FORMER_CLUSTER_ID, value: {{ include "moldau.formerClusterId" . | quote }}}
   - {name: CONTROLLERS, value: {{ quote .Values.controllers }}}
   - {name: RACK_LABEL, value: {{ quote .Values.racks.nodeLabel }}}
   - {name: EXTERNAL_DOMAIN, value: {{ quote .Values.external.domain }}}

@@ -241,7 +241,7 @@ final class BrokerLoop {
                 partitions, coordinators, states, new LogEnds(shard, common.shards(), brokers), common.shareSessions());
     }
 
-    private Brokers brokers(Needs needs, String purpose) {
+    Brokers brokers(Needs needs, String purpose) {
         var brokers = new Brokers(
                 new Brokers.Self(node.nodeId(), node.interBrokerListener(), needs.network()), shard, purpose);
         components.add(brokers);

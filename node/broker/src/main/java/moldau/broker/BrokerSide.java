@@ -60,6 +60,7 @@ import moldau.broker.storage.StrayLogs;
 import moldau.broker.tier.BrokerTier;
 import moldau.broker.upkeep.CheckpointWriter;
 import moldau.broker.upkeep.CleanerSlots;
+import moldau.broker.upkeep.StrayCleanup;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Features;
@@ -96,6 +97,7 @@ final class BrokerSide {
     private final RefusedTopics refusedTopics;
     private final MirrorBoard mirrors = new MirrorBoard();
     private final KeptTopicReports keptTopics;
+    private final StrayCleanup strayCleanup;
 
     /// Null without a remote tier.
     private final BrokerTier tier;
@@ -166,6 +168,9 @@ final class BrokerSide {
             locals.add(loop.local());
         }
         this.keptTopics = keptTopics(needs);
+        this.strayCleanup = new StrayCleanup(node.nodeId(), shards[0], opener.strays(),
+                loops.getFirst().brokers(needs, "strays")::ask);
+        loops.getFirst().add(strayCleanup);
         this.admission = admission();
         this.hostRates = new HostRates(needs.quotas(), new HostLimits(world, loops.getFirst().loop()));
         List<BrokerApis.Parts> parts = loops.stream().map(each -> new BrokerApis.Parts(
@@ -173,7 +178,7 @@ final class BrokerSide {
                 needs.features(),
                 new TopicAutoCreation(refusedTopics.watching(needs.controller()), settings, each.loop()),
                 world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds, firstBatches,
-                mirrors, keptTopics::purgeableBytes))
+                mirrors, keptTopics::purgeableBytes, opener.strays()))
                 .toList();
         var shared = BrokerApis.Shared.of(parts.getFirst());
         for (int i = 0; i < shards.length; i++) {
@@ -267,7 +272,7 @@ final class BrokerSide {
 
     /// What it counts, and how it fares.
     BrokerVitals vitals() {
-        return new BrokerVitals(loops, dirs, clients, queueRoom, refusedTopics, mirrors,
+        return new BrokerVitals(loops, dirs, clients, queueRoom, refusedTopics, mirrors, strayCleanup,
                 List.of(admission::tell, hostRates::tell, throttles::tell, mirrors::tell, keptTopics::tell,
                         shareSessions::tell));
     }

@@ -24,13 +24,14 @@ import moldau.broker.mirror.MirrorBoard;
 import moldau.broker.partition.Shard;
 import moldau.broker.share.QueueRoom;
 import moldau.broker.storage.DataDirectories;
+import moldau.broker.upkeep.StrayCleanup;
 
 /// What the broker side of a node tells of itself: its loops are asked all at once. Blocks.
 ///
 /// @param shared tell what belongs to no loop
 record BrokerVitals(
         List<BrokerLoop> loops, DataDirectories dirs, ClientFigures clients, QueueRoom queueRoom,
-        RefusedTopics refusedTopics, MirrorBoard mirrors, List<Consumer<Readings>> shared) {
+        RefusedTopics refusedTopics, MirrorBoard mirrors, StrayCleanup strays, List<Consumer<Readings>> shared) {
     private static final Metric DIRECTORY = directory("LogDirectoryOffline", "1 if the log directory is offline");
     private static final Metric DIRECTORIES = directory("OfflineLogDirectoryCount",
             "Log directories that are offline after a failure");
@@ -96,6 +97,7 @@ record BrokerVitals(
         record Work(String uploadFailure, CleanerFigures cleaner) {}
         var asked = new ArrayList<Asked<Work>>();
         for (BrokerLoop loop : loops) asked.add(ask(loop, () -> new Work(loop.uploadFailure(), loop.cleanerFigures())));
+        Asked<LastingFailure> ofStrays = ask(loops.getFirst(), strays::warning);
         String uploadFailure = null;
         var uncleanable = new TreeSet<String>();
         for (Asked<Work> each : asked) {
@@ -105,6 +107,7 @@ record BrokerVitals(
             if (work.cleaner != null) work.cleaner.uncleanable().forEach(log -> uncleanable.add(log.partition()));
         }
         var found = new ArrayList<LastingFailure>();
+        if (ofStrays.await() instanceof LastingFailure it) found.add(it);
         if (uploadFailure != null) {
             found.add(new LastingFailure(LastingFailure.Kind.UPLOADS_FAIL, "",
                     "Node " + node + " cannot upload to remote storage", "Segments stay on the local disk until"

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.World;
 import moldau.base.fault.DiskFault;
@@ -16,6 +17,7 @@ import moldau.broker.metadata.Format;
 import moldau.broker.metadata.MetaProperties;
 import moldau.broker.metadata.MetadataLog;
 import moldau.broker.metadata.MetadataLogSettings;
+import moldau.broker.metadata.ReservingDisk;
 import moldau.broker.quorum.VoterMessages;
 import moldau.broker.storage.DataDirectory;
 import moldau.log.Logs;
@@ -124,7 +126,8 @@ final class Home {
                 .withSnapshots(snapshots)
                 .withSegments(all.get(QuorumSettings.METADATA_LOG_SEGMENT_BYTES),
                         all.get(QuorumSettings.METADATA_LOG_SEGMENT_MS));
-        return MetadataLog.open(world, metadata.disk(), metadata.inventory(), log);
+        Disk disk = ReservingDisk.of(metadata.disk(), all.get(QuorumSettings.MOLDAU_METADATA_RESERVE_BYTES));
+        return MetadataLog.open(world, disk, metadata.inventory(), log);
     }
 
     private Voter own(NodeSettings settings) {

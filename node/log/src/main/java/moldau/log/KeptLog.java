@@ -139,8 +139,13 @@ public record KeptLog(Uuid topicId, TopicPartition partition) {
     }
 
     public long sizeBytes(Disk disk) {
+        return sizeBytes(disk, directory());
+    }
+
+    static long sizeBytes(Disk disk, Path directory) {
         long bytes = 0;
-        for (Path each : disk.list(directory())) {
+        for (Path each : disk.list(directory)) {
+            if (disk.isDirectory(each)) continue;
             try (Disk.File file = disk.open(each, Disk.Mode.READ)) {
                 bytes += file.size();
             }

@@ -30,6 +30,7 @@ final class MonitoringRoutes {
     private final NodeProbes probes;
     private final StopRoute stop;
     private final int nodeId;
+    private final String clusterId;
     private final NodeWatch watch;
     private final GroupLagMetrics groups;
     private final ServiceMemory services;
@@ -43,6 +44,7 @@ final class MonitoringRoutes {
         this.probes = node.probes();
         this.stop = new StopRoute(node);
         this.nodeId = node.settings().nodeId();
+        this.clusterId = node.clusterId();
         this.watch = watch;
         this.groups = groups;
     }
@@ -75,7 +77,8 @@ final class MonitoringRoutes {
                 .open("GET", "/health", said(vitals::ailments, "well"))
                 .open("GET", "/live", said(probes::stalledLoops, "alive"))
                 .open("GET", "/ready", said(this::unready, "ready"))
-                .open("GET", "/may-stop", call -> stop.answer(call, true));
+                .open("GET", "/may-stop", call -> stop.answer(call, true))
+                .open("GET", "/cluster-id", call -> call.text(200, clusterId + "\n"));
     }
 
     private List<String> unready() {

@@ -43,7 +43,7 @@ final class StateBackup {
     /// These settings belong to the brokers, mirrors and reassignments of the cluster that was backed up.
     private static final Pattern OF_THIS_CLUSTER =
             Pattern.compile("moldau\\.mirror.*|moldau\\.leader\\.epoch\\.min|.*\\.throttled\\.(replicas|rate)"
-                    + "|moldau\\.balance\\.(drained|removed)\\.brokers");
+                    + "|moldau\\.balance\\.((drained|removed)\\.brokers|history)");
 
     private final Admin admin;
     private final Links links;

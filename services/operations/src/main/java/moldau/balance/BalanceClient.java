@@ -71,7 +71,9 @@ public final class BalanceClient {
     /// carried out in part.
     public CompletableFuture<Refusals> deliver(MoveOrders orders) {
         var refusals = new Refusals(new TreeMap<>(), new ArrayList<>());
-        CompletableFuture<?> done = alter(orders.tidy())
+        // A controller of an earlier release may refuse the history. That stops no move, and it is offered again.
+        CompletableFuture<?> done = alter(orders.history())
+                .thenCompose(_ -> alter(orders.tidy()))
                 .thenCompose(refused -> {
                     refusals.others.addAll(refused.values());
                     return reassign(orders.cancel(), _ -> null, true);

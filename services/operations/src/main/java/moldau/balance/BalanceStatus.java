@@ -12,7 +12,20 @@ import moldau.balance.plan.PlannedMove;
 ///
 /// @param summary whole sentences that say why
 /// @param problems what the balancer cannot do, in sentences without a full stop
-public record BalanceStatus(BalancePolicy.Mode mode, State state, String summary, List<String> problems, Work work) {
+/// @param history the moves that have ended, the newest first; null if they are not known
+/// @param strays the log directories that have stray logs; null if they are not known
+public record BalanceStatus(
+        BalancePolicy.Mode mode, State state, String summary, List<String> problems, Work work, List<PastMove> history,
+        List<Strays> strays) {
+
+    /// The logs in one directory that are not assigned to its broker.
+    public record Strays(int broker, String directory, int logs, long bytes) {
+        static List<Strays> of(ClusterLayout layout) {
+            return layout.brokers().values().stream().flatMap(broker -> broker.disks().stream()
+                    .filter(each -> each.strayLogs() > 0)
+                    .map(each -> new Strays(broker.id(), each.path(), each.strayLogs(), each.strayBytes()))).toList();
+        }
+    }
 
     public enum State {
         OFF,

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import moldau.balance.BalanceStatus.State;
 import moldau.balance.BalanceStatus.Work;
 import moldau.balance.MoveRunner.Ended;
+import moldau.balance.PastMove.Outcome;
 import moldau.balance.plan.BalancePlan;
 import moldau.balance.plan.BalancePolicy;
 import moldau.balance.plan.BalancePolicy.Mode;
@@ -28,7 +29,8 @@ import moldau.client.TopicPartition;
 /// over racks, and disks above their limit. *Evening* is planned once and then carried out, after a new broker has come
 /// or an imbalance has lasted. It waits for restarts to end and yields to operators.
 ///
-/// The balancer stores nothing but the throttles of its running moves, from which a successor takes them over.
+/// A successor takes over the running moves from their throttles, and learns of those that have ended from the
+/// [MoveHistory].
 public final class Balancer {
     /// Moves may be skipped and sizes change meanwhile, so an evening gets this many plans to finish.
     private static final int EVENING_PLANS = 3;
@@ -36,7 +38,8 @@ public final class Balancer {
     private static final int RETRY_DELAYS = 5;
     /// A broker deletes a replica's files only after `file.delete.delay.ms`, which is a minute by default.
     private static final long DELETION_MS = 90_000;
-    private static final long NO_RETURN_MS = 24 * 3_600_000;
+    /// For how many delays a removed broker may run without giving up replicas, before that is reported.
+    private static final int REMOVAL_DELAYS = 5;
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -44,14 +47,14 @@ public final class Balancer {
 
     private record Freed(long atMs, int broker, long bytes) {}
 
-    private record Evened(long atMs, List<Integer> left) {}
-
     private final BrokerAbsences absences = new BrokerAbsences();
     private final Map<TopicPartition, Failed> failed = new TreeMap<>();
     private final List<Freed> freed = new ArrayList<>();
-    /// The brokers that each partition last left in an evening.
-    private final Map<TopicPartition, Evened> evened = new HashMap<>();
-    private PartitionHistory history = new PartitionHistory();
+    private final MoveHistory history = new MoveHistory();
+    /// Since when each removed broker has been running without a reassignment.
+    private final Map<Integer, Long> removedIdleMs = new TreeMap<>();
+    private PartitionHistory partitions = new PartitionHistory();
+    private OperatorMoves operatorMoves = new OperatorMoves();
     private MoveRunner runner = new MoveRunner(false);
     private List<Ended> ended = List.of();
     private BalanceStatus status;
@@ -76,7 +79,8 @@ public final class Balancer {
     /// Forgets all that comes from surveys, because there will be none for a while.
     public void rest() {
         if (status == null) return;
-        history = new PartitionHistory();
+        partitions = new PartitionHistory();
+        operatorMoves = new OperatorMoves();
         runner = new MoveRunner(false);
         status = null;
         isEvening = false;
@@ -106,40 +110,62 @@ public final class Balancer {
     }
 
     /// @param isInCharge false on a broker that only shows what the balancer does; its orders are empty
-    public MoveOrders see(ClusterLayout layout, BalancePolicy policy, boolean isInCharge, long nowMs) {
-        absences.see(layout, nowMs);
-        observe(layout, policy, isInCharge, nowMs);
+    /// @param wallMs the time of day, for the history
+    public MoveOrders see(ClusterLayout layout, BalancePolicy policy, boolean isInCharge, long nowMs, long wallMs) {
+        boolean acts = isInCharge && policy.mode() == Mode.ACT;
+        absences.see(layout, policy, nowMs);
+        history.see(layout, wallMs);
+        observe(layout, policy, isInCharge, nowMs, wallMs);
         Set<Integer> missed = BrokerAbsences.missed(layout);
         boolean isHolding = BrokerAbsences.areTooMany(missed, layout);
         if (isHolding) heldMs = nowMs;
-        var turn = new Turn(layout, policy, nowMs, missed, isInCharge && policy.mode() == Mode.ACT);
+        var turn = new Turn(layout, policy, nowMs, missed, acts);
         if (policy.mode() == Mode.OFF || isHolding) queueRepairs(List.of());
         else turn.plan();
         // A broker that is not in charge follows the moves in the same way, but starts none and sends nothing.
-        MoveOrders orders = runner.step(layout, policy, history::traffic, nowMs);
-        learn(nowMs, isInCharge);
+        MoveOrders orders = runner.step(layout, policy, partitions::traffic, nowMs);
+        assert orders.start().isEmpty() || acts && !isHolding : "may not start " + orders.start();
+        assert orders.start().stream().allMatch(each -> each.to().size() == each.from().size()
+                && each.reason().isEvening() == isEvening) : "not in this phase: " + orders.start();
+        assert eveningPlansOwed >= 0 && eveningPlansOwed <= EVENING_PLANS : eveningPlansOwed;
+        learn(isInCharge, nowMs, wallMs);
+        if (isInCharge) history.save(isBusy(), orders);
         if (!isHolding) BrokerRemovals.tidy(layout, policy, absences.awaySince(nowMs - policy.delayMs()), orders);
         status = turn.status(isHolding);
         return isInCharge ? orders : MoveOrders.empty();
     }
 
     /// Notices new brokers, the moves of a predecessor, and operators at work.
-    private void observe(ClusterLayout layout, BalancePolicy policy, boolean isInCharge, long nowMs) {
+    private void observe(ClusterLayout layout, BalancePolicy policy, boolean isInCharge, long nowMs, long wallMs) {
         boolean isResumed = runner.adopt(layout).stream().anyMatch(each -> each.reason().isEvening());
-        Set<Integer> arrived = absences.takeArrived(nowMs - policy.imbalanceMs());
         Set<TopicPartition> own = runner.runningPartitions();
-        boolean isChanged = history.see(layout, nowMs, own::contains);
+        boolean isChanged = partitions.see(layout, nowMs, own::contains);
         boolean isReassigning = layout.partitions().stream()
                 .anyMatch(each -> each.reassigning() != null && !own.contains(each.name()));
         if (isChanged) eveningPlannedMs = LONG_AGO;
         // From another broker, a short move of the balancer cannot be told from an operator's.
+        if (!isInCharge) operatorMoves = new OperatorMoves();
+        else operatorMoves.see(layout, policy, own, wallMs).forEach(it -> history.add(it, policy.mode() == Mode.ACT));
         if (isChanged && isInCharge || isReassigning) yieldToOperator(nowMs);
-        else if (isResumed || arrived.stream().anyMatch(each -> isNewcomer(each, layout))) {
-            eveningPlansOwed = EVENING_PLANS;
+        else if (welcome(layout, policy, nowMs) || isResumed) eveningPlansOwed = EVENING_PLANS;
+        removedIdleMs.keySet().retainAll(policy.removed());
+        for (int id : policy.removed()) {
+            boolean isIdle = layout.brokers().get(id) instanceof ClusterLayout.Broker it && !it.isAway()
+                    && !isChanged && !isReassigning;
+            if (isIdle) removedIdleMs.putIfAbsent(id, nowMs);
+            else removedIdleMs.remove(id);
         }
-        evened.values().removeIf(each -> nowMs - each.atMs > NO_RETURN_MS || !Collections.disjoint(each.left, arrived));
         failed.values().removeIf(each -> nowMs - each.atMs > RETRY_DELAYS * policy.delayMs());
         freed.removeIf(each -> nowMs - each.atMs > DELETION_MS);
+    }
+
+    /// Returns whether a new broker has come that should get its share now. A broker that an operator has emptied by
+    /// hand looks new after its restart, and any evening would fill it again.
+    private boolean welcome(ClusterLayout layout, BalancePolicy policy, long nowMs) {
+        List<Integer> newcomers = absences.takeArrived(nowMs - policy.imbalanceMs()).stream()
+                .filter(each -> isNewcomer(each, layout)).toList();
+        newcomers.forEach(history::welcome);
+        return !newcomers.isEmpty() && !history.hasOperatorPlacedWithin(policy.imbalanceMs());
     }
 
     private void yieldToOperator(long nowMs) {
@@ -156,22 +182,26 @@ public final class Balancer {
         return 2 * running * layout.heldBy(broker).size() < replicas;
     }
 
-    private void learn(long nowMs, boolean isInCharge) {
+    private void learn(boolean isInCharge, long nowMs, long wallMs) {
         ended = runner.takeEnded();
         for (Ended each : ended) {
             PlannedMove move = each.move();
-            switch (each.end()) {
+            Outcome outcome = switch (each.end()) {
                 case DONE -> {
-                    List<Integer> givers = move.inside() == null ? move.removing() : List.of(move.inside().broker());
-                    for (int broker : givers) freed.add(new Freed(nowMs, broker, Math.max(0, move.bytes())));
-                    if (move.reason().isEvening() && !givers.isEmpty()) {
-                        evened.put(move.partition(), new Evened(nowMs, givers));
-                    }
+                    for (int broker : move.givers()) freed.add(new Freed(nowMs, broker, Math.max(0, move.bytes())));
+                    yield Outcome.DONE;
                 }
-                case FAILED -> failed.put(move.partition(), new Failed(nowMs, move.reason(), each.why()));
-                case OVERRULED -> yieldToOperator(nowMs);
-                case SKIPPED -> { }
-            }
+                case FAILED -> {
+                    failed.put(move.partition(), new Failed(nowMs, move.reason(), each.why()));
+                    yield Outcome.FAILED;
+                }
+                case OVERRULED -> {
+                    yieldToOperator(nowMs);
+                    yield Outcome.CANCELLED;
+                }
+                case SKIPPED -> null;
+            };
+            if (outcome != null && isInCharge) history.add(new PastMove(wallMs, move, false, outcome), true);
             eveningPlannedMs = LONG_AGO;
         }
         if (!isInCharge) ended = List.of();
@@ -194,6 +224,7 @@ public final class Balancer {
         private final Set<Integer> lost;
         /// Whether no broker has come or gone lately, and none is expected back.
         private final boolean isCalm;
+        private final Map<TopicPartition, Set<Integer>> left = history.left();
         private BalancePlan repairs = BalancePlan.NONE;
 
         Turn(ClusterLayout layout, BalancePolicy policy, long nowMs, Set<Integer> missed, boolean acts) {
@@ -219,11 +250,12 @@ public final class Balancer {
             untouched.addAll(resting);
             var free = new HashMap<Integer, Long>();
             for (Freed each : freed) free.merge(each.broker, each.bytes, Long::sum);
-            return Planner.forBalancer(layout, policy, history::traffic).without(untouched).expectingFree(free);
+            return Planner.forBalancer(layout, policy, partitions::traffic).without(untouched).expectingFree(free)
+                    .remembering(left);
         }
 
         private boolean isOperatorAway() {
-            return nowMs - operatorMs >= policy.imbalanceMs();
+            return nowMs - operatorMs >= policy.imbalanceMs() && !history.hasOperatorActedWithin(policy.imbalanceMs());
         }
 
         void plan() {
@@ -256,6 +288,7 @@ public final class Balancer {
             eveningPlansOwed = (eveningPlansOwed > 0 ? eveningPlansOwed : EVENING_PLANS) - 1;
             unevenSinceMs = NEVER;
             evening = BalancePlan.NONE;
+            assert acts && isCalm && runner.isIdle() && repairs.moves().isEmpty() : "an evening must come last";
             isEvening = true;
             runner.queue(plan.moves());
         }
@@ -263,9 +296,9 @@ public final class Balancer {
         /// Sizes and traffic waver, so a later plan may want a replica back where it was. Such partitions stay put.
         private BalancePlan evenWithoutReturns() {
             BalancePlan plan = planner().even().plan();
-            boolean returns = plan.moves().stream().anyMatch(each -> evened.get(each.partition()) instanceof Evened last
-                    && !Collections.disjoint(last.left, each.adding()));
-            return returns ? planner().without(evened.keySet()).even().plan() : plan;
+            boolean returns = plan.moves().stream().anyMatch(
+                    each -> !Collections.disjoint(left.getOrDefault(each.partition(), Set.of()), each.adding()));
+            return returns ? planner().without(left.keySet()).even().plan() : plan;
         }
 
         BalanceStatus status(boolean isHolding) {
@@ -281,7 +314,8 @@ public final class Balancer {
                     : work.waiting() > 0 && policy.mode() == Mode.ADVISE ? State.ADVISING
                     : !problems.isEmpty() ? State.STALLED
                     : work.waiting() > 0 || !isCalm ? State.WAITING : State.BALANCED;
-            return new BalanceStatus(policy.mode(), state, summary(state, work), problems, work);
+            return new BalanceStatus(policy.mode(), state, summary(state, work), problems, work,
+                    history.newestFirst(), BalanceStatus.Strays.of(layout));
         }
 
         private List<String> problems() {
@@ -295,6 +329,11 @@ public final class Balancer {
             runner.stalled(nowMs).stream().findFirst().ifPresent(each -> problems.add("The reassignment of " + each
                     + " has made no progress for ten minutes; see the logs of the brokers that it moves to"));
             if (repairs.moves().isEmpty() && runner.isIdle() && freed.isEmpty()) addFullDisks(problems);
+            removedIdleMs.forEach((id, sinceMs) -> {
+                if (nowMs - sinceMs < REMOVAL_DELAYS * policy.delayMs()) return;
+                problems.add("Broker " + id + " is being removed and gets no replicas, but still runs. Finish the"
+                        + " removal and stop the broker, or run moldau broker remove " + id + " --cancel");
+            });
             return problems;
         }
 

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import moldau.balance.plan.BalancePolicy;
 import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.ClusterLayout.Broker;
 
@@ -14,6 +15,8 @@ final class BrokerAbsences {
     private final Map<Integer, Long> awaySinceMs = new HashMap<>();
     private final Map<Integer, Long> diskFailedSinceMs = new HashMap<>();
     private final Map<Integer, Long> arrivedMs = new HashMap<>();
+    private final Map<Integer, Long> strayBytes = new HashMap<>();
+    private Set<Integer> removed = Set.of();
     /// Null before the first call.
     private Set<Integer> running;
     private long changedMs;
@@ -29,14 +32,23 @@ final class BrokerAbsences {
         for (int each : known) if (!now.contains(each)) awaySinceMs.putIfAbsent(each, nowMs);
     }
 
-    void see(ClusterLayout layout, long nowMs) {
+    /// A broker also arrives when it becomes able to take replicas: it has deleted stray logs, or its removal was
+    /// called off.
+    void see(ClusterLayout layout, BalancePolicy policy, long nowMs) {
         var now = new HashSet<Integer>();
         for (Broker each : layout.brokers().values()) {
             if (!each.isAway()) now.add(each.id());
             boolean hasFailed = each.disks().stream().anyMatch(ClusterLayout.Disk::isOffline);
             if (hasFailed) diskFailedSinceMs.putIfAbsent(each.id(), nowMs);
             else diskFailedSinceMs.remove(each.id());
+            long stray = each.disks().stream().mapToLong(ClusterLayout.Disk::strayBytes).sum();
+            boolean hasMoreRoom = !each.disks().isEmpty() && strayBytes.put(each.id(), stray) instanceof Long before
+                    && stray < before;
+            boolean isKept = removed.contains(each.id()) && !policy.removed().contains(each.id());
+            if (hasMoreRoom || isKept) arrivedMs.put(each.id(), nowMs);
         }
+        removed = policy.removed();
+        strayBytes.keySet().retainAll(now);
         see(now, layout.brokers().keySet(), nowMs);
         awaySinceMs.keySet().retainAll(layout.brokers().keySet());
         diskFailedSinceMs.keySet().retainAll(now);

@@ -28,8 +28,23 @@ final class BrokerRemovals {
 
     /// The settings of a broker outlive its registration, and cannot be changed without one, so the cordon goes first.
     static void unregister(int broker, MoveOrders orders) {
-        MoveOrders.set(orders.tidy(), Admin.BROKER, Integer.toString(broker), CORDONED, null);
+        liftCordon(broker, orders);
         orders.unregister().add(broker);
+    }
+
+    static void liftCordon(int broker, MoveOrders orders) {
+        MoveOrders.set(orders.tidy(), Admin.BROKER, Integer.toString(broker), CORDONED, null);
+    }
+
+    /// Takes a broker off both lists.
+    static void unlist(int broker, BalancePolicy policy, MoveOrders orders) {
+        unlist(broker, BalancePolicy.DRAINED, policy.drained(), orders);
+        unlist(broker, BalancePolicy.REMOVED, policy.removed(), orders);
+    }
+
+    private static void unlist(int broker, String key, Set<Integer> listed, MoveOrders orders) {
+        var left = new TreeSet<>(listed);
+        if (left.remove(broker)) MoveOrders.set(orders.tidy(), Admin.BROKER, "", key, text(left));
     }
 
     private static void keepRegistered(ClusterLayout layout, String key, Set<Integer> listed, MoveOrders orders) {

@@ -12,6 +12,7 @@ import moldau.balance.MoveRunner.Ended;
 import moldau.balance.plan.BalancePlan;
 import moldau.balance.plan.BalancePolicy;
 import moldau.balance.plan.ClusterLayout;
+import moldau.balance.plan.MoveReason;
 import moldau.balance.plan.Planner;
 import moldau.client.Admin;
 import moldau.client.Refused;
@@ -45,6 +46,8 @@ public final class CommandedMoves {
     private final Set<String> warned = new TreeSet<>();
     private final List<Ended> ended = new ArrayList<>();
     private final Map<TopicPartition, Refused> refused = new HashMap<>();
+    /// The brokers that any survey has shown as being removed.
+    private final Set<Integer> seenRemoved = new TreeSet<>();
     private ClusterLayout layout;
     private BalancePolicy policy;
     private long surveyMs;
@@ -87,6 +90,7 @@ public final class CommandedMoves {
         layout = await(client.survey());
         surveyMs = links.nowMs() - beganMs;
         history.see(layout, links.nowMs(), _ -> true);
+        seenRemoved.addAll(configured().removed());
         return layout;
     }
 
@@ -204,6 +208,47 @@ public final class CommandedMoves {
             list(BalancePolicy.REMOVED, configured().removed(), broker, wasListed);
             restoreCordon.run();
         };
+    }
+
+    /// Whether somebody has called off the removal of a broker while this command ran.
+    public boolean isRemovalCalledOff(int broker) {
+        return seenRemoved.contains(broker) && !configured().removed().contains(broker)
+                && layout.brokers().get(broker) instanceof ClusterLayout.Broker it
+                && it.presence() != ClusterLayout.Presence.UNREGISTERED;
+    }
+
+    /// The reassignments that a command has started to drain this broker.
+    public List<TopicPartition> draining(int broker) {
+        Map<TopicPartition, MoveThrottles.Mark> marks = MoveThrottles.marks(layout);
+        return layout.heldBy(broker).stream().filter(each -> each.reassigning() != null
+                && !each.reassigning().to().contains(broker) && MoveThrottles.covers(layout, each)
+                && new MoveThrottles.Mark(MoveReason.DRAIN, true).equals(marks.get(each.name())))
+                .map(ClusterLayout.Partition::name).toList();
+    }
+
+    /// Lets a broker that was being removed take replicas again, and cancels the moves that are [#draining] it. The
+    /// broker stays listed until its cordon is lifted, so that a second attempt still finds the removal.
+    ///
+    /// @return the moves that go on, because the cluster has refused to cancel them
+    public List<TopicPartition> callOffRemoval(int broker) {
+        MoveOrders orders = MoveOrders.empty();
+        BrokerRemovals.liftCordon(broker, orders);
+        deliverOrThrow(orders);
+        orders = MoveOrders.empty();
+        BrokerRemovals.unlist(broker, configured(), orders);
+        deliverOrThrow(orders);
+        var cancelled = new HashMap<TopicPartition, List<Integer>>();
+        for (TopicPartition each : draining(broker)) cancelled.put(each, List.of());
+        if (cancelled.isEmpty()) return List.of();
+        return admin.replicas().move(cancelled).entrySet().stream()
+                .filter(each -> each.getValue().error() != Errors.NONE
+                        && each.getValue().error() != Errors.NO_REASSIGNMENT_IN_PROGRESS)
+                .map(Map.Entry::getKey).sorted().toList();
+    }
+
+    private void deliverOrThrow(MoveOrders orders) {
+        List<Refused> refusals = await(client.deliver(orders)).others();
+        if (!refusals.isEmpty()) throw refusals.getFirst();
     }
 
     /// Returns what restores the cordon that the broker had.

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import moldau.balance.plan.BalancePolicy;
 import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.ClusterLayout.Broker;
@@ -47,8 +48,8 @@ final class LayoutSurvey {
     /// The settings whose guarantees only Moldau's brokers keep, each with the value that asks for nothing.
     private static final Map<String, String> GUARANTEES = Map.of("moldau.schema.required", "",
             "moldau.durability", "replicated", "moldau.remote.compact", "false", TopicMirror.NAME, "");
-    /// Describing settings occupies a broker's event loop, so a request names only this many topics.
-    private static final int TOPICS_PER_REQUEST = 200;
+    /// Describing settings occupies a broker's event loop, so a request names only this many topics or groups.
+    private static final int RESOURCES_PER_REQUEST = 200;
     private static final int TIMEOUT_MS = 10_000;
 
     private final Links links;
@@ -57,10 +58,11 @@ final class LayoutSurvey {
     private final Map<Integer, List<Disk>> disks = new HashMap<>();
     private final Map<TopicPartition, List<Stored>> stored = new HashMap<>();
     private final SortedMap<Integer, Map<String, String>> brokerSettings = new TreeMap<>();
-    private final Map<String, ClusterLayout.Topic> topics = new HashMap<>();
+    private final Map<String, DescribeConfigsResponse.Resource> topicSettings = new HashMap<>();
     private final Map<String, String> clusterSettings = new HashMap<>();
     private List<DescribeClusterResponse.Broker> registered = List.of();
     private MetadataResponse metadata;
+    private Predicate<String> isGuardedQueue = _ -> false;
 
     /// @param ask sends a request to the broker whose metadata counts
     LayoutSurvey(Links links, Function<Request, CompletableFuture<Response>> ask) {
@@ -81,6 +83,7 @@ final class LayoutSurvey {
                     parts.add(describeSettings());
                     return CompletableFuture.allOf(parts.toArray(CompletableFuture[]::new));
                 })
+                .thenCompose(_ -> describeWhatApacheHides())
                 .thenCompose(_ -> listReassignments())
                 .thenApply(_ -> layout());
     }
@@ -130,12 +133,12 @@ final class LayoutSurvey {
         keys.add(HAS_REMOTE_STORAGE);
         var settings = DescribeConfigsRequest.DEFAULT.withResources(
                 List.of(new DescribeConfigsRequest.Resource(Admin.BROKER, Integer.toString(broker.nodeId()), keys)));
-        return links.ask(at, settings, Short.MAX_VALUE, TIMEOUT_MS)
+        return askAt(at, settings)
                 .thenCompose(answer -> {
                     for (var each : ((DescribeConfigsResponse) answer).results()) {
                         brokerSettings.put(broker.nodeId(), values(each));
                     }
-                    return links.ask(at, DescribeLogDirsRequest.DEFAULT.withTopics(null), Short.MAX_VALUE, TIMEOUT_MS);
+                    return askAt(at, DescribeLogDirsRequest.DEFAULT.withTopics(null));
                 })
                 .handle((answer, _) -> {
                     if (answer instanceof DescribeLogDirsResponse it && it.errorCode() == Errors.NONE) {
@@ -158,7 +161,8 @@ final class LayoutSurvey {
                 }
             }
             found.add(new Disk(directory.logDir(), directory.totalBytes(), directory.usableBytes(),
-                    directory.keptBytes(), directory.isCordoned(), directory.errorCode() != Errors.NONE));
+                    directory.keptBytes(), directory.isCordoned(), directory.errorCode() != Errors.NONE,
+                    directory.strayLogs(), directory.strayBytes()));
         }
         futures.forEach((name, disk) -> stored.getOrDefault(name, new ArrayList<>()).replaceAll(
                 each -> each.broker() == broker ? new Stored(broker, each.disk(), each.bytes(), disk) : each));
@@ -173,34 +177,76 @@ final class LayoutSurvey {
         for (var each : metadata.topics()) {
             resources.add(new DescribeConfigsRequest.Resource(Admin.TOPIC, each.name(), keys));
         }
-        CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
-        for (int i = 0; i < resources.size(); i += TOPICS_PER_REQUEST) {
-            var some = resources.subList(i, Math.min(resources.size(), i + TOPICS_PER_REQUEST));
-            done = done.thenCompose(_ -> ask.apply(DescribeConfigsRequest.DEFAULT.withResources(some)))
-                    .thenAccept(answer -> ((DescribeConfigsResponse) answer).results().forEach(this::readSettings));
-        }
-        return done;
+        return describe(ask, resources).thenAccept(results -> {
+            for (DescribeConfigsResponse.Resource each : results) {
+                if (each.resourceType() == Admin.BROKER) clusterSettings.putAll(values(each));
+                else topicSettings.put(each.resourceName(), each);
+            }
+        });
     }
 
-    private void readSettings(DescribeConfigsResponse.Resource resource) {
-        Map<String, String> values = values(resource);
-        if (resource.resourceType() == Admin.BROKER) {
-            clusterSettings.putAll(values);
-            return;
+    /// Fails if settings may not be read, because a plan without them would ignore pins and guarantees.
+    static CompletableFuture<List<DescribeConfigsResponse.Resource>> describe(
+            Function<Request, CompletableFuture<Response>> ask, List<DescribeConfigsRequest.Resource> resources) {
+        var results = new ArrayList<DescribeConfigsResponse.Resource>();
+        CompletableFuture<?> done = CompletableFuture.completedFuture(null);
+        for (int i = 0; i < resources.size(); i += RESOURCES_PER_REQUEST) {
+            var some = resources.subList(i, Math.min(resources.size(), i + RESOURCES_PER_REQUEST));
+            done = done.thenCompose(_ -> ask.apply(DescribeConfigsRequest.DEFAULT.withResources(some)))
+                    .thenAccept(answer -> results.addAll(((DescribeConfigsResponse) answer).results()));
         }
+        return done.thenApply(_ -> {
+            // A topic may have been deleted since it was listed.
+            results.removeIf(each -> each.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION);
+            for (DescribeConfigsResponse.Resource each : results) {
+                Refused.check(each.errorCode(), "the settings of "
+                        + (each.resourceType() == Admin.BROKER ? "the brokers" : each.resourceName()),
+                        each.errorMessage());
+            }
+            return results;
+        });
+    }
+
+    /// In a cluster with brokers of both kinds, one of Moldau's is asked for the queues and the balancer's history.
+    private CompletableFuture<?> describeWhatApacheHides() {
+        Endpoint moldau = disks.keySet().stream().sorted().filter(each -> !isApache(each)).findFirst()
+                .map(addresses()::get).orElse(null);
+        if (moldau == null || brokerSettings.keySet().stream().noneMatch(this::isApache)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<?> queues = new QueueSurvey(this::askAt, moldau).take()
+                .thenAccept(found -> isGuardedQueue = found);
+        if (clusterSettings.getOrDefault(MoveHistory.SETTING, "") != null) return queues;
+        var history = new DescribeConfigsRequest.Resource(Admin.BROKER, "", List.of(MoveHistory.SETTING));
+        return queues.thenCompose(_ -> describe(request -> askAt(moldau, request), List.of(history)))
+                .thenAccept(results -> results.forEach(each -> clusterSettings.putAll(values(each))));
+    }
+
+    private CompletableFuture<Response> askAt(Endpoint broker, Request request) {
+        return links.ask(broker, request, Short.MAX_VALUE, TIMEOUT_MS);
+    }
+
+    private boolean isApache(int broker) {
+        Map<String, String> settings = brokerSettings.getOrDefault(broker, Map.of());
+        return !settings.isEmpty() && settings.get(BalancePolicy.LOST_BROKER_MS) == null;
+    }
+
+    private ClusterLayout.Topic topic(DescribeConfigsResponse.Resource resource) {
+        Map<String, String> values = values(resource);
         String minInSync = values.get(MIN_IN_SYNC);
-        topics.put(resource.resourceName(), new ClusterLayout.Topic(Boolean.parseBoolean(values.get(PINNED)),
+        return new ClusterLayout.Topic(Boolean.parseBoolean(values.get(PINNED)),
                 Boolean.parseBoolean(values.get(TIERED)), minInSync == null ? 1 : Integer.parseInt(minInSync.strip()),
                 ThrottleSettings.entries(values.get(ThrottleSettings.LEADER_REPLICAS)),
                 ThrottleSettings.entries(values.get(ThrottleSettings.FOLLOWER_REPLICAS)),
-                resource.configs().stream().anyMatch(LayoutSurvey::asksForGuarantee)));
+                asksFor(GUARANTEES, resource) || isGuardedQueue.test(resource.resourceName()));
     }
 
     /// Apache Kafka hides the value of a setting that is set and that it does not know.
-    private static boolean asksForGuarantee(DescribeConfigsResponse.Config config) {
-        String nothing = GUARANTEES.get(config.name());
-        if (nothing == null) return false;
-        return config.value() == null ? config.isSensitive() : !config.value().strip().equalsIgnoreCase(nothing);
+    ///
+    /// @param guarantees settings, each with the value that asks for nothing
+    static boolean asksFor(Map<String, String> guarantees, DescribeConfigsResponse.Resource resource) {
+        return resource.configs().stream().anyMatch(each -> guarantees.get(each.name()) instanceof String nothing
+                && (each.value() == null ? each.isSensitive() : !each.value().strip().equalsIgnoreCase(nothing)));
     }
 
     private static Map<String, String> values(DescribeConfigsResponse.Resource resource) {
@@ -216,11 +262,9 @@ final class LayoutSurvey {
         }
         for (var each : metadata.brokers()) {
             int id = each.nodeId();
-            Map<String, String> settings = brokerSettings.getOrDefault(id, Map.of());
-            String hasRemoteStorage = settings.get(HAS_REMOTE_STORAGE);
-            boolean isApache = !settings.isEmpty() && settings.get(BalancePolicy.LOST_BROKER_MS) == null;
+            String hasRemoteStorage = brokerSettings.getOrDefault(id, Map.of()).get(HAS_REMOTE_STORAGE);
             brokers.put(id, new Broker(id, each.rack(), disks.containsKey(id) ? Presence.UP : Presence.SILENT,
-                    !"false".equals(hasRemoteStorage), disks.getOrDefault(id, List.of()), isApache));
+                    !"false".equals(hasRemoteStorage), disks.getOrDefault(id, List.of()), isApache(id)));
         }
         var partitions = new ArrayList<ClusterLayout.Partition>();
         for (MetadataResponse.Topic topic : metadata.topics()) {
@@ -229,6 +273,8 @@ final class LayoutSurvey {
             }
         }
         partitions.sort(Comparator.comparing(ClusterLayout.Partition::name));
+        var topics = new HashMap<String, ClusterLayout.Topic>();
+        topicSettings.forEach((name, settings) -> topics.put(name, topic(settings)));
         Map<String, String> known = brokerSettings.values().stream()
                 .filter(each -> each.get(BalancePolicy.LOST_BROKER_MS) != null).findFirst().orElse(Map.of());
         return new ClusterLayout(brokers, partitions, topics, clusterSettings, known, sharesOneDisk());

@@ -10,6 +10,7 @@ import moldau.wire.message.IncrementalAlterConfigsRequest.Resource;
 
 /// What to ask of the cluster after one survey, in this order.
 ///
+/// @param history the new value of [MoveHistory#SETTING]
 /// @param tidy the settings to remove
 /// @param throttle the settings that must be in force before a copy starts
 /// @param places the log directories of the replicas that `start` adds. A broker would choose the directory with the
@@ -18,19 +19,20 @@ import moldau.wire.message.IncrementalAlterConfigsRequest.Resource;
 /// @param elect the partitions whose preferred leader should lead
 /// @param unregister the brokers whose removal is complete
 public record MoveOrders(
-        List<Resource> tidy, List<TopicPartition> cancel, List<Resource> throttle, List<Place> places,
-        List<PlannedMove> start, List<PlannedMove> reorder, List<TopicPartition> elect, List<Integer> unregister) {
+        List<Resource> history, List<Resource> tidy, List<TopicPartition> cancel, List<Resource> throttle,
+        List<Place> places, List<PlannedMove> start, List<PlannedMove> reorder, List<TopicPartition> elect,
+        List<Integer> unregister) {
 
     public record Place(TopicPartition partition, int broker, String directory) {}
 
     static MoveOrders empty() {
         return new MoveOrders(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(),
-                new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+                new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }
 
     public boolean isEmpty() {
-        return tidy.isEmpty() && cancel.isEmpty() && throttle.isEmpty() && start.isEmpty() && reorder.isEmpty()
-                && elect.isEmpty() && unregister.isEmpty();
+        return history.isEmpty() && tidy.isEmpty() && cancel.isEmpty() && throttle.isEmpty() && start.isEmpty()
+                && reorder.isEmpty() && elect.isEmpty() && unregister.isEmpty();
     }
 
     /// Adds a change of a setting. A request must name each resource only once.

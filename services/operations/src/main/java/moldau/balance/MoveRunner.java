@@ -15,6 +15,7 @@ import moldau.balance.MoveThrottles.Mark;
 import moldau.balance.plan.BalancePolicy;
 import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.ClusterLayout.Partition;
+import moldau.balance.plan.MoveReason;
 import moldau.balance.plan.PlannedMove;
 import moldau.balance.plan.Planner;
 import moldau.base.Saturating;
@@ -70,6 +71,8 @@ public final class MoveRunner {
     private final Map<TopicPartition, Started> started = new TreeMap<>();
     /// Since when the marked partitions of other processes have not been moving.
     private final Map<TopicPartition, Long> idleMarks = new HashMap<>();
+    /// The moves that commands have started. A command may have been interrupted, so the balancer watches them too.
+    private final Map<TopicPartition, Started> ofCommands = new HashMap<>();
     private final List<Ended> ended = new ArrayList<>();
     private List<PlannedMove> waiting = List.of();
     private int boost = 1;
@@ -123,16 +126,33 @@ public final class MoveRunner {
     List<PlannedMove> adopt(ClusterLayout layout) {
         var adopted = new ArrayList<PlannedMove>();
         MoveThrottles.marks(layout).forEach((name, mark) -> {
-            Partition it = layout.partition(name);
-            if (mark.isOfCommand() || started.containsKey(name) || it == null || it.reassigning() == null
-                    || !MoveThrottles.covers(layout, it)) {
-                return;
-            }
-            adopted.add(new PlannedMove(name, it.reassigning().from(), it.reassigning().to(), mark.reason(),
-                    it.bytes(), null));
-            started.put(name, new Started(adopted.getLast()));
+            if (mark.isOfCommand() || !(ofOthers(layout, name, mark) instanceof PlannedMove move)) return;
+            adopted.add(move);
+            started.put(name, new Started(move));
         });
         return adopted;
+    }
+
+    /// The running move for which another process has set a mark, or null.
+    private PlannedMove ofOthers(ClusterLayout layout, TopicPartition name, Mark mark) {
+        Partition it = layout.partition(name);
+        if (started.containsKey(name) || it == null || it.reassigning() == null || !MoveThrottles.covers(layout, it)) {
+            return null;
+        }
+        return new PlannedMove(name, it.reassigning().from(), it.reassigning().to(), mark.reason(), it.bytes(), null);
+    }
+
+    /// Cancels the moves of commands whose target has failed. A command that still runs gets the time to do so itself.
+    private void watchCommands(ClusterLayout layout, Map<TopicPartition, Mark> marks, long nowMs, MoveOrders orders) {
+        var before = new HashMap<>(ofCommands);
+        ofCommands.clear();
+        marks.forEach((name, mark) -> {
+            if (!mark.isOfCommand() || !(ofOthers(layout, name, mark) instanceof PlannedMove move)) return;
+            Started it = before.get(name) instanceof Started known && known.move.to().equals(move.to()) ? known
+                    : new Started(move);
+            ofCommands.put(name, it);
+            if (hasTargetFailed(it, layout, TARGET_FAILED_MS + GRACE_MS, nowMs)) orders.cancel().add(name);
+        });
     }
 
     /// @param traffic the bytes per second that are written to a partition
@@ -140,12 +160,16 @@ public final class MoveRunner {
             ClusterLayout layout, BalancePolicy policy, ToLongFunction<TopicPartition> traffic, long nowMs) {
         MoveOrders orders = MoveOrders.empty();
         Map<TopicPartition, Mark> marks = MoveThrottles.marks(layout);
+        if (!isCommand) watchCommands(layout, marks, nowMs, orders);
         var over = new TreeSet<TopicPartition>();
         boolean handsOver = !isCommand && policy.mode() == BalancePolicy.Mode.ACT;
         for (Started each : List.copyOf(started.values())) {
             End end = follow(each, layout, handsOver, nowMs, orders);
             if (end == null) continue;
             assert end != End.FAILED || each.failure != null : each.move;
+            assert !orders.cancel().contains(each.move.partition()) : each.move + " is cancelled after its end";
+            assert end != End.DONE || each.move.inside() != null || !isReassigning(layout, each.move.partition())
+                    : each.move + " would lose its throttle while it copies";
             started.remove(each.move.partition());
             over.add(each.move.partition());
             ended.add(new Ended(each.move, end, end == End.FAILED ? each.failure : null));
@@ -177,7 +201,7 @@ public final class MoveRunner {
             it.idleSinceMs = NEVER;
             it.wasSeenRunning = true;
             if (!target.equals(move.to())) return move.inside() == null ? End.OVERRULED : null;
-            if (hasTargetFailed(it, now, layout, nowMs)) orders.cancel().add(move.partition());
+            if (hasTargetFailed(it, layout, TARGET_FAILED_MS, nowMs)) orders.cancel().add(move.partition());
             else if (handsOver && layout.isOnFullDisk(now, now.leader())) handOver(it, now, layout, orders);
             return null;
         }
@@ -216,7 +240,8 @@ public final class MoveRunner {
                         .equals(move.inside().directory());
     }
 
-    private static boolean hasTargetFailed(Started it, Partition now, ClusterLayout layout, long nowMs) {
+    private static boolean hasTargetFailed(Started it, ClusterLayout layout, long patienceMs, long nowMs) {
+        Partition now = layout.partition(it.move.partition());
         String failure = null;
         for (int id : it.move.adding()) {
             ClusterLayout.Broker target = layout.brokers().get(id);
@@ -227,7 +252,7 @@ public final class MoveRunner {
             }
         }
         it.targetFailedMs = failure == null ? NEVER : Math.min(it.targetFailedMs, nowMs);
-        if (failure == null || nowMs - it.targetFailedMs < TARGET_FAILED_MS) return false;
+        if (failure == null || nowMs - it.targetFailedMs < patienceMs) return false;
         it.failure = failure;
         return true;
     }
@@ -266,6 +291,7 @@ public final class MoveRunner {
             } else if (!check.admit(each)) {
                 ended.add(new Ended(each, End.SKIPPED, null));
             } else {
+                assert isSafe(each, layout) : each + " on " + layout.partition(each.partition());
                 assert !started.containsKey(each.partition()) : each + " would start twice";
                 assert !orders.cancel().contains(each.partition()) : each + " is being cancelled";
                 started.put(each.partition(), new Started(each));
@@ -279,6 +305,18 @@ public final class MoveRunner {
             }
         }
         waiting = left;
+    }
+
+    /// What holds for every move that starts, whichever goal has planned it. Only an operator may choose fewer
+    /// replicas, or a broker that cannot serve the topic.
+    private static boolean isSafe(PlannedMove move, ClusterLayout layout) {
+        Partition now = layout.partition(move.partition());
+        ClusterLayout.Topic topic = layout.topic(move.partition().topic());
+        boolean isSound = now.leader() >= 0 && now.reassigning() == null && now.replicas().equals(move.from())
+                && !move.to().isEmpty() && Set.copyOf(move.to()).size() == move.to().size()
+                && move.adding().stream().noneMatch(id -> layout.brokers().get(id).isAway());
+        return isSound && (move.reason() == MoveReason.BY_HAND || move.to().size() >= move.from().size()
+                && move.adding().stream().allMatch(id -> layout.brokers().get(id).canServe(topic)));
     }
 
     private static void occupy(PlannedMove move, ClusterLayout layout, Map<Integer, Integer> busy) {

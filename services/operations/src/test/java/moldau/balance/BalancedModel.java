@@ -57,7 +57,7 @@ final class BalancedModel {
         downSinceMs.keySet().removeIf(each -> cluster.nodes.get(each) instanceof Node it && it.isUp);
         ofOperator.removeIf(each -> cluster.parts.get(each).target == null);
         BalancePolicy policy = BalancePolicy.of(key -> cluster.settingsOf("").getOrDefault(key, settings.get(key)));
-        MoveOrders orders = balancer.see(cluster.layout(), policy, true, cluster.nowMs);
+        MoveOrders orders = balancer.see(cluster.layout(), policy, true, cluster.nowMs, cluster.nowMs);
         for (TopicPartition each : orders.cancel()) assertTrue(!ofOperator.contains(each), "I82: cancelled " + each);
         for (PlannedMove each : orders.start()) check(each, policy);
         orders.reorder().forEach(this::checkReordered);

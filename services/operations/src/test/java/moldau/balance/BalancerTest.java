@@ -315,6 +315,118 @@ class BalancerTest {
     }
 
     @Test
+    void theMoveOfAnInterruptedCommandIsCancelledWhenItsTargetIsLost() {
+        model.settings.put(BalancePolicy.MODE, "advise");
+        found(4, 50 * GB, 0);
+        var command = new MoveRunner(true);
+        command.queue(List.of(new PlannedMove(first().name, first().replicas, List.of(1, 2, 4), MoveReason.DRAIN,
+                50 * GB, null)));
+        cluster.carryOut(command.step(cluster.layout(), BalancePolicy.DEFAULT, _ -> 0, 0), BalancedModel.ALL_STEPS);
+        model.stop(4);
+        model.run(2 * MINUTE_MS);
+        assertEquals(List.of(4), first().adding());
+
+        model.run(2 * MINUTE_MS);
+        assertNull(first().target);
+        assertEquals(Map.of(), cluster.settingsOf(""));
+        assertEquals(Map.of(), model.throttles());
+    }
+
+    @Test
+    void aBrokerThatAnOperatorHasEmptiedStaysEmptyThroughRestartsAndTheArrivalOfAnother() {
+        found(4, GB, 0);
+        for (Part each : cluster.parts.values()) {
+            if (each.replicas.contains(4)) model.reassignByHand(each, List.of(1, 2, 3));
+        }
+        model.run(2 * MINUTE_MS);
+        model.stop(4);
+        model.balancer = new Balancer();
+        model.run(MINUTE_MS);
+        model.start(4);
+        model.run(5 * MINUTE_MS);
+        join();
+        model.run(20 * MINUTE_MS);
+        assertEquals(List.of(), model.moves);
+
+        model.run(30 * MINUTE_MS);
+        assertNotEquals(0, held(4));
+    }
+
+    @Test
+    void aRelievedDiskGetsItsReplicaBackOnlyAfterADayOrIfTheOtherIsNearlyFull() {
+        for (int i = 0; i < 3; i++) cluster.addNode("r", 100 * GB, 1);
+        Part part = cluster.addPart("t", 0, 10 * GB, 0, List.of(1, 3));
+        useBeside(77, 60, 60);
+        assertEquals(List.of(2, 3), part.replicas);
+
+        model.balancer = new Balancer();
+        useBeside(60, 77, 60);
+        assertEquals(List.of(2, 3), part.replicas);
+        useBeside(60, 83, 60);
+        assertEquals(List.of(1, 3), part.replicas);
+
+        useBeside(77, 60, 60);
+        assertEquals(List.of(1, 3), part.replicas);
+        model.run(24 * 60 * MINUTE_MS);
+        assertEquals(List.of(2, 3), part.replicas);
+    }
+
+    /// Gives each broker so many gigabytes of other files, and lets an hour pass.
+    private void useBeside(long... gigabytes) {
+        for (int i = 0; i < gigabytes.length; i++) cluster.nodes.get(i + 1).otherBytes[0] = gigabytes[i] * GB;
+        model.run(60 * MINUTE_MS);
+    }
+
+    @Test
+    void theHistoryOutlivesTheBalancerAlsoIfOrdersAreLost() {
+        found(3, GB, 0);
+        model.delivery = () -> model.balancer.ended().isEmpty() ? BalancedModel.ALL_STEPS : 0;
+        cluster.nodes.get(1).otherBytes[0] = 1_000 * GB;
+        model.run(5 * MINUTE_MS);
+        model.reassignByHand(first(), List.of(3, 2, 1));
+        model.run(MINUTE_MS);
+
+        model.balancer = new Balancer();
+        model.step();
+        List<PastMove> history = model.balancer.status().history();
+        assertEquals(Map.of("balancer done FULL_LEADER", 4L, "operator done BY_HAND", 1L), history.stream().collect(
+                Collectors.groupingBy(each -> each.who() + " " + each.outcome().word() + " " + each.move().reason(),
+                        Collectors.counting())));
+        assertEquals(List.of(3, 2, 1), history.getFirst().move().to());
+    }
+
+    @Test
+    void aReturnedBrokerTakesItsShareWhenItsStrayLogsAreGone() {
+        found(3, GB, 0);
+        cluster.addNode("new", 1_000 * GB, 1).strayBytes = 790 * GB;
+        model.run(5 * MINUTE_MS);
+        assertEquals(List.of(new BalanceStatus.Strays(4, "0", 1, 790 * GB)), model.balancer.status().strays());
+        assertEquals(0, held(4));
+
+        cluster.nodes.get(4).strayBytes = 0;
+        model.run(5 * MINUTE_MS);
+        assertEquals(9, held(4));
+    }
+
+    @Test
+    void aRemovedBrokerThatKeepsRunningIsReportedAndGetsItsShareWhenTheRemovalIsCalledOff() {
+        found(4, GB, 0);
+        cluster.settingsOf("").put(BalancePolicy.REMOVED, "4");
+        for (Part each : cluster.parts.values()) {
+            if (!each.replicas.contains(4)) continue;
+            int other = 10 - each.replicas.stream().mapToInt(id -> id).sum();
+            model.reassignByHand(each, each.replicas.stream().map(id -> id == 4 ? other : id).toList());
+        }
+        model.run(8 * MINUTE_MS);
+        assertTrue(model.balancer.status().problems().getFirst().endsWith("moldau broker remove 4 --cancel"));
+
+        cluster.settingsOf("").remove(BalancePolicy.REMOVED);
+        model.run(5 * MINUTE_MS);
+        assertEquals(9, held(4));
+        assertEquals(State.BALANCED, state());
+    }
+
+    @Test
     void electionsArePaced() {
         for (int i = 0; i < 2; i++) cluster.addNode("r" + i, GB, 1);
         for (int i = 0; i < 150; i++) cluster.addPart("t", i, 0, 0, List.of(1, 2));

@@ -27,6 +27,8 @@ final class ModelCluster {
         /// The bytes of other files on each disk.
         final long[] otherBytes;
         boolean isUp = true;
+        /// The size of the stray logs on the first disk.
+        long strayBytes;
 
         Node(int id, String rack, long diskBytes, int disks) {
             this.id = id;
@@ -110,7 +112,7 @@ final class ModelCluster {
     }
 
     long used(int node, int disk) {
-        long used = nodes.get(node).otherBytes[disk];
+        long used = nodes.get(node).otherBytes[disk] + (disk == 0 ? nodes.get(node).strayBytes : 0);
         for (Part each : parts.values()) {
             if (each.copies.get(node) instanceof Copy it && it.disk == disk) used += it.bytes;
         }
@@ -199,6 +201,7 @@ final class ModelCluster {
 
     /// @param steps how many of the kinds of orders arrive before the connection breaks
     void carryOut(MoveOrders orders, int steps) {
+        if (steps > 0) orders.history().forEach(this::alter);
         if (steps > 0) orders.tidy().forEach(this::alter);
         if (steps > 1) orders.cancel().forEach(each -> cancel(parts.get(each)));
         if (steps > 2) orders.throttle().forEach(this::alter);
@@ -247,8 +250,9 @@ final class ModelCluster {
         for (Node node : nodes.values()) {
             var disks = new ArrayList<ClusterLayout.Disk>();
             for (int i = 0; node.isUp && i < node.otherBytes.length; i++) {
+                long stray = i == 0 ? node.strayBytes : 0;
                 disks.add(new ClusterLayout.Disk(Integer.toString(i), node.diskBytes,
-                        Math.max(0, node.diskBytes - used(node.id, i)), 0, false, false));
+                        Math.max(0, node.diskBytes - used(node.id, i)), 0, false, false, Long.signum(stray), stray));
             }
             brokers.put(node.id, new ClusterLayout.Broker(node.id, node.rack,
                     node.isUp ? Presence.UP : Presence.FENCED, true, disks));

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import moldau.balance.MoveHistory;
 import moldau.balance.MoveThrottles;
 import moldau.balance.plan.BalancePolicy;
 import moldau.base.settings.IgnoredSettings;
@@ -58,7 +59,7 @@ class EverySettingTest {
         }
         // The planner is a client, and reads its settings by their keys.
         ofBrokers.addAll(BalancePolicy.KEYS);
-        ofBrokers.add(MoveThrottles.OWN_RATE);
+        ofBrokers.addAll(List.of(MoveThrottles.OWN_RATE, MoveHistory.SETTING));
         ofTopics.add(BalancePolicy.PINNED);
         // The controller and the commands share the format of a mirrored topic's settings, and read them by their keys.
         ofTopics.addAll(List.of(TopicMirror.NAME, TopicMirror.SOURCE_ID, TopicMirror.SINCE_MS, TopicMirror.STARTS,

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import moldau.cli.acl.AclCommand;
 import moldau.cli.analytics.AnalyticsCommand;
@@ -87,6 +88,9 @@ final class Commands {
             "completion bash zsh fish",
             "help",
             "version");
+
+    /// The verbs of commands that also work without one.
+    static final Map<String, List<String>> OPTIONAL_VERBS = Map.of("balance", List.of("history"));
 
     private static final List<String> HELP = List.of("-h", "--help");
 

@@ -92,6 +92,8 @@ final class Completion {
         String command = before.getFirst();
         List<String> verbs = Commands.TABLE.get(command);
         if (verbs == null) return List.of();
+        List<String> optional = Commands.OPTIONAL_VERBS.getOrDefault(command, List.of());
+        if (verbs.isEmpty() && (before.size() == 1 || optional.contains(before.get(1)))) verbs = optional;
         if (begun.startsWith("-")) return options(before.subList(0, verbs.isEmpty() ? 1 : Math.min(2, before.size())));
         String last = before.getLast();
         if (before.size() == 1 && !verbs.isEmpty()) return verbs;

@@ -73,6 +73,8 @@ class HelpTest {
             if (verbs.isEmpty() || command.equals("completion")) expected.add(name);
             else verbs.forEach(verb -> expected.add(name + " " + verb));
         });
+        Commands.OPTIONAL_VERBS.forEach((command, verbs) ->
+                verbs.forEach(verb -> expected.add("moldau " + command + " " + verb)));
         Path root = Path.of("").toAbsolutePath();
         while (!Files.exists(root.resolve("bin/launch.sh"))) root = root.getParent();
         try (Stream<Path> files = Files.list(root.resolve("bin"))) {

@@ -27,6 +27,7 @@ import moldau.broker.plugin.NodePlugins;
 import moldau.broker.share.ShareLoop;
 import moldau.broker.storage.DataDirectories;
 import moldau.broker.storage.ReplicaPlaces;
+import moldau.broker.storage.StrayLogs;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.message.Api;
 
@@ -40,7 +41,7 @@ public final class BrokerApis {
             ControllerChannel controller, FeatureView features, AutoCreation autoCreation, Random random,
             DataDirectories dirs, ReplicaPlaces places, WriteTxnMarkers markers, ClientFigures clients,
             NodePlugins plugins, SchemaIds schemaIds, FirstBatches firstBatches, MirrorBoard mirrors,
-            ToLongFunction<LogDir> keptBytes) {
+            ToLongFunction<LogDir> keptBytes, StrayLogs strays) {
 
         /// @return one part of each shard
         private <T> T[] each(Function<Local, T> part, IntFunction<T[]> array) {
@@ -83,7 +84,7 @@ public final class BrokerApis {
         table.put(Api.INCREMENTAL_ALTER_CONFIGS, new AlterConfigs(
                 parts.nodeId(), parts.controller(), new Cordoning(parts.dirs())));
         table.put(Api.FIND_COORDINATOR, new FindCoordinator(shards, parts.autoCreation()));
-        table.put(Api.DESCRIBE_LOG_DIRS, new DescribeLogDirs(shards, parts.dirs(), parts.keptBytes()));
+        table.put(Api.DESCRIBE_LOG_DIRS, new DescribeLogDirs(shards, parts.dirs(), parts.keptBytes(), parts.strays()));
         table.put(Api.ALTER_REPLICA_LOG_DIRS,
                 new AlterReplicaLogDirs(shards, parts.locals(), parts.dirs(), parts.places()));
         table.put(Api.DESCRIBE_CLIENT_QUOTAS, new DescribeClientQuotas(shards));

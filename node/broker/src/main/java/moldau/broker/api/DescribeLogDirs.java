@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,6 +18,7 @@ import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.broker.storage.DataDirectories;
+import moldau.broker.storage.StrayLogs;
 import moldau.log.Log;
 import moldau.wire.Errors;
 import moldau.wire.message.DescribeLogDirsRequest;
@@ -30,12 +32,14 @@ final class DescribeLogDirs implements Handler {
     private final Shards shards;
     private final DataDirectories dirs;
     private final ToLongFunction<LogDir> keptBytes;
+    private final StrayLogs strays;
 
     /// @param keptBytes the size of the deleted topics that are purged when the disk of a directory fills
-    DescribeLogDirs(Shards shards, DataDirectories dirs, ToLongFunction<LogDir> keptBytes) {
+    DescribeLogDirs(Shards shards, DataDirectories dirs, ToLongFunction<LogDir> keptBytes, StrayLogs strays) {
         this.shards = shards;
         this.dirs = dirs;
         this.keptBytes = keptBytes;
+        this.strays = strays;
     }
 
     /// The size of one replica.
@@ -100,8 +104,11 @@ final class DescribeLogDirs implements Handler {
         if (version < 4) return result;
         try {
             Disk disk = dirs.find(dir).disk();
+            LongSummaryStatistics stray = strays.all().stream().filter(each -> each.directory().disk() == disk)
+                    .mapToLong(each -> each.log().bytes()).summaryStatistics();
             return result.withTotalBytes(disk.totalBytes()).withUsableBytes(disk.usableBytes())
-                    .withKeptBytes(keptBytes.applyAsLong(dir));
+                    .withKeptBytes(keptBytes.applyAsLong(dir))
+                    .withStrayLogs((int) stray.getCount()).withStrayBytes(stray.getSum());
         } catch (DiskFault _) {
             return result.withErrorCode(Errors.KAFKA_STORAGE_ERROR).withTopics(List.of());
         }

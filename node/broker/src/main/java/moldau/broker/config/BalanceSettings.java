@@ -55,6 +55,10 @@ public final class BalanceSettings {
     public static final Setting<Long> MOLDAU_BALANCE_THROTTLE =
             TABLE.add(ofLong("moldau.balance.throttle").atLeast(0).clusterWide().internal()
                     .note("Marks the replication throttle as Moldau's own while moves are running. Do not set it."));
+    public static final Setting<String> MOLDAU_BALANCE_HISTORY =
+            TABLE.add(ofString("moldau.balance.history", "").clusterWide().internal()
+                    .note("The last moves, which the balancer stores and `moldau balance history` shows. Do not set "
+                            + "it."));
 
     private BalanceSettings() {}
 

@@ -110,6 +110,10 @@ public final class QuorumSettings {
     public static final Setting<Integer> METADATA_LOG_SEGMENT_BYTES =
             TABLE.add(ofInt("metadata.log.segment.bytes", 1_073_741_824).atLeast(8_388_608).high()
                     .note("Largest size of a segment of the metadata log."));
+    public static final Setting<Long> MOLDAU_METADATA_RESERVE_BYTES =
+            TABLE.add(ofLong("moldau.metadata.reserve.bytes", 0).atLeast(0).internal()
+                    .note("Disk space, at most 5%, that is set aside for the metadata log, so that the node outlives "
+                            + "a disk that partitions have filled."));
     public static final Setting<Long> METADATA_LOG_SEGMENT_MS =
             TABLE.add(ofLong("metadata.log.segment.ms", 604_800_000).high()
                     .note("Time after which a new segment of the metadata log is started."));

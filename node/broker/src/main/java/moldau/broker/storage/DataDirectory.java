@@ -11,6 +11,7 @@ import moldau.log.Log;
 import moldau.log.LogName;
 import moldau.log.Logs;
 import moldau.log.OpeningHints;
+import moldau.log.StrayLog;
 import moldau.log.TopicPartition;
 import moldau.wire.Uuid;
 
@@ -57,11 +58,11 @@ public record DataDirectory(
     }
 
     /// Renames a log that was found and that nobody opened: the metadata places no such replica here, or
-    /// has it elsewhere. It is left alone then. Blocks.
+    /// has it elsewhere. Blocks.
     ///
     /// @return false if it is being opened
     boolean setAside(TopicPartition name) {
-        if (!renameFound(name, () -> LogName.setAside(disk, name))) return false;
+        if (!renameFound(name, () -> StrayLog.setAside(disk, name, hints(name, 0).highWatermark()))) return false;
         disk.syncDirectory(Path.ROOT);
         return true;
     }

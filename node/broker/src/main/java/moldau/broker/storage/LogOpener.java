@@ -240,6 +240,7 @@ public final class LogOpener {
                     log.topicId(), wanted.topicId());
             log.stray(log.topicId() == null ? Uuid.ZERO : log.topicId());
             places.madeWay(wanted.name(), directory);
+            strays.added();
         }
         if (isOccupied(directory, wanted)) return null;
         directory.noted().forget(wanted.name());

@@ -1,8 +1,11 @@
 package moldau.broker.storage;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import moldau.base.fault.DiskFault;
+import moldau.log.StrayLog;
 import moldau.log.TopicPartition;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
@@ -10,8 +13,8 @@ import moldau.state.cluster.TopicImage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logs that a start found and that are no replicas of this broker's: they are renamed and left alone.
-/// Blocks, but for [#hasOthers]; on any thread.
+/// Logs that a start found and that are no replicas of this broker's: they are renamed, and stay until
+/// `StrayCleanup` finds their partitions whole. Blocks, but for [#hasOthers] and [#all]; on any thread.
 public final class StrayLogs {
     private static final Logger LOG = LoggerFactory.getLogger(StrayLogs.class);
 
@@ -19,12 +22,63 @@ public final class StrayLogs {
     private final ReplicaPlaces places;
     private final KeptLogs kept;
     private final LogOpener.Failures failures;
+    private volatile List<Found> all = List.of();
+    private volatile Runnable onSetAside = () -> { };
+    private volatile boolean hasSetAside;
+
+    /// A stray log in its log directory.
+    public record Found(DataDirectory directory, StrayLog log) {}
 
     StrayLogs(DataDirectories dirs, ReplicaPlaces places, KeptLogs kept, LogOpener.Failures failures) {
         this.kept = kept;
         this.dirs = dirs;
         this.places = places;
         this.failures = failures;
+    }
+
+    /// Has `listener` run whenever a log is set aside, and at once if there already are stray logs.
+    public void watch(Runnable listener) {
+        onSetAside = listener;
+        if (hasSetAside || dirs.found().stream().anyMatch(each -> !each.inventory().stray().isEmpty())) listener.run();
+    }
+
+    /// A log was set aside.
+    void added() {
+        hasSetAside = true;
+        onSetAside.run();
+    }
+
+    /// The stray logs that the last [#search] has found.
+    public List<Found> all() {
+        return all;
+    }
+
+    /// Looks into the directories again. An operator may have removed stray logs, or may be doing so.
+    public void search() {
+        var found = new ArrayList<Found>();
+        for (DataDirectory each : dirs.found()) {
+            if (dirs.isOffline(each.disk().dir())) continue;
+            try {
+                for (StrayLog log : StrayLog.findAll(each.disk())) found.add(new Found(each, log));
+            } catch (DiskFault fault) {
+                LOG.debug("Cannot look at the stray logs in {}", each, fault);
+                all.stream().filter(it -> it.directory() == each).forEach(found::add);
+            }
+        }
+        all = List.copyOf(found);
+    }
+
+    public void delete(Found stray) {
+        DataDirectory directory = stray.directory();
+        if (dirs.isOffline(directory.disk().dir())) return;
+        try {
+            stray.log().delete(directory.disk());
+            LOG.info("Deleted the stray log of {} in {}, because the partition is whole without it",
+                    stray.log().partition(), directory);
+        } catch (DiskFault fault) {
+            boolean isHarmless = fault.kind() == DiskFault.Kind.FULL || fault.kind() == DiskFault.Kind.MISSING;
+            if (!isHarmless) failures.failed(directory, fault);
+        }
     }
 
     /// Whether a log of that name was found elsewhere than in `directory`, and opened by nobody.
@@ -104,6 +158,7 @@ public final class StrayLogs {
             LOG.warn("The {} of {} in {} is not a replica that is assigned to this broker and directory; it was set"
                     + " aside as a stray log", what, name,
                     directory);
+            added();
             return true;
         } catch (DiskFault fault) {
             failures.failed(directory, fault);

@@ -22,6 +22,7 @@ import moldau.base.os.JobGuard;
 import moldau.base.os.Periodic;
 import moldau.broker.Node;
 import moldau.client.Admin;
+import moldau.client.TopicPartition;
 import moldau.client.net.Links;
 import moldau.server.client.NodeConnection;
 import moldau.server.client.NodeConnection.Job;
@@ -159,7 +160,7 @@ public final class NodeBalancer implements AutoCloseable {
         if (admin != clientAdmin) client = new BalanceClient(admin.links(), true);
         clientAdmin = admin;
         ClusterLayout layout = await(client.survey());
-        MoveOrders orders = balancer.see(layout, policy, isInCharge, nowMs());
+        MoveOrders orders = balancer.see(layout, policy, isInCharge, nowMs(), System.currentTimeMillis());
         status = balancer.status();
         if (isInCharge) report(orders);
         BalanceClient.Refusals refusals = await(client.deliver(orders));
@@ -187,7 +188,8 @@ public final class NodeBalancer implements AutoCloseable {
         }
         String problem = "The balancer's requests fail: " + (isExpected ? why.getMessage() : why.toString());
         status = new BalanceStatus(status == null ? BalancePolicy.Mode.ADVISE : status.mode(), State.STALLED,
-                "The balancer cannot work.", List.of(problem), new BalanceStatus.Work(List.of(), 0, 0, -1, -1));
+                "The balancer cannot work.", List.of(problem), new BalanceStatus.Work(List.of(), 0, 0, -1, -1),
+                null, null);
         if (isExpected && !loggedProblems.contains(problem)) LOG.warn(Printable.escape(problem));
         loggedProblems = List.of(problem);
     }
@@ -204,6 +206,9 @@ public final class NodeBalancer implements AutoCloseable {
         for (PlannedMove each : orders.start()) {
             LOG.info("Balancer: moving {} from {} to {}: {}", each.partition(), each.from(),
                     each.inside() == null ? each.to() : each.inside().directory(), each.reason().words());
+        }
+        for (TopicPartition each : orders.cancel()) {
+            LOG.info("Balancer: cancelling the move of {}, because its target is offline or full", each);
         }
         for (int each : orders.unregister()) LOG.info("Balancer: unregistering broker {}, which was removed", each);
         for (MoveRunner.Ended each : balancer.ended()) {

@@ -20,6 +20,7 @@ enum WarningRule {
     BACKUP_FAILS(60_000),
     QUEUE_AT_LIMIT(60_000),
     GROUP_FALLS_BEHIND(60_000),
+    STRAY_LOGS(60_000),
     BALANCE_ADVISED(600_000);
 
     private final long holdMs;

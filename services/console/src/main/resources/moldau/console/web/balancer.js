@@ -1,4 +1,4 @@
-/* What the balancer moves or would move, why, and how long that takes. */
+/* What the balancer moves or would move, why, and how long that takes; what it has moved; and the stray logs. */
 import { h } from './dom.js';
 import { fmt, name } from './format.js';
 import { watch } from './api.js';
@@ -33,6 +33,42 @@ function totals({ running, waiting, bytes, seconds }) {
   return bytes === 0 ? moves : `${moves} ${fmt.bytes(bytes)} to copy, in about ${fmt.span(seconds)}.`;
 }
 
+function pastRow(move) {
+  const isOfCommand = move.by === 'operator' && !move.reason.includes('operator');
+  const why = isOfCommand ? `${move.reason}, by command` : move.reason;
+  return h(
+    'div.lv',
+    {},
+    name(`${move.topic}-${move.partition}`, 12),
+    route(move),
+    move.outcome !== 'done' && h('span.warn', {}, move.outcome),
+    h('span.soft.cut', { title: why }, why),
+    h('span.v.soft', { title: fmt.stamp(move.at) }, `${fmt.day(move.at)} ${fmt.clock(move.at).slice(0, 5)}`),
+  );
+}
+
+function past({ history, historyInAll }) {
+  if (!history?.length) return [];
+  const more = historyInAll - history.length;
+  return [
+    h('p.soft', {}, 'Past moves, the newest first:'),
+    h(
+      'div.few.past',
+      {},
+      history.map(pastRow),
+      more > 0 && h('p.faint', {}, `and ${counted(more, 'more move')}, which moldau balance history lists`),
+    ),
+  ];
+}
+
+const stray = ({ broker, directory, logs, bytes }) =>
+  h(
+    'p.warn',
+    {},
+    `Broker ${broker} has ${counted(logs, 'stray log')} with ${fmt.bytes(bytes)} in ${directory}. `,
+    'A stray log is deleted once its partition is whole on other brokers.',
+  );
+
 function body(it) {
   if (it.denied) return h('p.faint', {}, it.denied);
   if (it.state === 'absent') return h('p.faint', {}, 'Only the console of a broker shows the balancer.');
@@ -41,10 +77,12 @@ function body(it) {
   return [
     h(`p${TONES[it.state] ?? ''}`, {}, it.summary),
     it.problems.map((each) => h('p.warn', {}, `${each}.`)),
+    (it.strays ?? []).map(stray),
     it.moves.length > 0 && [
       h('p.soft', {}, totals(it)),
       h('div.few', {}, it.moves.map(row), more > 0 && h('p.faint', {}, `and ${counted(more, 'more move')}`)),
     ],
+    past(it),
   ];
 }
 
@@ -52,6 +90,8 @@ function body(it) {
 export function watchBalancer(box, label) {
   watch('/api/balance', 2000, (it) => {
     label.textContent = it.mode ? `moldau.balance=${it.mode}` : '';
+    const scrolled = box.querySelector('.past')?.scrollTop ?? 0;
     redraw(box, body(it));
+    box.querySelector('.past')?.scrollTo(0, scrolled);
   });
 }

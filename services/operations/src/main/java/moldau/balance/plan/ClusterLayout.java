@@ -64,11 +64,18 @@ public record ClusterLayout(
     ///
     /// @param totalBytes [#UNKNOWN] if the broker does not report it, as is `freeBytes`
     /// @param keptBytes the size of the deleted topics that the broker purges when the disk fills up
+    /// @param strayLogs the logs of partitions that have left the broker while it was away
     public record Disk(
-            String path, long totalBytes, long freeBytes, long keptBytes, boolean isCordoned, boolean isOffline) {
+            String path, long totalBytes, long freeBytes, long keptBytes, boolean isCordoned, boolean isOffline,
+            int strayLogs, long strayBytes) {
         private static final long RESERVE_BYTES_MAX = 1_000_000_000;
         /// What may be written to a file system between the looks at two of its directories.
         private static final long DRIFT_BYTES_MAX = 64 << 20;
+
+        public Disk(
+                String path, long totalBytes, long freeBytes, long keptBytes, boolean isCordoned, boolean isOffline) {
+            this(path, totalBytes, freeBytes, keptBytes, isCordoned, isOffline, 0, 0);
+        }
 
         /// Brokers do not name file systems, so two directories of a broker count as one if their sizes and their free
         /// space agree. For two equal disks that is too careful only until their use differs.

@@ -3,6 +3,7 @@ package moldau.balance.plan;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /// The goals for disks: no leader on a full disk, and no disk above its limit.
 final class DiskRelief {
@@ -75,11 +76,12 @@ final class DiskRelief {
                 continue;
             }
             double use = targetUse(broker.finalUse(disk));
-            int other = each.reason == null ? otherDisk(broker, each, use) : -1;
+            Set<Integer> shunned = broker.finalUse(disk) > draft.policy.diskCeiling() ? Set.of() : each.left;
+            int other = each.reason == null && !shunned.contains(broker.id) ? otherDisk(broker, each, use) : -1;
             if (other >= 0) {
                 draft.changeDisk(each, slot, other);
             } else if (mayLeave(each, broker) && (mayBlockWrites || each.brokers.length >= each.topic.minInSync())) {
-                DraftBroker target = repair.target(each, slot, use);
+                DraftBroker target = repair.target(each, slot, use, shunned);
                 if (target != null && each.keepsRacks(slot, target)) draft.replace(each, slot, target, MoveReason.DISK);
             }
         }

@@ -2,6 +2,7 @@ package moldau.balance.plan;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /// A partition in a [PlacementDraft], with the brokers that will hold it.
 final class DraftPartition {
@@ -17,6 +18,9 @@ final class DraftPartition {
     /// The most urgent reason for a change; null while there is no change.
     MoveReason reason;
     PlannedMove.Inside inside;
+
+    /// The brokers that the partition has left lately.
+    Set<Integer> left = Set.of();
 
     /// Whether the partition is large or busy enough to be placed by its load. The others are placed by their number.
     boolean isHeavy;

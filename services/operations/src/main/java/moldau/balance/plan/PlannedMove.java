@@ -26,6 +26,11 @@ public record PlannedMove(
         return from.stream().filter(each -> !to.contains(each)).toList();
     }
 
+    /// The brokers on which a disk is freed.
+    public List<Integer> givers() {
+        return inside == null ? removing() : List.of(inside.broker());
+    }
+
     /// The same move with another of its target brokers as the preferred leader.
     public PlannedMove ledBy(int broker) {
         assert to.contains(broker) : this;

@@ -55,6 +55,15 @@ public final class Planner {
         return this;
     }
 
+    /// Names the brokers that partitions have left lately. The relief of a disk brings a partition back to one of them,
+    /// or changes its directory there again, only if that disk is nearly full.
+    public Planner remembering(Map<TopicPartition, Set<Integer>> left) {
+        left.forEach((name, brokers) -> {
+            if (draft.partition(name) instanceof DraftPartition it) it.left = brokers;
+        });
+        return this;
+    }
+
     /// Counts bytes as free that brokers have given away, but may not have deleted yet.
     public Planner expectingFree(Map<Integer, Long> bytesByBroker) {
         bytesByBroker.forEach((id, bytes) -> {

@@ -1,6 +1,7 @@
 package moldau.balance.plan;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiPredicate;
 
 /// The two goals that protect records: enough replicas, and as many racks as possible.
@@ -123,17 +124,22 @@ final class ReplicaRepair {
         return racks;
     }
 
+    private DraftBroker target(DraftPartition partition, int slot, double useMax) {
+        return target(partition, slot, useMax, Set.of());
+    }
+
     /// The best broker for a replica, or null. A new rack comes first, then a disk within its limit, then low load.
     ///
     /// @param slot the replica that is replaced, or -1 for an additional one
     /// @param useMax the share of a disk that must not be exceeded
-    DraftBroker target(DraftPartition partition, int slot, double useMax) {
+    /// @param shunned the brokers that must not get the replica
+    DraftBroker target(DraftPartition partition, int slot, double useMax, Set<Integer> shunned) {
         DraftBroker best = null;
         int bestRank = Integer.MAX_VALUE;
         for (DraftBroker each : takers) {
             int rank = partition.hasOtherIn(each.rack, slot) ? 3 : 0;
             if (rank > bestRank || rank == bestRank && !isLighter(each, best, partition)) continue;
-            if (!draft.accepts(each, partition, useMax)) continue;
+            if (shunned.contains(each.id) || !draft.accepts(each, partition, useMax)) continue;
             if (!draft.hasRoom(each, partition, draft.policy.diskComfort())) {
                 rank += draft.hasRoom(each, partition, draft.policy.diskLimit()) ? 1 : 2;
             }

@@ -339,6 +339,14 @@ class PlannerTest {
     }
 
     @Test
+    void aCordonedLeaderWhoseDiskIsFullHandsOver() {
+        Layouts cluster = Layouts.ofBrokers(2).disks(1, new ClusterLayout.Disk("/data", 100 * GB, 0, 0, true, false))
+                .add("t", 1, GB, 1, 2);
+
+        assertEquals(List.of(List.of(2, 1)), targets(cluster.balancer().handOver().plan()));
+    }
+
+    @Test
     void aCordonedBrokerIsNamedInNoReassignment() {
         var cordoned = new ClusterLayout.Disk("/data", 100 * GB, 100 * GB, 0, true, false);
         Layouts cluster = Layouts.ofBrokers(5).disks(2, cordoned).add("t", 4, GB, 1, 2, 3);

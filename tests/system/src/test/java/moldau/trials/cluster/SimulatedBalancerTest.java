@@ -84,7 +84,8 @@ class SimulatedBalancerTest {
 
         private void decide(ClusterLayout layout) {
             if (++surveys % SURVEYS_PER_LIFE == 0) balancer = new Balancer();
-            MoveOrders orders = balancer.see(layout, POLICY, true, universe.nowNanos() / 1_000_000);
+            long nowMs = universe.nowNanos() / 1_000_000;
+            MoveOrders orders = balancer.see(layout, POLICY, true, nowMs, nowMs);
             for (var each : orders.start()) assertEquals(each.from().size(), each.to().size(), "I80");
             for (MoveRunner.Ended each : balancer.ended()) {
                 if (each.end() == MoveRunner.End.DONE) done.merge(each.move().reason(), 1, Integer::sum);

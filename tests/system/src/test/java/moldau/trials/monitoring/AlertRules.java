@@ -42,6 +42,8 @@ final class AlertRules {
                     "The balancer cannot make a move that is needed. The console's Cluster page says why."),
             warning("BalanceAdvised", 0, warned("balance-advised"),
                     "Replicas or leaders should move. The console's Cluster page shows which."),
+            warning("StrayLogs", 0, warned("stray-logs"),
+                    "Logs that are not assigned to the broker take up its disk. The node's log says why they stay."),
             warning("BackupFails", 0, warned("backup-fails"),
                     "Scheduled backups fail or are overdue. The node's log says why."),
             warning("QueueAtLimit", 0, warned("queue-at-limit"),
@@ -73,7 +75,7 @@ final class AlertRules {
 
     /// Without the instance, so that it stays one alert when another node tells it.
     private static String warned(String rule) {
-        boolean isOfNode = rule.matches("(disk|certificate|node|uploads|compaction)-.*");
+        boolean isOfNode = rule.matches("(disk|certificate|node|uploads|compaction|stray)-.*");
         String told = "moldau_warning{rule=\"" + rule + "\"}";
         return isOfNode ? told : "max by (job, subject) (" + told + ")";
     }

@@ -95,6 +95,14 @@ class BrokerRemovalTest {
             assertTrue(moldau(Exit.OK, at, "broker", "remove", "3", "--yes").contains("stop it now"));
             await(() -> admin.describeLogDirs(List.of(3)).allDescriptions().get().get(3).values().iterator().next()
                     .isCordoned());
+            assertTrue(moldau(Exit.OK, at, "broker", "remove", "2", "--cancel").contains("is not being removed"));
+            await(() -> moldau(Exit.OK, at, "broker", "remove", "3", "--cancel", "--dry-run").contains("its cordon"));
+            assertTrue(moldau(Exit.OK, at, "broker", "remove", "3", "--cancel").contains("is called off"));
+            await(() -> GrowingCluster.throttles(admin, "t").isEmpty() && !admin.describeLogDirs(List.of(3))
+                    .allDescriptions().get().get(3).values().iterator().next().isCordoned()
+                    && moldau(Exit.OK, at, "broker", "remove", "3", "--cancel", "--dry-run").contains("is not being"));
+
+            moldau(Exit.OK, at, "broker", "remove", "3", "--yes");
             third.stop();
             await(() -> admin.describeCluster().nodes().get().size() == 2);
             assertTrue(moldau(Exit.OK, at, "broker", "remove", "3", "--yes").contains("broker 3 is unregistered"));

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Collectors;
+import moldau.balance.MoveHistory;
 import moldau.trials.nodes.Member.Make;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -111,6 +112,7 @@ final class GrowingCluster implements AutoCloseable {
         for (var config : admin.describeConfigs(List.of(new ConfigResource(ConfigResource.Type.TOPIC, topic),
                 new ConfigResource(ConfigResource.Type.BROKER, ""))).all().get().values()) {
             for (ConfigEntry each : config.entries()) {
+                if (each.name().equals(MoveHistory.SETTING)) continue;
                 if (each.name().matches(".*(throttle|balance|dirs).*") && !each.isDefault()) found.add(each.name());
             }
         }

@@ -3,6 +3,7 @@ package moldau.trials.nodes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.trials.nodes.Member.Make;
@@ -35,6 +36,11 @@ class SelfBalancingTest {
 
             assertEquals(Set.of(), load.refused);
             cluster.awaitPage("/api/balance", "Nothing needs to move.");
+            cluster.awaitPage("/api/balance", "replace a lost replica");
+            for (int id : List.of(2, 3)) {
+                GrowingCluster.await(() -> BrokerRemovalTest.moldau(0, brokers.broker(id).bootstrap(), "balance",
+                        "history", GrowingCluster.TOPIC).matches("(?s).*balancer +done +replace a lost replica.*"));
+            }
             cluster.awaitPage("/metrics", "moldau_balancer_state{state=\"balanced\"} 1");
             BrokerRemovalTest.moldau(0, brokers.broker(2).bootstrap(), "broker", "remove", "1", "--yes");
             cluster.awaitRegistered(Set.of(2, 3, 4));

@@ -1,6 +1,7 @@
 package moldau.cli.broker;
 
 import java.util.List;
+import java.util.Set;
 import moldau.balance.plan.BalancePlan;
 import moldau.cli.local.NewNode;
 import moldau.cli.options.Arguments;
@@ -20,6 +21,9 @@ public final class Balance {
     private Balance() {}
 
     public static int run(Terminal terminal, List<String> words) {
+        if (!words.isEmpty() && words.getFirst().equals("history")) {
+            return BalanceHistory.run(terminal, words.subList(1, words.size()));
+        }
         Arguments given = Session.read(terminal, Moving.withThrottle(Session.grammar("moldau balance --plan|--apply"))
                 .value("--replicas", "count", "raise the replication factor of partitions that have fewer replicas")
                 .flag("--plan", "show what would change (default)")
@@ -38,10 +42,14 @@ public final class Balance {
     /// @param replicas 0 to leave their numbers as they are
     private static int balance(
             Terminal terminal, Arguments given, ClusterClients cluster, Moving moving, int replicas) {
+        Set<Integer> drained = moving.moves().policy().drained();
         moving.moves().use(moving.moves().policy().withoutDrained());
         moving.moves().measureTraffic();
         BalancePlan plan = moving.moves().planner().raiseTo(replicas).balance().plan();
-        moving.show(plan);
+        moving.show(plan, !given.has("--apply"));
+        if (!plan.moves().isEmpty() && !drained.isEmpty()) {
+            terminal.out().println("the drained brokers " + drained + " may get replicas again");
+        }
         for (String each : plan.obstaclesInWords()) terminal.err().println("warning " + each);
         boolean raises = replicas > 0
                 && showDefaults(terminal, ReplicationDefaults.of(cluster), Math.min(replicas, plan.loads().size()));
@@ -50,12 +58,9 @@ public final class Balance {
                 : "This will move these replicas.")) {
             return Exit.FAILED;
         }
-        moving.moves().forgetDrained();
-        int skipped = moving.run(plan);
-        if (skipped > 0) {
-            terminal.err().println("warning " + skipped + " partitions did not move, because the cluster has changed"
-                    + " since the plan was made; run this command again");
-        }
+        if (!plan.moves().isEmpty()) moving.moves().forgetDrained();
+        moving.run(plan);
+        moving.expectAllInPlace();
         if (raises) raiseInSync(terminal, cluster);
         return Exit.OK;
     }

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import moldau.balance.CommandedMoves;
 import moldau.balance.plan.BalancePlan;
@@ -14,6 +13,7 @@ import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.ClusterLayout.Presence;
 import moldau.balance.plan.Obstacle;
 import moldau.cli.options.Arguments;
+import moldau.cli.options.Grammar;
 import moldau.cli.quorum.VoterDeparture;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
@@ -30,6 +30,7 @@ import moldau.wire.message.DescribeLogDirsResponse;
 /// `moldau broker drain` and `moldau broker remove`. Both can be interrupted and run again.
 final class Decommission {
     private static final String FEWER_RACKS = "--allow-fewer-racks";
+    private static final String CANCEL = "--cancel";
     /// A broker that was killed a moment ago is fenced when its session ends, by default after nine seconds.
     private static final int FENCING_SECONDS_MAX = 20;
     /// How often a drain is planned again for partitions that have changed or were created meanwhile.
@@ -59,25 +60,31 @@ final class Decommission {
     }
 
     static int drain(Terminal terminal, List<String> words) {
-        return run(terminal, words, "drain", Decommission::drain);
+        return run(terminal, words, grammar("drain"), false);
     }
 
     static int remove(Terminal terminal, List<String> words) {
-        return run(terminal, words, "remove", Decommission::remove);
+        return run(terminal, words, grammar("remove").flag(CANCEL, "call off the removal, and keep the broker"), true);
     }
 
-    private static int run(Terminal terminal, List<String> words, String verb, ToIntFunction<Decommission> work) {
-        Arguments given = Session.read(terminal,
-                Moving.withThrottle(Session.grammar("moldau broker " + verb + " BROKER [--dry-run | --yes]"))
-                        .flag(FEWER_RACKS, "go on even if partitions will be in fewer racks")
-                        .flag("--dry-run", "show the plan and change nothing")
-                        .flag("-y,--yes", "do not ask for confirmation"), words);
+    private static Grammar grammar(String verb) {
+        return Moving.withThrottle(Session.grammar("moldau broker " + verb + " BROKER [--dry-run | --yes]"))
+                .flag(FEWER_RACKS, "go on even if partitions will be in fewer racks")
+                .flag("--dry-run", "show the plan and change nothing")
+                .flag("-y,--yes", "do not ask for confirmation");
+    }
+
+    private static int run(Terminal terminal, List<String> words, Grammar grammar, boolean isRemoval) {
+        Arguments given = Session.read(terminal, grammar, words);
         if (given == null) return Exit.OK;
         String word = given.onlyWord("the id of a broker");
         if (!word.matches("\\d{1,9}")) throw given.grammar().misused("'" + word + "' is not a broker id");
         long throttle = Moving.throttle(given);
-        return Session.run(terminal, given, null, cluster -> work.applyAsInt(
-                new Decommission(terminal, given, cluster, Integer.parseInt(word), throttle, verb.equals("remove"))));
+        return Session.run(terminal, given, null, cluster -> {
+            var it = new Decommission(terminal, given, cluster, Integer.parseInt(word), throttle, isRemoval);
+            return !isRemoval ? it.drain() : !given.has(CANCEL) ? it.remove()
+                    : RemovalCancellation.run(terminal, it.moves, it.broker, given.has("--dry-run"));
+        });
     }
 
     private int drain() {
@@ -93,6 +100,7 @@ final class Decommission {
         refuseIfBlocked(plan,
                 List.of(Obstacle.NO_ROOM, Obstacle.NO_REMOTE_STORAGE, Obstacle.ONLY_APACHE, Obstacle.UNASSIGNABLE));
         warnOfCompromises(plan);
+        if (isRunning() && given.has("--dry-run")) out.println("the balancer will move nothing to broker " + broker);
         if (!given.has("--dry-run")) {
             boolean changes = !plan.moves().isEmpty() || !plan.blockedBy(Obstacle.REASSIGNING).isEmpty();
             if (changes && !Session.isConfirmed(terminal, given, "This will drain broker " + broker)) {
@@ -134,7 +142,11 @@ final class Decommission {
             terminal.err().println("warning node " + broker + " stays a voter, because controller.quorum.voters lists"
                     + " it; without it, the quorum survives one failure less");
         }
-        if (given.has("--dry-run")) return Exit.OK;
+        if (given.has("--dry-run")) {
+            out.println("broker " + broker + " will be "
+                    + (isRunning() ? "cordoned, and unregistered when it has stopped" : "unregistered"));
+            return Exit.OK;
+        }
         if (!Session.isConfirmed(terminal, given, "This will remove broker " + broker + " from the cluster")) {
             return Exit.FAILED;
         }
@@ -147,7 +159,7 @@ final class Decommission {
                 VoterDeparture.of(cluster, broker).ifPresent(VoterDeparture::expectMajorityWhenStopped);
             }
         } catch (Failure | Refused e) {
-            callOff.run();
+            if (!moves.isRemovalCalledOff(broker)) callOff.run();
             throw e;
         }
         if (isRunning()) {
@@ -155,6 +167,7 @@ final class Decommission {
             out.println("  " + (moves.layout().brokerSettings().isEmpty()
                     ? "then run this command again to unregister it"
                     : "it is then unregistered automatically, or at once if you run this command again"));
+            out.println("  to keep it after all: moldau broker remove " + broker + " " + CANCEL);
         } else {
             moves.unregister(broker);
             out.println("broker " + broker + " is unregistered");
@@ -223,7 +236,7 @@ final class Decommission {
             out.println("broker " + broker + " is not running: its partitions are copied from other replicas");
         }
         BalancePlan plan = plan();
-        moving.show(plan);
+        moving.show(plan, given.has("--dry-run"));
         return plan;
     }
 
@@ -252,6 +265,10 @@ final class Decommission {
                 moves.pause(PAUSE_MS);
             }
             moves.survey();
+            if (isRemoval && moves.isRemovalCalledOff(broker)) {
+                throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", "somebody has called off the removal of broker "
+                        + broker);
+            }
             plan = plan();
         }
         return plan;
@@ -283,7 +300,7 @@ final class Decommission {
                     + blocked.getFirst() + ", cannot leave broker " + broker + ", because " + obstacle.words())
                     .hint("first", switch (obstacle) {
                         case NO_ROOM -> "add a broker, free disk space, or raise moldau.balance.disk.percent";
-                        case ONLY_APACHE -> "turn off required schemas, fsync, remote compaction or the mirror";
+                        case ONLY_APACHE -> "turn off the features that `moldau cluster extensions` lists";
                         case NO_REMOTE_STORAGE -> "give another broker the settings for remote storage";
                         case UNASSIGNABLE -> "drain that broker, or remove its cordoned.log.dirs";
                         case REASSIGNING -> "cancel the reassignment, which waits for a broker that is not running";

@@ -8,6 +8,7 @@ import moldau.balance.CommandedMoves;
 import moldau.balance.MoveRunner.End;
 import moldau.balance.MoveRunner.Ended;
 import moldau.balance.plan.BalancePlan;
+import moldau.balance.plan.ClusterLayout;
 import moldau.balance.plan.PlannedMove;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
@@ -24,6 +25,7 @@ final class Moving {
     private static final long THROTTLE_LEAST = 1_000;
     private static final long THROTTLE_MAX = 1_000_000_000_000L;
     private static final int SHOWN_MAX = 20;
+    private static final int NAMED_MAX = 5;
     private static final int BAR_WIDTH = 24;
 
     private final Terminal terminal;
@@ -54,7 +56,8 @@ final class Moving {
         return moves;
     }
 
-    void show(BalancePlan plan) {
+    /// @param isDryRun whether the plan is all that was asked for, so that it lists every move
+    void show(BalancePlan plan, boolean isDryRun) {
         PrintStream out = terminal.out();
         out.println(plan.moves().size() + " partitions change, " + plan.copies() + " replicas are copied");
         if (plan.moves().isEmpty()) return;
@@ -65,11 +68,11 @@ final class Moving {
         }
         out.println();
         var table = new Table("PARTITION", "NOW", "THEN", "REASON");
-        plan.moves().stream().limit(SHOWN_MAX).forEach(each -> table.row(each.partition(), text(each.from()),
-                text(each.to()), each.reason().words() + (each.inside() == null ? ""
-                        : ": to " + each.inside().directory() + " on broker " + each.inside().broker())));
+        int shown = isDryRun ? plan.moves().size() : SHOWN_MAX;
+        plan.moves().stream().limit(shown).forEach(each ->
+                table.row(each.partition(), text(each.from()), text(each.to()), reason(each)));
         table.print(out);
-        if (plan.moves().size() > SHOWN_MAX) out.println("... and " + (plan.moves().size() - SHOWN_MAX) + " more");
+        if (plan.moves().size() > shown) out.println("... and " + (plan.moves().size() - shown) + " more");
         out.println();
         int most = plan.loads().stream().mapToInt(each -> Math.max(each.now().replicas(), each.then().replicas()))
                 .reduce(1, Math::max);
@@ -95,15 +98,18 @@ final class Moving {
                 + share.leads() + ", " + ProgressLine.size(share.bytes());
     }
 
-    private static String text(List<Integer> brokers) {
+    static String reason(PlannedMove move) {
+        return move.reason().words() + (move.inside() == null ? ""
+                : ": to " + move.inside().directory() + " on broker " + move.inside().broker());
+    }
+
+    static String text(List<Integer> brokers) {
         return brokers.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 
     /// Carries out a plan, and waits until its throttles are removed.
-    ///
-    /// @return the number of moves that were skipped, because the cluster had changed before their turn came
-    int run(BalancePlan plan) {
-        if (plan.moves().isEmpty()) return 0;
+    void run(BalancePlan plan) {
+        if (plan.moves().isEmpty()) return;
         long bytes = Math.max(0, plan.bytes());
         try (var progress = new ProgressLine(terminal, bytes)) {
             moves.begin(plan);
@@ -127,7 +133,20 @@ final class Moving {
                     + (each.end() == End.FAILED ? each.why() : "somebody has cancelled or replaced its reassignment"))
                     .hint("to go on", "run this command again");
         }
-        return count(End.SKIPPED);
+    }
+
+    /// Fails if moves of the last plan were skipped, because the cluster had changed before their turn came, and have
+    /// not been made by somebody else.
+    void expectAllInPlace() {
+        List<String> left = moves.ended().stream().filter(each -> each.end() == End.SKIPPED).map(Ended::move)
+                .filter(each -> moves.layout().partition(each.partition()) instanceof ClusterLayout.Partition now
+                        && (each.inside() != null || !now.replicas().equals(each.to())))
+                .map(each -> each.partition().toString()).toList();
+        if (left.isEmpty()) return;
+        throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", left.size() + " partitions did not move, because the"
+                + " cluster has changed since the plan was made: "
+                + String.join(", ", left.subList(0, Math.min(left.size(), NAMED_MAX)))
+                + (left.size() > NAMED_MAX ? " and more" : "")).hint("to go on", "run this command again");
     }
 
     private int count(End end) {

@@ -85,7 +85,7 @@ enum Extension {
             // These only allow or limit what other settings ask for.
             case "moldau.remote.compact", "moldau.share.retry.backoff.max.ms" -> null;
             case "moldau.mirror" -> MIRRORS.unless(value, "");
-            case "moldau.leader.epoch.min" -> null;
+            case "moldau.leader.epoch.min", "moldau.balance.history" -> null;
             default -> key.startsWith("moldau.mirror.") ? null : OTHER_SETTINGS;
         };
     }

@@ -52,7 +52,7 @@ public record NewNode(
     private static final int PORT_MAX = 65_000;
 
     /// An id that begins with a hyphen is drawn again, because Apache Kafka's tools would read it as an option.
-    static String randomId() {
+    public static String randomId() {
         while (true) {
             var bits = UUID.randomUUID();
             Uuid id = Uuid.random(bits.getMostSignificantBits(), bits.getLeastSignificantBits());

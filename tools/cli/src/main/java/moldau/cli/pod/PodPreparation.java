@@ -14,6 +14,7 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.metadata.DirectoryRefused;
 import moldau.broker.metadata.Format;
 import moldau.broker.metadata.MetaProperties;
+import moldau.cli.local.NewNode;
 import moldau.cli.local.NewUser;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
@@ -26,22 +27,24 @@ import moldau.state.cluster.Bootstrap;
 import moldau.state.cluster.Features;
 
 /// `moldau prepare-pod FILE`: completes a pod's `server.properties` with what only the running pod can know, and
-/// formats its volume if that is empty. The Helm chart is its only caller, so the help does not list it.
+/// formats its volume if that is empty, or else checks whose it is. The Helm chart is its only caller, so the help does
+/// not list it.
 public final class PodPreparation {
     private static final String SUPER_USERS = "super.users";
 
     private PodPreparation() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Arguments given = new Grammar("moldau prepare-pod FILE --cluster-id ID")
-                .value("--cluster-id", "id", "the cluster that an empty volume is formatted for")
+        Arguments given = new Grammar("moldau prepare-pod FILE")
+                .value("--cluster-id", "id", "the cluster that an empty volume is formatted for (default: that of the"
+                        + " running controllers, or a new one)")
+                .value("--former-cluster-id", "id", "the cluster of controllers that are too old to tell theirs")
                 .value("--rack-label", "label", "take broker.rack from this label of the Kubernetes node NODE_NAME")
                 .value("--api-credentials", "directory", "holds token and ca.crt for the Kubernetes API")
                 .value("--certificate", "file", "the certificate that all nodes share")
                 .value("--founder", "name", "create the quorum if no pod behind this DNS name has metadata")
                 .read(words);
         Path file = Path.of(given.onlyWord("the node's configuration file"));
-        if (!given.has("--cluster-id")) throw given.grammar().misused("needs --cluster-id");
         given.require("--rack-label", "--api-credentials");
         NodeSettings node = read(file, terminal.environment());
         if (given.has("--certificate")) {
@@ -55,8 +58,23 @@ public final class PodPreparation {
             append(file, "broker.rack", api.nodeLabel(terminal.environment().getOrDefault("NODE_NAME", ""),
                     given.get("--rack-label", "")));
         }
-        if (Files.notExists(Path.of(node.metadataLogDir(), MetaProperties.FILE.text()))) format(terminal, given, node);
+        URI metrics = URI.create(node.settings().given().get("moldau.metrics.listeners"));
+        var pods = new OtherPods(metrics.getPort(), given.get("--cluster-id", given.get("--former-cluster-id", null)));
+        var ids = new ClusterIds(otherControllers(node), pods::clusterId);
+        Path meta = Path.of(node.metadataLogDir(), MetaProperties.FILE.text());
+        if (Files.notExists(meta)) {
+            try (var _ = new EmptyVolumeSign(metrics.getHost(), metrics.getPort())) {
+                format(terminal, given, node, pods, ids);
+            }
+        } else if (SettingsFile.read(meta.toString()).get("cluster.id") instanceof String id) {
+            ids.expect(id, node.bootstrap().size());
+        }
         return Exit.OK;
+    }
+
+    private static List<String> otherControllers(NodeSettings node) {
+        List<String> own = node.advertised().stream().map(each -> each.at().host()).toList();
+        return node.bootstrap().stream().map(each -> each.host()).filter(each -> !own.contains(each)).toList();
     }
 
     private static NodeSettings read(Path file, Map<String, String> environment) {
@@ -78,24 +96,20 @@ public final class PodPreparation {
 
     /// Every pod but the founder of a new cluster gets a new directory id and no voters. A controller that has lost its
     /// volume therefore never votes under its old identity: it copies the metadata first, and then replaces that voter.
-    private static void format(Terminal terminal, Arguments given, NodeSettings node) {
+    private static void format(Terminal terminal, Arguments given, NodeSettings node, OtherPods pods, ClusterIds ids) {
         var storage = new NodeStorage(node);
-        boolean founds = false;
-        if (given.has("--founder")) {
-            String self = node.advertisedControllers().getFirst().at().host();
-            List<String> others = node.bootstrap().stream().map(each -> each.host())
-                    .filter(each -> !each.equals(self)).toList();
-            int port = URI.create(node.settings().given().get("moldau.metrics.listeners")).getPort();
-            founds = Founding.over(port).isNewCluster(others, given.get("--founder", ""), terminal.out());
-        }
+        boolean founds = given.has("--founder") && new Founding(pods::metadata, OtherPods::addresses)
+                .isNewCluster(ids.others(), given.get("--founder", ""), terminal.out());
+        String id = given.has("--cluster-id") ? given.get("--cluster-id", "")
+                : ids.await(founds ? NewNode.randomId() : null, terminal.out());
         try {
-            storage.format(given.get("--cluster-id", ""), founds ? storage.standalone() : Format.Quorum.None.ELSEWHERE,
+            storage.format(id, founds ? storage.standalone() : Format.Quorum.None.ELSEWHERE,
                     Bootstrap.atFormat(Features.METADATA_LATEST), true);
         } catch (DirectoryRefused | DiskFault e) {
             throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", "the volume was not formatted: " + e.getMessage());
         }
         terminal.out().println("formatted the volume of node " + node.nodeId() + ", which "
-                + (founds ? "creates" : "joins") + " the cluster");
+                + (founds ? "creates" : "joins") + " the cluster " + id);
     }
 
     static Failure invalid(String why) {

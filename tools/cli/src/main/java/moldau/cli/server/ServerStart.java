@@ -30,6 +30,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.server.EndpointRefused;
 import moldau.server.Server;
 import moldau.server.Version;
+import moldau.server.watch.NodeBalancer;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
@@ -128,7 +129,11 @@ public final class ServerStart {
     private static void log(Map<String, String> environment, boolean isQuiet, NodeSettings settings) {
         LogProvider.install();
         LogLevels levels = LogLevels.ofProcess();
-        if (isQuiet) levels.obey(Map.of("KAFKA_LOG4J_ROOT_LOGLEVEL", "WARN"));
+        if (isQuiet) {
+            // What the balancer moves without a command belongs in every log.
+            levels.obey(Map.of("KAFKA_LOG4J_ROOT_LOGLEVEL", "WARN",
+                    "KAFKA_LOG4J_LOGGERS", NodeBalancer.class.getName() + "=INFO"));
+        }
         levels.obey(environment);
         var log = LoggerFactory.getLogger(ServerStart.class);
         for (String each : EnvironmentSettings.shown(environment, settings)) {

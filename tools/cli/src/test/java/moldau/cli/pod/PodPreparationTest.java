@@ -2,6 +2,7 @@ package moldau.cli.pod;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -33,6 +34,41 @@ class PodPreparationTest {
         assertFalse(founds(Metadata.NONE, Metadata.UNKNOWN, Metadata.NONE, Metadata.SOME));
         assertTrue(assertThrows(Failure.class, () -> founds(Metadata.NONE, Metadata.NONE, Metadata.SOME))
                 .getMessage().contains("10.0.0.4"));
+    }
+
+    /// @param answers of two other controllers, round after round; "-" for none
+    private static ClusterIds telling(String... answers) {
+        var left = new ArrayDeque<>(List.of(answers));
+        return new ClusterIds(List.of("one", "two"), _ -> left.remove() instanceof String id && !id.equals("-") ? id
+                : null);
+    }
+
+    @Test
+    void anEmptyVolumeTakesTheIdOnWhichTheRunningControllersAgree() {
+        var out = new PrintStream(OutputStream.nullOutputStream());
+
+        assertEquals("drawn", telling("-", "-").await("drawn", out));
+        assertEquals("a", telling("-", "a").await("drawn", out));
+        assertEquals("b", telling("-", "-", "a", "b", "b", "-").await(null, out));
+    }
+
+    @Test
+    void aVolumeIsRefusedOnlyIfAMajorityBelongsToAnotherCluster() {
+        telling("new", "-").expect("old", 3);
+        telling("old", "old").expect("old", 3);
+
+        assertTrue(assertThrows(Failure.class, () -> telling("new", "new").expect("old", 3)).getMessage()
+                .contains("another cluster"));
+    }
+
+    @Test
+    void aPodThatWaitsForTheIdSaysThatItHasNoMetadataAndNoId() {
+        try (var sign = new EmptyVolumeSign("127.0.0.1", 0)) {
+            var pods = new OtherPods(sign.port(), "former");
+
+            assertEquals(Metadata.NONE, pods.metadata("127.0.0.1"));
+            assertNull(pods.clusterId("127.0.0.1"));
+        }
     }
 
     @Test

@@ -1,0 +1,48 @@
+package moldau.cli.pod;
+
+import java.io.PrintStream;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+
+/// Finds out the cluster's id from the controllers that run. The chart cannot know it: an id that Helm draws would
+/// change with every `helm template`, and one that follows from the release's name is that of every reinstallation.
+///
+/// @param others the hosts of the controllers, without this pod
+/// @param ask returns the cluster id of the node on a host, or null if none runs there
+record ClusterIds(List<String> others, UnaryOperator<String> ask) {
+    private List<String> told() {
+        return others.stream().map(ask).filter(Objects::nonNull).toList();
+    }
+
+    /// Blocks until the controllers that run agree on an id.
+    ///
+    /// @param ifNone the id for a cluster in which no controller has one yet; null to wait for one
+    String await(String ifNone, PrintStream out) {
+        for (int round = 0; ; round++) {
+            Set<String> ids = Set.copyOf(told());
+            if (ids.size() == 1) return ids.iterator().next();
+            if (ids.isEmpty() && ifNone != null) return ifNone;
+            Founding.pause(round, ids.isEmpty() ? "the cluster's id from " + String.join(", ", others)
+                    : "which of the clusters " + ids + " this is; delete the volumes of the other one", out);
+        }
+    }
+
+    /// Refuses a volume if a majority of the controllers belongs to another cluster. Fewer may be the strangers
+    /// themselves. If too few answer, the node starts, and the quorum refuses its requests.
+    ///
+    /// @param controllers their number, with this pod if it is one
+    void expect(String ofVolume, int controllers) {
+        List<String> told = told();
+        for (String each : told) {
+            if (each.equals(ofVolume) || 2 * Collections.frequency(told, each) <= controllers) continue;
+            throw Failure.of(Exit.FAILED, "M-2007 DIRECTORY_FAILED", "the volume belongs to another cluster, such as an"
+                    + " earlier installation: its cluster id is " + ofVolume + ", but the controllers have " + each)
+                    .hint("if its data is not needed", "delete the pod's PersistentVolumeClaim, and then the pod");
+        }
+    }
+}
