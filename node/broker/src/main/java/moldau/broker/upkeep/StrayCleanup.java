@@ -40,7 +40,7 @@ public final class StrayCleanup implements Component {
     private final Shard shard;
     private final StrayLogs strays;
     private final Asking brokers;
-    private volatile Set<Found> aheadOfLeader = Set.of();
+    private Set<StrayLog> aheadOfLeader = Set.of();
     private long pauseNanos;
     private boolean hasNew;
     private boolean isBusy;
@@ -85,7 +85,7 @@ public final class StrayCleanup implements Component {
     private final class Round {
         private final List<Found> left = new ArrayList<>(strays.all());
         private final List<Found> needless = new ArrayList<>();
-        private final Set<Found> ahead = new HashSet<>();
+        private final Set<StrayLog> ahead = new HashSet<>();
         /// The leaders that have not answered. Each would hold up the round again.
         private final Set<Integer> silent = new HashSet<>();
 
@@ -116,7 +116,7 @@ public final class StrayCleanup implements Component {
             answer.topics().stream().flatMap(each -> each.partitions().stream()).findFirst()
                     .filter(each -> each.errorCode() == Errors.NONE).ifPresent(each -> {
                         if (Math.max(0, each.endOffset()) >= stray.log().highWatermark()) needless.add(stray);
-                        else ahead.add(stray);
+                        else ahead.add(stray.log());
                     });
         }
     }
@@ -135,8 +135,9 @@ public final class StrayCleanup implements Component {
     public LastingFailure warning() {
         List<Found> all = strays.all();
         if (all.isEmpty()) return null;
-        Found named = all.stream().filter(aheadOfLeader::contains).findFirst().orElse(all.getFirst());
-        String why = aheadOfLeader.contains(named)
+        Found named = all.stream().filter(each -> aheadOfLeader.contains(each.log())).findFirst()
+                .orElse(all.getFirst());
+        String why = aheadOfLeader.contains(named.log())
                 ? "has committed records that the leader lacks, as after an unclean election. Save or delete it"
                 : partition(shard.image(), named.log()) == null
                 ? "belongs to no topic of this cluster. Delete it if its topic was deleted on purpose"
