@@ -6,9 +6,11 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.time.DateTimeException;
 import java.time.OffsetDateTime;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.base.Printable;
@@ -22,6 +24,7 @@ final class ProtoJson {
     /// What they take for each byte of a message with long fields.
     private static final int BYTES_PER_BYTE = 8;
     private static final int SHORT_LENGTH_MAX = 8;
+    private static final BigDecimal BELOW_ANY_DOUBLE = new BigDecimal("-1e-400");
 
     private ProtoJson() {}
 
@@ -64,8 +67,33 @@ final class ProtoJson {
     static Message write(Descriptor type, Object value, JsonFormat.TypeRegistry types) throws IOException {
         DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
         checkValues(type, value);
-        JsonFormat.parser().usingTypeRegistry(types).merge(PlainJson.write(value), message);
+        JsonFormat.parser().usingTypeRegistry(types).merge(PlainJson.write(signed(type, value)), message);
         return message.build();
+    }
+
+    /// The library would take the double `-0.0` for zero. It keeps the sign of a number that is too small for a double.
+    private static Object signed(Descriptor type, Object value) {
+        if (type.getFullName().equals("google.protobuf.DoubleValue")) return signed(type.getFields().getFirst(), value);
+        if (!(value instanceof Map<?, ?> given) || type.getFile().getPackage().equals("google.protobuf")) return value;
+        var fields = new LinkedHashMap<Object, Object>(given);
+        for (FieldDescriptor field : type.getFields()) {
+            fields.computeIfPresent(fields.containsKey(field.getName()) ? field.getName() : field.getJsonName(),
+                    (_, each) -> signed(field, each));
+        }
+        return fields;
+    }
+
+    private static Object signed(FieldDescriptor field, Object value) {
+        if (field.isMapField() && value instanceof Map<?, ?> given) {
+            var entries = new LinkedHashMap<Object, Object>(given);
+            FieldDescriptor held = field.getMessageType().findFieldByNumber(2);
+            if (held != null) entries.replaceAll((_, each) -> signed(held, each));
+            return entries;
+        }
+        if (value instanceof List<?> list) return list.stream().map(each -> signed(field, each)).toList();
+        if (field.getJavaType() == FieldDescriptor.JavaType.MESSAGE) return signed(field.getMessageType(), value);
+        boolean isNegativeZero = value instanceof BigDecimal number && Double.compare(number.doubleValue(), -0.0) == 0;
+        return isNegativeZero && field.getType() == FieldDescriptor.Type.DOUBLE ? BELOW_ANY_DOUBLE : value;
     }
 
     /// The library would write the 30th of February as a day in March.

@@ -110,8 +110,11 @@ final class ProtobufSamples implements Sample.Source {
             var payload = new byte[1 + bytes.length];
             System.arraycopy(bytes, 0, payload, 1, bytes.length);
             String plain = printer.preservingProtoFieldNames().alwaysPrintFieldsWithNoPresence().print(message);
-            return new Sample(payload, JsonFields.read(plain).all(), printer.print(message),
-                    stored -> stored[0] == 0 && message.equals(parsed(stored)), json -> message.equals(parsed(json)));
+            String standard = printer.print(message);
+            // The library's parser drops the sign of a zero, also from the library's own JSON.
+            return new Sample(payload, JsonFields.read(plain).all(), standard,
+                    stored -> stored[0] == 0 && message.equals(parsed(stored)),
+                    json -> parsed(standard).equals(parsed(json)));
         } catch (InvalidProtocolBufferException e) {
             throw new UncheckedIOException(e);
         }
