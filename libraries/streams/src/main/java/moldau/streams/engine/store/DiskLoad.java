@@ -17,6 +17,8 @@ final class DiskLoad {
     /// Of a collection that comes while there is more to come.
     private static final int MANY = 2_000;
     private static final int ENTRIES_MAX = 500_000;
+    /// The thread's running tasks wait while a file is written, however large the heap is.
+    private static final long FILE_BYTES_MAX = 64 << 20;
     /// A power of two that is larger than all that may come before they are taken.
     private static final long PLACES = 1 << 20;
     /// What an entry takes beside its bytes.
@@ -43,7 +45,7 @@ final class DiskLoad {
             bytes += ENTRY_BYTES + each.key.length + (each.value == null ? 0 : each.value.length);
         }
         long all = OpenBases.LOADING_BYTES.addAndGet(bytes - before);
-        return more.size() < MANY || entries.size() > ENTRIES_MAX || all > bytesMax;
+        return more.size() < MANY || entries.size() > ENTRIES_MAX || bytes > FILE_BYTES_MAX || all > bytesMax;
     }
 
     boolean isEmpty() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
@@ -38,6 +39,16 @@ class DiskLoadTest {
                     taken.stream().map(each -> new String(each.value, UTF_8)).toList());
             assertTrue(load.isEmpty());
         }
+    }
+
+    @Test
+    void largeValuesAreWrittenBeforeTheyFillTheirShareOfTheHeap() {
+        DiskLoad load = new DiskLoad(MemoryShares.of(Map.of()));
+
+        boolean isDue = load.add(Collections.nCopies(2_000, new KeyValue<>(new byte[8], new byte[35_000])));
+
+        load.forget();
+        assertTrue(isDue);
     }
 
     @Test
