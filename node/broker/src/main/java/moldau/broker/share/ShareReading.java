@@ -26,6 +26,9 @@ public final class ShareReading {
     /// otherwise hold a loop for seconds, and keep a piece of each log in memory.
     private static final long EFFORT_MAX = 8 << 20;
 
+    /// A busy queue fills a fetch from the first few partitions in line, so these are read in exactly that order. The
+    /// others are read loop by loop, which saves mail between the loops.
+    private static final int FRONT_ROWS = 3;
     private static final long MEMORY_RETRY_MS = 50;
 
     private final Wish wish;
@@ -119,15 +122,17 @@ public final class ShareReading {
         this.memory = home.memoryShares().responses();
         this.done = done;
         this.recordsLeft = wish.demand().recordsMax();
+        int firstOpenVisit = 0;
         for (Row row : rows) {
             Loop loop = shards.of(row.key.topicId(), row.key.partition()).loop();
-            Visit visit = visits.stream().filter(it -> it.loop == loop).findFirst().orElse(null);
+            Visit visit = visits.stream().skip(firstOpenVisit).filter(it -> it.loop == loop).findFirst().orElse(null);
             if (visit == null) {
                 visit = new Visit(loop, loops.apply(loop.index()).partitions(), new ArrayList<>());
                 visits.add(visit);
             }
             visit.rows.add(row);
             this.rows.add(row);
+            if (this.rows.size() <= FRONT_ROWS) firstOpenVisit = visits.size() - 1;
         }
     }
 
