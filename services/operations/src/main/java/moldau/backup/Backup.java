@@ -137,7 +137,7 @@ public final class Backup {
             lock.checkHeld();
             if (!checkpoint.save()) return;
             notes.accept("What was copied is kept, and the next backup of these topics goes on from there.");
-            new Leftovers(store).ofCheckpoints(begun, false);
+            new BackupLeftovers(store).ofCheckpoints(begun, false);
         } catch (BackupFailure | StoreFault e) {
             failure.addSuppressed(e);
         }
@@ -290,7 +290,7 @@ public final class Backup {
                 part -> checkpoint.reached(topicId, name, part)).copy(stem, before, start, end);
         try {
             for (RecordFile each : copied.files()) {
-                if (options.verifies() && earlier.isNew(each)) store.read(each, _ -> {});
+                if (options.verifies() && !earlier.has(each)) store.read(each, _ -> {});
             }
         } catch (BackupFailure damaged) {
             checkpoint.forget(topicId, name);
@@ -338,7 +338,7 @@ public final class Backup {
 
     private void tidy(Manifest.Summary written) {
         try {
-            new Leftovers(store).ofCheckpoints(written, true);
+            new BackupLeftovers(store).ofCheckpoints(written, true);
             if (options.keep() == 0) return;
             new Pruning(store, written, topic -> isChosen(topic) && !leftOut.contains(topic)).keep(options.keep());
         } catch (BackupFailure | StoreFault e) {

@@ -64,7 +64,7 @@ final class BackupLock implements AutoCloseable {
 
     /// Removes the marker of a backup. Unless its manifest is complete, only the files of its checkpoint stay.
     private void release(String backup) {
-        if (!store.ids().contains(backup)) new Leftovers(store).ofBackup(backup);
+        if (!store.ids().contains(backup)) new BackupLeftovers(store).ofBackup(backup);
         store.delete(FOLDER + backup);
     }
 

@@ -1,6 +1,7 @@
 package moldau.backup;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,7 @@ final class EarlierCopies {
     private final Consumer<String> notes;
     /// Those of the last backup, by topic id.
     private final Map<String, Topic> topics = new HashMap<>();
+    private final Set<RecordFile> files = new HashSet<>();
     private long lastStartedMs;
     /// The id of the last backup of the same topics that is older than the new one; empty if there is none.
     private final String lastId;
@@ -49,6 +51,7 @@ final class EarlierCopies {
         Manifest last = store.manifest(lastId.isEmpty() ? ids.getLast() : lastId);
         checkCluster(last, begun.clusterId(), live);
         last.topics().forEach(each -> topics.putIfAbsent(each.id(), each));
+        files.addAll(last.files());
         lastStartedMs = last.summary().startedMs();
     }
 
@@ -70,8 +73,13 @@ final class EarlierCopies {
                 + " exists any more. Use another location, or run `moldau backup --full` once to go on here");
     }
 
+    /// Whether a file comes from a complete backup.
+    boolean has(RecordFile file) {
+        return files.contains(file);
+    }
+
     /// Whether a file was written after the last backup of the same topics.
-    boolean isNew(RecordFile file) {
+    private boolean isNew(RecordFile file) {
         return BackupStore.writerOf(file.key()).compareTo(lastId) > 0;
     }
 

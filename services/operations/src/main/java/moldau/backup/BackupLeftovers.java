@@ -8,13 +8,13 @@ import moldau.backup.Manifest.Summary;
 
 /// Deletes what backups left behind that did not complete. A later backup may have taken over some of their files, so
 /// a file goes only if no manifest and no checkpoint lists it.
-final class Leftovers {
+final class BackupLeftovers {
     /// After this time, nobody is expected to resume a backup of other topics.
     private static final long ABANDONED_MS = Duration.ofDays(7).toMillis();
 
     private final BackupStore store;
 
-    Leftovers(BackupStore store) {
+    BackupLeftovers(BackupStore store) {
         this.store = store;
     }
 
