@@ -3,6 +3,7 @@ package moldau.base.sim;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import moldau.base.LogDir;
@@ -60,10 +61,19 @@ public final class SimHost {
     }
 
     public SimWorld boot(int loops) {
+        return start(number -> new SimWorld(this, number, loops));
+    }
+
+    /// Starts a process for blocking clients. See [moldau.base.SteppedWorld].
+    public SimWorld bootStepped() {
+        return start(number -> new SteppedSimWorld(this, number));
+    }
+
+    private SimWorld start(IntFunction<SimWorld> process) {
         assert life == null || !life.isAlive() : name + " already runs";
         powered = true;
         pausedUntilNanos = 0;
-        life = new SimWorld(this, lives++, loops);
+        life = process.apply(lives++);
         return life;
     }
 

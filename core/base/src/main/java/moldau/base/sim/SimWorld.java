@@ -3,7 +3,6 @@ package moldau.base.sim;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import moldau.base.Clock;
@@ -15,13 +14,13 @@ import moldau.base.MemoryShares;
 import moldau.base.MemoryUse;
 import moldau.base.Network;
 import moldau.base.Random;
-import moldau.base.SteppedWorld;
 import moldau.base.Witness;
 import moldau.base.Work;
+import moldau.base.World;
 import moldau.base.fault.DiskFault;
 
 /// One life of a process on a [SimHost]. When it ends, nothing of it happens any more.
-public final class SimWorld implements SteppedWorld {
+public sealed class SimWorld implements World permits SteppedSimWorld {
     private final SimHost host;
     private final long entity;
     private final MemoryBudget memory;
@@ -62,13 +61,6 @@ public final class SimWorld implements SteppedWorld {
     void end(boolean kernelLives) {
         alive = false;
         network.end(kernelLives);
-    }
-
-    @Override
-    public void runUntil(BooleanSupplier isDone, long ms) {
-        assert universe().current() == null : "a loop must not block";
-        long endNanos = universe().nowNanos() + ms * 1_000_000;
-        if (!universe().runUntil(isDone, ms * 1_000_000)) universe().run(endNanos - universe().nowNanos());
     }
 
     @Override

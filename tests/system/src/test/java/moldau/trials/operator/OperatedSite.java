@@ -47,7 +47,8 @@ final class OperatedSite {
         assertTrue(universe.runUntil(() -> nodes.stream().allMatch(each -> each.ready().isDone()), START_NANOS),
                 name + " does not start");
         nodes.forEach(each -> each.ready().join());
-        this.admin = Admin.open(universe.host(name + "-clients").boot(1), Map.of("bootstrap.servers", at(OPEN_PORT)));
+        this.admin = Admin.open(
+                universe.host(name + "-clients").bootStepped(), Map.of("bootstrap.servers", at(OPEN_PORT)));
     }
 
     static Map<String, String> login(String user) {

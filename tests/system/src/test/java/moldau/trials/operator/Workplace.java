@@ -71,7 +71,7 @@ final class Workplace {
                 new OperatedSite(universe, "east", oneIn(4) ? 2 : 1));
         SimHost host = universe.host("operator");
         host.use(bucket);
-        this.operator = host.boot(1);
+        this.operator = host.bootStepped();
     }
 
     boolean oneIn(int count) {
