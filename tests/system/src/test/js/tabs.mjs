@@ -61,7 +61,8 @@ const token = await (await fetch(`${nodeAddress}/api/token`)).text()
 async function write (topic, value) {
   const headers = { 'Content-Type': 'application/json', 'X-Moldau-Token': token }
   const body = JSON.stringify({ value })
-  assert.equal((await fetch(`${nodeAddress}/api/topics/${topic}/records`, { method: 'POST', headers, body })).status, 200)
+  const response = await fetch(`${nodeAddress}/api/topics/${topic}/records`, { method: 'POST', headers, body })
+  assert.equal(response.status, 200)
 }
 
 // Deep JSON, a timestamp in nanoseconds, and a choice of reading that outlasts its page.
@@ -69,7 +70,7 @@ const page = await context.newPage()
 await page.goto(`${address}/messages?topic=odd`)
 await page.locator('pre.json').getByText('"green-tea"').waitFor()
 await page.getByText('timestamp 1767225600123456789').waitFor()
-await page.getByLabel('Read keys as').selectOption('integer')
+await page.getByLabel('Read as').first().selectOption({ label: 'Key: integer' })
 await shows(page, '4711')
 await page.goto(`${address}/messages?topic=odd&tab=settings`)
 const setting = name => page.locator(`#conf [data-key="${name}"] > :nth-child(2)`).textContent()
@@ -122,6 +123,13 @@ await shows(pages.at(-1), 'third')
 assert.equal(await pages.at(-1).locator('#rows').getByText('second').count(), 1)
 await pages.at(-1).close()
 await until('the last page closes the stream', () => streams.size === 0)
+
+// A page that comes over plain HTTP from another machine has no locks, and follows its topic by itself.
+const alone = await context.newPage()
+await alone.addInitScript(() => delete Navigator.prototype.locks)
+await open(alone, topics[0])
+await write(topics[0], 'without locks')
+await shows(alone, 'without locks')
 
 await browser.close()
 relay.close()

@@ -7,7 +7,8 @@ const days = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', 
 export const fmt = {
   int: (n) => whole.format(n),
   /** The number of records that offsets tell. Compaction leaves gaps between them, so there may be fewer. */
-  records: (n, policy) => (n < 0 ? '–' : `${n > 0 && policy?.includes('compact') ? '≤\u00a0' : ''}${whole.format(n)}`),
+  records: (n, policy) =>
+    n < 0 ? '–' : `${n > 0 && policy?.includes('compact') ? '≤\u00a0' : ''}${whole.format(n)}`,
   rate: (n) =>
     n <= 0
       ? n < 0

@@ -101,7 +101,7 @@ export function editQuota(quota, all, done) {
     act: quota ? 'Change' : 'Add',
     fields: [
       ...(quota ? [] : [['For', whom], ...[...names].map(([type, control]) => [capital(TYPES[type][0]), control])]),
-      ...[...limits].map(([kind, control]) => [kind.label, control]).filter((_, i) => !quota || fits(KINDS[i], quota.entity)),
+      ...KINDS.filter((kind) => !quota || fits(kind, quota.entity)).map((kind) => [kind.label, limits.get(kind)]),
     ],
     preview,
     done,

@@ -15,11 +15,14 @@ frame('quotas');
 
 function row(quota) {
   const { entity, limits } = quota;
-  const all = KINDS.filter((kind) => kind.key in limits).map((kind) => `${kind.label} ${shown(kind, limits[kind.key])}`);
+  const who = h('div.cut', { title: whoIs(entity) }, whoIs(entity));
+  const summary = KINDS.filter((kind) => kind.key in limits)
+    .map((kind) => `${kind.label} ${shown(kind, limits[kind.key])}`)
+    .join(' · ');
   return h(
     'button.tr.is-link',
     { 'data-row': true, 'data-key': idOf(entity), onclick: () => editQuota(quota, found.quotas, look) },
-    h('span', {}, h('div.cut', { title: whoIs(entity) }, whoIs(entity)), h('div.thin.soft.under-name', {}, all.join(' · '))),
+    h('span', {}, who, h('div.thin.soft.under-name', {}, summary)),
     KINDS.map((kind) => h(`span.num.wide${kind.key in limits ? '' : '.faint'}`, {}, shown(kind, limits[kind.key]))),
   );
 }
@@ -41,7 +44,8 @@ function content() {
     .filter((each) => whoIs(each.entity).toLowerCase().includes(word))
     .sort((a, b) => (idOf(a.entity) < idOf(b.entity) ? -1 : 1));
   if (!some.length) {
-    return state({ title: `Nothing matches “${$('q').value}”`, text: 'The filter searches users, client ids and addresses.' });
+    const text = 'The filter searches users, client ids and addresses.';
+    return state({ title: `Nothing matches “${$('q').value}”`, text });
   }
   const more = some.length > SHOWN_MAX ? `${some.length - SHOWN_MAX} more. Use the filter to find them. ` : '';
   return [

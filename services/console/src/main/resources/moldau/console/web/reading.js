@@ -33,7 +33,9 @@ export const chosenFor = (part) => !['auto', 'schema'].includes(reading[part]) &
 
 /** The options by which `moldau consume` reads in the same way. */
 export const readingOptions = () =>
-  Object.keys(PARTS).flatMap((part) => (reading[part] === 'auto' ? [] : [`--${part.replace('As', '-as')}`, reading[part]]));
+  Object.keys(PARTS)
+    .filter((part) => reading[part] !== 'auto')
+    .flatMap((part) => [`--${part.replace('As', '-as')}`, reading[part]]);
 
 function choose(part, choice) {
   reading[part] = choice;
@@ -55,6 +57,6 @@ export function readingControls(changed) {
       choose(part, event.target.value);
       changed();
     };
-    return h('select.btn.read-as', { 'aria-label': `Read ${label.toLowerCase()}s as`, onchange }, Object.entries(CHOICES).map(option));
+    return h('select.btn.read-as', { 'aria-label': 'Read as', onchange }, Object.entries(CHOICES).map(option));
   });
 }

@@ -82,7 +82,9 @@ function pretty(value, depth = 0) {
 
 /** How a key or a value was decoded, or why it was not. */
 const decoded = (how, part) =>
-  how.why ? `not decoded: ${how.why}` : chosenFor(part) || `${FORMATS[how.format]}${how.id ? `, schema ${how.id}` : ''}`;
+  how.why
+    ? `not decoded: ${how.why}`
+    : chosenFor(part) || `${FORMATS[how.format]}${how.id ? `, schema ${how.id}` : ''}`;
 
 /** Why a key or value is not what it was to be read as, and so is shown as it is stored; nothing if it is. */
 export const misfit = (record, part) => (reading[part] === 'auto' ? undefined : record[part]?.why);

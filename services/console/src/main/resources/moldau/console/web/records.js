@@ -201,10 +201,11 @@ export function records(info) {
 
   function noRecords() {
     if (next !== null) return state({ title: 'No records so far', text: 'There may be older ones.' });
-    if (last.missing) return state({ title: 'No records so far', text: 'The partitions that could be read are empty.' });
+    if (last.missing) return state({ title: 'No records so far', text: 'The other partitions are empty.' });
     if (until !== null) return state({ title: 'No records', text: 'There are none up to this time.' });
     const sum = (positions) => positions.split(',').reduce((all, each) => all + BigInt(each.split(':')[1]), 0n);
     const [start, end] = [sum(last.start), sum(last.before)];
+    const had = `${fmt.int(end)} ${end === 1n ? 'record' : 'records'}`;
     const what = $('part').value ? 'partition' : 'topic';
     return state({
       title: 'No records',
@@ -212,7 +213,7 @@ export function records(info) {
         end === 0n
           ? `Nothing has been written to this ${what} yet.`
           : start >= end
-            ? `This ${what} had ${fmt.int(end)} ${end === 1n ? 'record' : 'records'}. Retention or a request has deleted all.`
+            ? `This ${what} had ${had}. Retention or a deletion request has emptied it.`
             : `Compaction has removed the records of this ${what}, or only transaction markers are left.`,
       commands: [['Write one', `echo hello | ${moldau('produce', topic)}`]],
     });

@@ -90,7 +90,7 @@ export function editSetting(setting, scopes, done) {
       h(
         'p.soft',
         {},
-        'This setting is read-only. To change it, restart the node with the new value in its properties file or its options.',
+        'This setting is read-only. Change it in the node’s properties file or options, and restart the node.',
       ),
     ];
     return change({ ...ask, preview: () => ({ shows }) });

@@ -148,8 +148,8 @@ addEventListener('keydown', (e) => {
   }
   if (e.key === '?')
     say(
-      'Ctrl K find · / filter · j k move · Enter open · g then h t g s c a q r y: go to a page · z local time or UTC' +
-        ' · charts: + − zoom, [ ] move, 0 now',
+      'Ctrl K find · / filter · j k move · Enter open · g then h t g s c a q r y: go to a page' +
+        ' · z local time or UTC · charts: + − zoom, [ ] move, 0 now',
       8000,
     );
   if (e.key === 'z') flipZone();

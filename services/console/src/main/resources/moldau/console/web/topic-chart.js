@@ -150,7 +150,8 @@ export function topicChart(topic) {
     box.classList.add('waits');
     put(legend);
     put(status, h('p.faint', {}, 'Reading…'));
-    stop = follow(() => `/topics/${encodeURIComponent(topic)}/chart?${new URLSearchParams({ ...chosen, ...reading })}`, {
+    const query = new URLSearchParams({ ...chosen, ...reading });
+    stop = follow(() => `/topics/${encodeURIComponent(topic)}/chart?${query}`, {
       chart(latest) {
         answered('chart');
         chart = latest;

@@ -10,7 +10,7 @@ import { counted } from './change.js';
 import { copy, form, say, state } from './talk.js';
 
 const DAY_MS = 86_400_000;
-const COUNTED = 'End offsets minus start offsets. Transaction markers and records that compaction has removed count too.';
+const COUNTED = 'End offsets minus start offsets. Transaction markers and compacted records count too.';
 const COLUMNS = [
   ['name', 'Name'],
   ['rate', 'Records/s', 'num'],

@@ -14,7 +14,8 @@
   /* Login services return their tokens as name=value in the fragment, so the route ends before the first such field. */
   const route = () => location.hash.split('?')[0].replace(/[#&;]?[^#&;/]*=.*/, '');
   const fields = () => [...new URLSearchParams(location.search)];
-  const namesPage = ([name, value]) => PAGE_PARAMETERS.includes(name) || /^(p|page_id)=\d{1,9}$/.test(`${name}=${value}`);
+  const namesPage = ([name, value]) =>
+    PAGE_PARAMETERS.includes(name) || /^(p|page_id)=\d{1,9}$/.test(`${name}=${value}`);
   const path = () => location.pathname + (usesHash ? route() : '');
   const page = () => `${path()} ${fields().filter(namesPage)}`;
   let referrer = document.referrer.split('/').slice(0, 3).join('/');
