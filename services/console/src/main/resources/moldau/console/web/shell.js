@@ -90,8 +90,9 @@ export function frame(current, told = () => {}) {
       ),
     ),
   );
-  // On a phone, the menu is wider than the screen.
-  document.querySelector('.nav [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
+  // On a phone, the menu is wider than the screen. `scrollIntoView` would also move where the Tab key starts.
+  const here = document.querySelector('.nav [aria-current]');
+  if (here) here.closest('.nav').scrollLeft = here.getBoundingClientRect().left - innerWidth / 2;
   watch('/api/summary', 2000, (summary) => {
     for (const each of names) {
       each.textContent = summary.cluster.slice(0, 8);
