@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -17,6 +19,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import moldau.trials.tools.LoneNode;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -27,15 +31,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs [RandomCalls] with Apache Kafka's clients and with ours on one node, and compares what they saw.
 ///
-/// `-Dtwins.seeds=N` runs so many seeds, from `-Dtwins.from=SEED` on.
+/// `-Dtwins.seeds=N` runs so many seeds, from `-Dtwins.from=SEED` on, and `-Dtwins.only=SEED,SEED` runs these.
 @Tag("long")
 @Tag("libraries")
 class ClientTwinsTest {
-    private static final int SEEDS = Integer.getInteger("twins.seeds", 8);
-    private static final long FROM = Long.decode(System.getProperty("twins.from", "1"));
+    private static final List<Long> SEEDS = seeds();
     /// Most of a run is spent waiting for heartbeats.
     private static final int SEEDS_AT_ONCE = 8;
     private static final int POLL_INTERVAL_MS = 4_000;
+    private static final int APACHE_RUNS_MAX = 4;
     private static final int LINES_SHOWN = 14;
     private static final Map<String, String> NODE = Map.of("group.initial.rebalance.delay.ms", "0",
             "group.consumer.heartbeat.interval.ms", "100", "group.consumer.min.heartbeat.interval.ms", "100",
@@ -43,14 +47,19 @@ class ClientTwinsTest {
             "auto.create.topics.enable", "false", "moldau.loops", "2");
 
     private final ExecutorService sides = Executors.newCachedThreadPool();
-    private final AtomicInteger runs = new AtomicInteger();
+    private final AtomicInteger names = new AtomicInteger();
     private final AtomicInteger compared = new AtomicInteger();
-    private final AtomicInteger repeated = new AtomicInteger();
+    private final Set<Long> raced = new ConcurrentSkipListSet<>();
     private BiFunction<TwinStage, Long, List<String>> twin;
     private Admin admin;
     private moldau.client.Admin wire;
 
-    private record Seen(List<String> lines, boolean hasStalled) {}
+    private static List<Long> seeds() {
+        String only = System.getProperty("twins.only");
+        if (only != null) return Stream.of(only.split(",")).map(Long::decode).toList();
+        long from = Long.getLong("twins.from", 1);
+        return LongStream.range(from, from + Integer.getInteger("twins.seeds", 8)).boxed().toList();
+    }
 
     @Test
     void theManualHasEveryDifferenceThatIsExcused() throws IOException {
@@ -73,43 +82,44 @@ class ClientTwinsTest {
             wire = ours;
             admin.createTopics(List.of(new NewTopic(TwinStage.PROBE, 1, (short) 1))).all().get();
             var all = new ArrayList<Callable<Boolean>>();
-            for (int i = 0; i < SEEDS; i++) {
-                long seed = FROM + i;
-                all.add(() -> agree(seed));
-            }
+            for (long seed : SEEDS) all.add(() -> agree(seed));
             List<Future<Boolean>> results = seeds.invokeAll(all);
-            for (int i = 0; i < SEEDS; i++) if (!results.get(i).get()) failed.add(FROM + i);
+            for (int i = 0; i < SEEDS.size(); i++) if (!results.get(i).get()) failed.add(SEEDS.get(i));
         }
-        System.out.printf("%d seeds from %d: %d differ; %d results compared; %d runs repeated after a stall; %s CPU%n",
-                SEEDS, FROM, failed.size(), compared.get(), repeated.get(),
-                ProcessHandle.current().info().totalCpuDuration().orElseThrow());
-        assertEquals(List.of(), failed, "seeds that differ; repeat one with -Dtwins.from=SEED -Dtwins.seeds=1");
+        System.out.printf("%d seeds from %d: %d differ, %d results agree; Apache's own runs differ in seeds %s%n",
+                SEEDS.size(), SEEDS.getFirst(), failed.size(), compared.get(), raced);
+        assertEquals(List.of(), failed, "seeds that differ; repeat them with -Dtwins.only=SEED,SEED");
     }
 
-    /// A difference is excused only if a consumer has measured that it came near its poll interval unasked. The seed is
-    /// then run with a longer one.
+    /// Apache's clients have races of their own, such as a second rebalance for a new pattern. So their side may be run
+    /// again, and what ours saw in its one run must be all that they saw in one of theirs.
+    ///
+    /// Our side is run again only if its consumer has measured that it came near its poll interval unasked.
     private boolean agree(long seed) throws InterruptedException, ExecutionException {
-        for (int pollIntervalMs = POLL_INTERVAL_MS;; pollIntervalMs *= 2) {
-            int interval = pollIntervalMs;
-            Future<Seen> later = sides.submit(() -> Migrated.run(twin, () -> run(twin, seed, interval)));
-            Seen apaches = run(new RandomCalls(), seed, interval);
-            Seen ours = later.get();
-            int same = countSame(apaches.lines(), ours.lines());
-            if (same == apaches.lines().size() && same == ours.lines().size()) {
+        Future<List<String>> later = sides.submit(() -> Migrated.run(twin, () -> runInTime(twin, seed)));
+        List<String> apaches = runInTime(new RandomCalls(), seed);
+        List<String> ours = later.get();
+        for (int runs = 1;; runs++) {
+            int same = countSame(apaches, ours);
+            if (same == apaches.size() && same == ours.size()) {
                 compared.addAndGet(same);
+                if (runs > 1) raced.add(seed);
                 return true;
             }
-            if (!apaches.hasStalled() && !ours.hasStalled() || interval >= 8 * POLL_INTERVAL_MS) {
-                System.out.println(report(seed, apaches.lines(), ours.lines(), same));
+            if (runs == APACHE_RUNS_MAX) {
+                System.out.println(report(seed, apaches, ours, same));
                 return false;
             }
-            repeated.incrementAndGet();
+            apaches = runInTime(new RandomCalls(), seed);
         }
     }
 
-    private Seen run(BiFunction<TwinStage, Long, List<String>> program, long seed, int pollIntervalMs) {
-        try (var stage = new TwinStage(admin, wire.links(), "run" + runs.incrementAndGet() + "x", pollIntervalMs)) {
-            return new Seen(program.apply(stage, seed), stage.hasStalled());
+    private List<String> runInTime(BiFunction<TwinStage, Long, List<String>> program, long seed) {
+        for (int intervalMs = POLL_INTERVAL_MS;; intervalMs *= 2) {
+            try (var stage = new TwinStage(admin, wire.links(), "run" + names.incrementAndGet() + "x", intervalMs)) {
+                List<String> seen = program.apply(stage, seed);
+                if (!stage.hasStalled() || intervalMs >= 8 * POLL_INTERVAL_MS) return seen;
+            }
         }
     }
 

@@ -193,16 +193,26 @@ final class TwinGroup implements ConsumerRebalanceListener {
     }
 
     private void settle(boolean isNew) {
-        ConsumerGroupMetadata before = isNew ? settled : null;
-        // The second look shows a rebalance that the first one's poll has only asked for.
-        whilePaused(() -> await(() -> {
-            if (!pollAndLook(before)) return false;
-            int generation = consumer.groupMetadata().generationId();
-            return pollAndLook(before) && generation == consumer.groupMetadata().generationId();
-        }));
+        whilePaused(() -> {
+            awaitStable(isNew ? settled : null);
+            if (!isClassic()) return;
+            // Apache's leader joins once more if its cached metadata has changed. So that this makes no difference to
+            // the listener's calls and the commits, both clients always do.
+            consumer.enforceRebalance();
+            awaitStable(consumer.groupMetadata());
+        });
         settled = consumer.groupMetadata();
         tellEvents();
         log.say("assignment", CallLog.sorted(consumer.assignment()) + ", heard " + CallLog.sorted(heard));
+    }
+
+    /// The second look shows a rebalance that the first one's poll has only asked for.
+    private void awaitStable(ConsumerGroupMetadata before) {
+        await(() -> {
+            if (!pollAndLook(before)) return false;
+            int generation = consumer.groupMetadata().generationId();
+            return pollAndLook(before) && generation == consumer.groupMetadata().generationId();
+        });
     }
 
     private void await(BooleanSupplier condition) {
