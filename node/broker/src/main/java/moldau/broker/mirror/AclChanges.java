@@ -46,8 +46,12 @@ public record AclChanges(List<Acl> created, List<Acl> deleted, Set<Acl> seen) {
             notes.leftOut(MirrorFailure.text(answer.errorCode(), "ACLs, which the source refuses", null));
             return none;
         }
-        Set<Acl> wanted = wanted(mirror, acls(answer), here.topics(), notes);
-        if (here.authorizer().endsWith("StandardAuthorizer")) return follow(mirror, wanted, here, seen, notes);
+        Set<Acl> theirs = acls(answer);
+        Set<Acl> wanted = wanted(mirror, theirs, here.topics(), notes);
+        // An ACL that the mirror has merely stopped selecting is not revoked, and may be the one that denies something.
+        var removed = new LinkedHashSet<>(seen);
+        removed.removeAll(theirs);
+        if (here.authorizer().endsWith("StandardAuthorizer")) return follow(mirror, wanted, here, removed, notes);
         if (!wanted.isEmpty()) notes.leftOut(wanted.size() + " ACLs: the built-in authorizer is not enabled");
         return none;
     }
@@ -91,17 +95,18 @@ public record AclChanges(List<Acl> created, List<Acl> deleted, Set<Acl> seen) {
                 && acl.operation() != AclOperation.IDEMPOTENT_WRITE.code();
     }
 
+    /// @param removed the ACLs that the source had at the last decision, and has no more
     private static AclChanges follow(
-            MirrorDefinition mirror, Set<Acl> wanted, Here here, Set<Acl> seen, MirrorNotes notes) {
+            MirrorDefinition mirror, Set<Acl> wanted, Here here, Set<Acl> removed, MirrorNotes notes) {
         // An ACL may be older than its topic.
         var coming = new ArrayList<>(here.coming());
         wanted.stream().filter(AclChanges::isOnOneTopic).map(Acl::resourceName)
                 .filter(each -> here.topics().outline(each) == null).forEach(coming::add);
         AccessScope scope = AccessScope.of(
-                mirror, here.topics(), coming, Stream.of(here.acls(), wanted, seen).flatMap(Set::stream).toList());
+                mirror, here.topics(), coming, Stream.of(here.acls(), wanted, removed).flatMap(Set::stream).toList());
         Predicate<Acl> isAskedFor = each -> scope.isWholeCluster() || scope.isNeeded(each);
         Predicate<Acl> mayChange = isAskedFor.and(each -> !scope.isInUse(each));
-        Predicate<Acl> isRevoked = mayChange.and(seen::contains);
+        Predicate<Acl> isRevoked = mayChange.and(removed::contains);
         List<Acl> missing = wanted.stream().filter(each -> !here.acls().contains(each)).toList();
         List<Acl> extra = here.acls().stream().filter(each -> !wanted.contains(each)).toList();
 

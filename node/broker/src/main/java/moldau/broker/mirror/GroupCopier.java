@@ -14,7 +14,9 @@ import moldau.base.Clock;
 import moldau.base.Printable;
 import moldau.broker.mirror.GroupOffsetReader.Committed;
 import moldau.log.TopicPartition;
+import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
+import moldau.wire.Uuid;
 import moldau.wire.message.FindCoordinatorRequest;
 import moldau.wire.message.FindCoordinatorResponse;
 import moldau.wire.message.OffsetCommitRequest;
@@ -39,6 +41,8 @@ final class GroupCopier {
     private final Map<String, Map<TopicPartition, Committed>> copied = new HashMap<>();
     /// The highest offsets that this manager may have committed and has not replaced since, by group.
     private final Map<String, Map<TopicPartition, Long>> sent = new HashMap<>();
+    /// The topics that `copied` speaks of. One that is deleted here and copied again has lost its offsets.
+    private List<Uuid> topicIds = List.of();
     private long forgetsMs = Long.MIN_VALUE;
 
     GroupCopier(TargetCluster target, Clock clock) {
@@ -47,8 +51,10 @@ final class GroupCopier {
     }
 
     CompletableFuture<Void> copy(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
-        if (clock.nowMs() >= forgetsMs) {
+        List<Uuid> ids = target.topicsOf(mirror.name()).stream().map(TopicImage::id).toList();
+        if (clock.nowMs() >= forgetsMs || !ids.equals(topicIds)) {
             copied.clear();
+            topicIds = ids;
             forgetsMs = clock.nowMs() + REMEMBERED_MS;
         }
         return read(mirror, source, false, notes).thenApply(groups -> {

@@ -113,8 +113,9 @@ public final class TopicChoice {
             return exists + ". Delete it, or leave it out with: moldau mirror alter " + mirror.name()
                     + " --topics REGEX";
         }
-        if (theirs.containsKey(TopicMirror.NAME) || !promotedAt.matches("\\d{1,9}:\\d{1,9}")) {
-            return exists + ", and the source still mirrors it from here";
+        if (theirs.containsKey(TopicMirror.NAME)) return exists + ", and the source still mirrors it from here";
+        if (!promotedAt.matches("\\d{1,9}:\\d{1,9}")) {
+            return exists + ", and the source's copy was undeleted instead of promoted. Delete it to copy it again.";
         }
         if (!mirror.isFailback()) {
             return exists + ". To continue it, run: moldau mirror alter " + mirror.name() + " --failback";

@@ -5,15 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import moldau.backup.Backup;
 import moldau.backup.BackupFailure;
 import moldau.backup.BackupStore;
 import moldau.backup.Manifest;
+import moldau.client.TopicPartition;
 import moldau.server.backup.BackupLocation;
 import moldau.trials.operator.Workplace.Said;
 import org.junit.jupiter.api.BeforeEach;
@@ -136,6 +140,52 @@ class BadDayTest {
 
         assertEquals(List.of("orders"),
                 SiteReader.read(east.admin).acls.stream().map(SiteModel.Permit::name).distinct().toList());
+    }
+
+    @Test
+    void aMirrorThatStopsSelectingATopicKeepsItsAcls() {
+        OperatedSite east = at.sites.getLast();
+        at.must(west, "acl", "grant", "reader", "read", "topic", "later");
+        at.must(east, "mirror", "create", "wide", "--from", west.at(OperatedSite.OPEN_PORT));
+        at.universe.run(20_000 * Workplace.MILLI);
+
+        at.must(east, "mirror", "alter", "wide", "--topics", "orders");
+        at.universe.run(20_000 * Workplace.MILLI);
+
+        assertEquals(List.of("later"),
+                SiteReader.read(east.admin).acls.stream().map(SiteModel.Permit::name).distinct().toList());
+    }
+
+    @Test
+    void aTopicThatIsCopiedAgainGetsItsOffsetsAgain() {
+        OperatedSite east = at.sites.getLast();
+        var partition = new TopicPartition("orders", 0);
+        west.admin.groups().commit("billing", Map.of(partition, 0L));
+        at.must(east, "mirror", "create", "again", "--from", west.at(OperatedSite.OPEN_PORT));
+        at.universe.run(10_000 * Workplace.MILLI);
+
+        at.must(east, "topic", "delete", "orders", "--yes", "--purge");
+        at.universe.run(10_000 * Workplace.MILLI);
+
+        assertEquals(Set.of(partition), east.admin.groups().committed("billing").keySet());
+    }
+
+    @Test
+    void verifyFailsIfTheMirrorsUserMayNotReadATopic() throws IOException {
+        OperatedSite east = at.sites.getLast();
+        for (String each : List.of("describe", "describe-configs")) {
+            at.must(west, "acl", "grant", "limited", each, "topic", "orders");
+            at.must(west, "acl", "grant", "limited", each, "cluster");
+        }
+        String login = Files.write(at.files.resolve("limited.properties"),
+                OperatedSite.login("limited").entrySet().stream().map(Object::toString).toList()).toString();
+        at.must(east, "mirror", "create", "blind", "--from", west.at(OperatedSite.LOGIN_PORT), "--copy", "none",
+                "--command-config", login);
+        at.universe.run(10_000 * Workplace.MILLI);
+
+        Said said = at.run(east, List.of("mirror", "verify", "blind", "--command-config", login));
+
+        assertTrue(!said.succeeded() && said.out().contains("TOPIC_AUTHORIZATION_FAILED"), said::toString);
     }
 
     @Test

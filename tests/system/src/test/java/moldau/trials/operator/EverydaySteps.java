@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.status.MirrorStatus;
 import moldau.trials.operator.SiteModel.Permit;
 import moldau.trials.operator.Workplace.Said;
 import moldau.wire.Errors;
@@ -29,6 +30,7 @@ import moldau.wire.message.AlterClientQuotasResponse;
 import moldau.wire.message.AlterUserScramCredentialsRequest;
 import moldau.wire.message.CreateAclsRequest;
 import moldau.wire.message.CreateAclsResponse;
+import moldau.wire.mirror.MirrorDefinition;
 
 /// What happens to a cluster between mirrors and backups: topics come, go and are undeleted, groups commit, and
 /// settings, users and ACLs change.
@@ -121,10 +123,16 @@ final class EverydaySteps {
         TopicModel topic = site.model.deleted.stream().filter(each -> each.name.equals(name)).toList().getLast();
         site.model.deleted.remove(topic);
         site.model.topics.put(name, topic);
-        boolean hasMirror = at.mirrors.stream()
-                .anyMatch(each -> each.to == site && each.name.equals(topic.mirror) && each.selected.contains(name));
-        if (!topic.isWritable() && !hasMirror) topic.release();
+        if (!topic.isWritable()) returnToMirror(site, topic);
         at.saw("a topic was undeleted");
+    }
+
+    private void returnToMirror(OperatedSite site, TopicModel topic) {
+        MirrorDefinition mirror = MirrorDefinition.all(MirrorStatus.settings(site.admin)).get(topic.mirror);
+        boolean isSelected = mirror != null && topic.name.matches(mirror.topics());
+        if (isSelected && !mirror.phase().isOver()) return;
+        topic.release();
+        topic.isAbandoned = !isSelected;
     }
 
     /// A group has read all of a partition.

@@ -68,7 +68,7 @@ final class MirrorModel {
         return to.model.writable().stream().filter(here -> {
             TopicModel there = from.model.topics.get(here.name);
             return isFailback && selected.contains(here.name) && there != null && there.isWritable()
-                    && there.source == here && there.promotions > here.promotions;
+                    && !there.isAbandoned && there.source == here && there.promotions > here.promotions;
         }).toList();
     }
 

@@ -19,6 +19,8 @@ final class TopicModel {
     TopicModel source;
     /// Counts the promotions in the topic's history. A failback continues a topic only from one with a higher count.
     int promotions;
+    /// Whether the topic became writable because it was undeleted without its mirror. No failback continues it then.
+    boolean isAbandoned;
 
     record Written(long offset, long timestampMs, String value) {}
 
@@ -87,6 +89,7 @@ final class TopicModel {
     void release() {
         mirror = null;
         promotions++;
+        isAbandoned = false;
         for (Part each : partitions) each.offsets.replaceAll((_, offset) -> Math.min(offset, each.end));
     }
 

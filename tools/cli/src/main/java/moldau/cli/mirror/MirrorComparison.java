@@ -14,6 +14,7 @@ import moldau.client.Admin;
 import moldau.status.MirrorStatus;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.mirror.MirrorDefinition;
+import moldau.wire.mirror.MirrorProgress;
 import moldau.wire.mirror.TopicMirror;
 
 /// The one comparison of a mirror with its source, which `verify` and `promote` both make: the records of every topic,
@@ -60,6 +61,10 @@ final class MirrorComparison {
                 source, target, mirror, local, registry == null ? status.registry() : registry);
         rest.expectAllTopics();
         if (!mirror.phase().isOver()) rest.addOfBrokers(status.notes());
+        // Being behind is no difference, but a partition that the mirror's user may not read never catches up.
+        for (MirrorProgress each : status.partitions()) {
+            if (each.reason().contains("AUTHORIZATION_FAILED")) rest.notes.problem(each.name() + ": " + each.reason());
+        }
         return new Outcome(results, rest);
     }
 
