@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import moldau.trials.operator.Workplace.Said;
@@ -26,7 +26,7 @@ final class RestoreSteps {
     private final RestoreSource source;
     private final List<String> words = new ArrayList<>();
     /// What to do to the model, by the words that the change has in a dry run.
-    private final Map<String, Runnable> changes = new LinkedHashMap<>();
+    private final SequencedMap<String, Runnable> changes = new LinkedHashMap<>();
     /// What the command has to say on standard error.
     private final List<String> notes = new ArrayList<>();
     private final List<String> filled = new ArrayList<>();
@@ -128,7 +128,7 @@ final class RestoreSteps {
         SiteModel saved = source.content();
         SiteModel site = into.model;
         if (saved.retention != null && !saved.retention.equals(site.retention)) {
-            changes.put("set log.retention.ms=" + saved.retention, () -> site.retention = saved.retention);
+            changes.put(defaultChange(), () -> site.retention = saved.retention);
         }
         for (String each : saved.users) {
             if (!site.users.contains(each)) changes.put("create user " + each, () -> site.users.add(each));
@@ -137,6 +137,10 @@ final class RestoreSteps {
             if (!site.quotas.contains(each)) changes.put("client-id " + each, () -> site.quotas.add(each));
         }
         planAcls();
+    }
+
+    private String defaultChange() {
+        return "set log.retention.ms=" + source.content().retention;
     }
 
     private void planAcls() {
@@ -228,6 +232,10 @@ final class RestoreSteps {
             notes.forEach(each -> assertTrue(said.err().contains(each), "the restore does not name " + each));
         } else {
             assertTrue(isLimited, "the restore has failed without a reason");
+            // Topics that were restored without the old default have got its value as their own setting.
+            if (said.err().contains("default settings of brokers could not")) {
+                changes.putLast(defaultChange(), changes.get(defaultChange()));
+            }
             at.universe.run(100 * Workplace.MILLI);
             remedy.run();
             at.saw("a limited user could not restore");
