@@ -11,6 +11,8 @@ import moldau.registry.json.PlainJson;
 /// boolean. An apostrophe tells a text that holds JSON from an object or a list, because both may need quotes.
 public final class ExportedCell {
     private static final Pattern NUMBER = Pattern.compile("-?(?:0|[1-9]\\d{0,400})(?:\\.\\d{1,400})?");
+    /// As a spreadsheet saves a large or a small number.
+    private static final Pattern SCIENTIFIC = Pattern.compile("-?\\d(?:\\.\\d{1,30})?E[-+]\\d{1,3}");
     /// Stands for bytes that are not UTF-8.
     private static final char REPLACEMENT = '\ufffd';
 
@@ -54,7 +56,8 @@ public final class ExportedCell {
         if (structure != null) return structure;
         if (isMarked) return text(cell);
         if (cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false")) return Boolean.valueOf(cell);
-        return cell.isEmpty() ? null : isNumber(cell) ? PlainJson.number(cell) : text(cell);
+        if (isNumber(cell) || SCIENTIFIC.matcher(cell).matches()) return PlainJson.number(cell);
+        return cell.isEmpty() ? null : text(cell);
     }
 
     private static boolean holdsStructure(String text) {

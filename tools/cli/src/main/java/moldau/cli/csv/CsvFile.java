@@ -191,7 +191,9 @@ public final class CsvFile {
 
     private void refuseUnits(CsvRow first) {
         boolean hasNumber = first.cells().stream().anyMatch(each -> each.matches("[-+]?\\d.*"));
-        if (hasNumber || columns.stream().noneMatch(each -> each.hasUnitIn(first.line()))) return;
+        // A dash also stands for a quantity without a unit.
+        boolean hasOnlyDashes = first.cells().stream().allMatch(each -> each.isBlank() || each.equals("-"));
+        if (hasNumber || !hasOnlyDashes && columns.stream().noneMatch(each -> each.hasUnitIn(first.line()))) return;
         throw CsvProblems.at(first.line(), "the row has text where the other rows have numbers, so it seems to name"
                         + " units or to be a second header; remove it")
                 .hint("to send it as a record", "--header-line " + layout.header().line());

@@ -111,6 +111,7 @@ class CsvFileTest {
         assertRefused("two columns are called 'a'", "a,a\nx,y\n");
         assertRefused("line 4: the last row begins with 'Total'", "a,n\nx,1\ny,2\nTotal,3\n");
         assertRefused("line 2: the row has text where", "a,n\n,kg\nx,1\ny,2\n");
+        assertRefused("line 2: the row has text where", "a,n\n,-\nx,1\ny,2\n");
         assertRefused("save the sheet as CSV", new byte[] {'P', 'K', 3, 4});
     }
 
@@ -152,7 +153,8 @@ class CsvFileTest {
 
     @Test
     void anExportedTextDoesNotComeBackAsANumberOrAsMissing() throws IOException {
-        for (String text : List.of("601 234 567", "1'000", "(5)", "5-", "1e+5", "１２", "−3", "N/A", "NaN", "\\N")) {
+        for (String text : List.of("601 234 567", "1'000", "(5)", "5-", "1e+5", "1.2E+05", "１２", "−3", "N/A",
+                "NaN", "\\N")) {
             assertEquals(List.of("{\"a\":3}", PlainJson.write(Map.of("a", text))),
                     read("_offset,a\n0,3\n" + CsvLine.of(List.of(1, text)) + "\n"));
         }
@@ -179,7 +181,8 @@ class CsvFileTest {
     }
 
     @Test
-    void anExportWithQuotesAroundEveryCellKeepsItsNumbers() throws IOException {
+    void anExportThatAnotherProgramHasSavedKeepsItsNumbers() throws IOException {
+        assertEquals(List.of("{\"n\":120.5}"), read("_offset,n\n0,1.205E+02\n"));
         assertEquals(List.of("{\"n\":1}"), read("\"_offset\",\"n\",\"m\",\"_value\"\n\"0\",\"1\",\"\",\"\"\n"));
     }
 
