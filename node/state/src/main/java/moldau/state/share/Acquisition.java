@@ -207,7 +207,8 @@ public final class Acquisition {
         if (!hasTurn && !isGivenUp) return Machine.NEVER;
         return switch (isWorthACopy(record) ? backlog.upcoming().offer(record, source, nowMs) : NOT_COPIED) {
             case COPIED -> Machine.NEVER;
-            case LATER -> nowMs + record.dueInMs();
+            case LATER -> dueMs == OffsetRun.AT_ONCE && backlog.upcoming().isTooSmallFor(partition.unfinishedCount())
+                    ? handOut(offset, key, false) : nowMs + record.dueInMs();
             case NOT_COPIED -> dueMs != OffsetRun.AT_ONCE ? dueMs
                     : handOut(offset, hasTurn ? key : RecordTraits.NO_KEY, isGivenUp);
         };

@@ -16,6 +16,8 @@ import moldau.state.Machine;
 /// The horizon is the time of the first record that had no room. It only falls until the copies are used up. One pass
 /// over the log then copies the next records, so the log is read once for each time that the copies fill the memory.
 final class UpcomingRecords {
+    /// The order of due records is worth reading so many records for each one that is delivered.
+    private static final int READS_PER_COPY_MAX = 64;
     private static final byte[] NO_BATCH = {};
 
     private final TreeSet<RecordCopy> copies = new TreeSet<>();
@@ -30,7 +32,7 @@ final class UpcomingRecords {
     /// What becomes of a record that is offered.
     enum Fate {
         COPIED,
-        /// It stays in the log until the records that are due before it have gone out.
+        /// It has no room, because other records are due before it.
         LATER,
         /// It stays in the log, and goes out from there as soon as it is due.
         NOT_COPIED
@@ -70,6 +72,12 @@ final class UpcomingRecords {
         copies.add(copy);
         charge(copy.heapBytes());
         return Fate.COPIED;
+    }
+
+    /// Whether a pass over so many records costs too much for the copies that it makes. Due records that have no room
+    /// then go out from the log, or a queue would get slower the further it is behind.
+    boolean isTooSmallFor(long records) {
+        return copies.isEmpty() || records > READS_PER_COPY_MAX * (memory.askRoomForCopies() * copies.size() / bytes);
     }
 
     /// Learns the time of day from a record whose traits were read at `nowMs`.

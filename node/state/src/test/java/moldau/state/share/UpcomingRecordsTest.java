@@ -78,6 +78,22 @@ final class UpcomingRecordsTest {
         assertTrue(queue.decoded <= 5L * JOBS / 2, queue.decoded + " records");
     }
 
+    /// As after an outage of the workers, or a reset of the group's offsets. About 100 copies have room.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aQueueThatIsFarBehindIsNotReadForEachFillOfTheCopies(boolean wasReadBefore) {
+        WorkedQueue queue = queue(new QueueMemory(AMPLE_BYTES / 20));
+        long[] times = new SplittableRandom(1).longs(5 * JOBS, 1, SPREAD_MS + 1).toArray();
+        queue.size = times.length;
+        queue.dueMs = at -> times[at];
+        queue.copyBytes = 2_000;
+        if (wasReadBefore) queue.work();
+        queue.nowMs = SPREAD_MS;
+
+        assertEquals(times.length, queue.work());
+        assertTrue(queue.decoded <= 10L * times.length, queue.decoded + " records");
+    }
+
     @Test
     void noJobComesEarlyWhenTheClockIsSetBack() {
         WorkedQueue queue = queue(new QueueMemory(AMPLE_BYTES));
