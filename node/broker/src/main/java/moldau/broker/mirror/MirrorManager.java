@@ -25,6 +25,7 @@ final class MirrorManager {
     private static final long PROMOTION_ROUND_MS = 500;
     /// Settings, ACLs, quotas and schemas change seldom, and are many.
     private static final long SETTINGS_MS = 15_000;
+    private static final String SOURCE = "source";
     private static final String TOPICS = "topics";
     private static final String GROUPS = "groups";
     private static final String ACCESS = "access";
@@ -107,8 +108,9 @@ final class MirrorManager {
         boolean isPromoting = mirror.phase() == MirrorPhase.PROMOTING;
         boolean withSettings = shard.clock().nowMs() >= settingsDueMs;
         if (withSettings) settingsDueMs = shard.clock().nowMs() + SETTINGS_MS;
-        return step(TOPICS, said -> source.refresh(null)
-                        .thenCompose(_ -> topics.copy(mirror, source, withSettings || isPromoting, said)))
+        return step(SOURCE, _ -> source.refresh(null))
+                .thenCompose(_ -> isUnfinished(SOURCE) ? Steps.done()
+                        : step(TOPICS, said -> topics.copy(mirror, source, withSettings || isPromoting, said)))
                 .thenCompose(_ -> withSettings ? step(ACCESS, said -> copyAccess(mirror, said)) : Steps.done())
                 .thenCompose(_ -> step(GROUPS, said -> groups.copy(mirror, source, said)))
                 .thenCompose(_ -> isPromoting ? step(PROMOTION, said -> promote(mirror, said)) : Steps.done());
@@ -127,8 +129,8 @@ final class MirrorManager {
     }
 
     private CompletableFuture<Void> promote(MirrorDefinition mirror, MirrorNotes said) {
-        if (notes.get(TOPICS).holdsUp()) said.waiting("not all topics are copied");
-        if (notes.containsKey(ACCESS) && notes.get(ACCESS).holdsUp()) {
+        if (isUnfinished(SOURCE) || isUnfinished(TOPICS)) said.waiting("not all topics are copied");
+        if (isUnfinished(ACCESS)) {
             said.waiting("not all ACLs, quotas and schemas are copied");
             settingsDueMs = Long.MIN_VALUE;
         }
@@ -142,12 +144,18 @@ final class MirrorManager {
         if (isClosed) return Steps.done();
         var said = new MirrorNotes();
         return Steps.noting(work.apply(said), said::problem).thenRun(() -> {
+            // What is missing here matters most when the source is lost, and cannot be found out again then.
+            if (isUnfinished(SOURCE) && said.holdsUp() && notes.containsKey(name)) said.addMissing(notes.get(name));
             notes.put(name, said);
             for (MirrorReport.Note each : said.of(last.name())) {
                 if (isClosed || each.kind() != MirrorReport.Kind.PROBLEM || !logged.isDue(each.text())) continue;
                 LOG.warn("Mirror {} has a problem, and tries again: {}", each.mirror(), each.text());
             }
         });
+    }
+
+    private boolean isUnfinished(String step) {
+        return notes.containsKey(step) && notes.get(step).holdsUp();
     }
 
     List<MirrorReport.Note> notes(String mirror) {

@@ -49,6 +49,13 @@ public final class MirrorNotes {
         kept.keySet().removeIf(kind -> !kind.isMissing());
     }
 
+    /// Adds what `earlier` says is not copied or is left out.
+    void addMissing(MirrorNotes earlier) {
+        earlier.kept.forEach((kind, texts) -> {
+            if (kind.isMissing()) texts.forEach(each -> add(kind, each));
+        });
+    }
+
     /// Whether anything has failed or is waited for.
     boolean holdsUp() {
         return kept.containsKey(MirrorReport.Kind.PROBLEM) || kept.containsKey(MirrorReport.Kind.WAITING);

@@ -10,6 +10,7 @@ import moldau.base.sim.Weather;
 import moldau.client.TopicPartition;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// A failover needs only the cluster that takes over, however long requests to the source take to time out.
@@ -21,13 +22,17 @@ class SilentSourceTest {
     private final SiteAdmin west = new SiteAdmin(universe, new Site(universe, "west"));
     private final SiteAdmin east = new SiteAdmin(universe, new Site(universe, "east"));
 
-    @Test
-    void aFailoverDoesNotWaitForRequestsToTheSource() {
+    @BeforeEach
+    void start() {
         for (Site site : List.of(west.site, east.site)) {
             IntStream.rangeClosed(1, site.brokers).forEach(id -> universe.after(id, () -> site.start(id)));
         }
         west.create(EVENTS.topic(), 1, Map.of());
         east.until("all brokers run", () -> east.site.image().brokers().size() == east.site.brokers);
+    }
+
+    @Test
+    void aFailoverDoesNotWaitForRequestsToTheSource() {
         east.createMirror(west.site, Map.of());
         east.until("it copies", () -> east.has(EVENTS, each -> each.state() == MirrorProgress.State.COPYING));
         for (int id = 1; id <= west.site.brokers; id++) west.site.host(id).pause(600 * SECOND);
@@ -37,5 +42,21 @@ class SilentSourceTest {
         east.move(MirrorPhase.CLOSING);
 
         assertTrue(universe.runUntil(() -> east.site.mirror().phase() == MirrorPhase.PROMOTED, 5 * SECOND));
+    }
+
+    @Test
+    void whatIsMissingStaysKnownWhenTheSourceIsLost() {
+        east.create(EVENTS.topic(), 1, Map.of());
+        east.createMirror(west.site, Map.of());
+        east.until("the topic is named", this::namesTheTopic);
+
+        for (int id = 1; id <= west.site.brokers; id++) west.site.host(id).pause(600 * SECOND);
+        universe.run(60 * SECOND);
+
+        assertTrue(namesTheTopic());
+    }
+
+    private boolean namesTheTopic() {
+        return east.report().notes().stream().anyMatch(each -> each.text().contains("events exists here already"));
     }
 }

@@ -150,7 +150,9 @@ class MirrorCommandsTest {
         target.awaitStatus("orders-0 copying 0 5 5 0");
         String status = target.awaitStatus("ACLs on the cluster for");
         assertTrue(status.contains("Create them here: mirror") && !status.contains("other"), status);
-        target.moldau("mirror", "verify", "old", "--command-config", file.toString()).orFail();
+        // A passing problem of the brokers' first rounds fails a comparison.
+        await(() -> "verify to succeed",
+                () -> target.moldau("mirror", "verify", "old", "--command-config", file.toString()).exit() == 0);
 
         var refused = assertThrows(ExecutionException.class, () -> target.write("orders", 1, "too early"));
         assertTrue(refused.getMessage().contains("mirror old copies it"), refused.getMessage());

@@ -25,6 +25,7 @@ import moldau.client.TopicPartition;
 import moldau.registry.rest.RegistryClient;
 import moldau.registry.rest.RemoteRegistry;
 import moldau.server.Server;
+import moldau.wire.message.CreateAclsRequest;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -41,6 +42,7 @@ class MirrorComparisonTest {
     private static final int LITERAL = 3;
     private static final int DENY = 2;
     private static final int ALLOW = 3;
+    private static final byte DESCRIBE = 8;
 
     @TempDir
     Path home;
@@ -75,8 +77,11 @@ class MirrorComparisonTest {
 
     /// Returns the changes that a command lists, without the settings of new topics.
     private List<String> dryRun(String command) {
-        return target.moldau((command + " --dry-run").split(" ")).orFail().lines()
-                .filter(each -> each.startsWith("would ")).map(each -> each.substring("would ".length()))
+        return changes(target.moldau((command + " --dry-run").split(" ")).orFail());
+    }
+
+    private static List<String> changes(String printed) {
+        return printed.lines().filter(each -> each.startsWith("would ")).map(each -> each.substring("would ".length()))
                 .map(each -> each.replaceFirst(" and copy its records.*", "")).toList();
     }
 
@@ -116,7 +121,10 @@ class MirrorComparisonTest {
         target.awaitStatus("orders-0 copying 0 3 3");
         List<String> release = List.of("make topic _schemas writable", "make topic orders writable", "end mirror old");
         await(() -> "all topics", () -> target.moldau("mirror", "verify", "old").exit() == 0);
-        await(() -> "all that was listed", () -> dryRun("mirror promote old").equals(release));
+        await(() -> "all that was listed", () -> {
+            MirrorSide.Printed printed = target.moldau("mirror", "promote", "old", "--dry-run");
+            return printed.exit() == 0 && changes(printed.text()).equals(release);
+        });
         assertEquals(List.of("User:shop billing", "User:shop orders"), aclsHere());
         assertFalse(target.moldau("quota", "ls").orFail().contains("other"));
         try (Admin admin = admin(target)) {
@@ -153,10 +161,67 @@ class MirrorComparisonTest {
             assertFails("the record at offset 0 differs", "mirror " + each);
         }
         target.awaitStatus("is running");
+        try (Admin admin = admin(target)) {
+            // This is what an interrupted promotion with --skip-records leaves.
+            admin.alterConfigs(Admin.BROKER, "", List.of(
+                    new Admin.ConfigOp("moldau.mirror.old.still.ms", Admin.ConfigOp.SET, "3600000"),
+                    new Admin.ConfigOp("moldau.mirror.old.state", Admin.ConfigOp.SET, "2 promoting")));
+        }
+        target.awaitStatus("is promoting");
+        assertFails("nothing was promoted", "mirror promote old");
+        target.awaitStatus("is running");
 
         String promoted = target.moldau("mirror", "promote", "old", "--still", "0s", "--skip-records").orFail();
         assertTrue(promoted.contains("by their ends only"), promoted);
         assertFails("is promoted, but this cluster differs", "mirror promote old");
+    }
+
+    @Test
+    void aStoppedPartitionIsNotTakenForLag() throws Exception {
+        start(Map.of("log.cleaner.backoff.ms", "100"));
+        try (Admin admin = admin(source)) {
+            admin.createTopic(new Admin.NewTopic("prices", 1, (short) 1, Map.of("cleanup.policy", "compact",
+                    "delete.retention.ms", "1", "max.compaction.lag.ms", "100")), false);
+        }
+        source.write("prices", 1, "copied");
+        target.moldau("mirror", "create", "dr", "--from", source.address()).orFail();
+        target.awaitStatus("prices-0 copying 0 1 1");
+        target.moldau("mirror", "pause", "dr").orFail();
+        target.awaitStatus("prices-0 paused");
+        await(() -> "the source to compact what is not copied", () -> {
+            source.write("prices", 1, "later");
+            return source.records("prices").getFirst().offset() > 1;
+        });
+        target.moldau("mirror", "resume", "dr").orFail();
+        target.awaitStatus("stopped: prices-0");
+        assertFails("stopped: prices-0: The source has compacted", "mirror verify dr --accept-left-out");
+        target.moldau("mirror", "verify", "dr", "--topic", "orders").orFail();
+    }
+
+    @Test
+    void aTopicThatCannotBeCreatedFailsTheDryRunAndIsNamedByAFailover() throws Exception {
+        start(Map.of());
+        target.moldau("topic", "create", "orders", "-p", "1").orFail();
+        target.moldau("mirror", "create", "dr", "--from", source.address()).orFail();
+        String problem = "problem: topic orders exists here already";
+        target.awaitStatus(problem);
+        assertFails(problem, "mirror promote dr --dry-run --accept-left-out");
+        String said = target.moldau("mirror", "failover", "dr", "--yes").orFail();
+        assertTrue(said.contains(problem), said);
+    }
+
+    @Test
+    void aPromotionThatWasToCompareTheRecordsFailsIfItCannot() throws Exception {
+        start(Map.of("allow.everyone.if.no.acl.found", "true",
+                "authorizer.class.name", AUTHORIZER.get("authorizer.class.name")));
+        source.write("orders", 1, "copied");
+        target.moldau("mirror", "create", "old", "--from", source.address(), "--copy", "none").orFail();
+        target.moldau("mirror", "promote", "old", "--still", "0s").orFail();
+        source.grant(new CreateAclsRequest.Creation(
+                (byte) TOPIC, "orders", (byte) LITERAL, "User:ANONYMOUS", "*", DESCRIBE, (byte) ALLOW));
+        await(() -> "the ACL", () -> target.moldau("mirror", "promote", "old").orFail().contains("not compared"));
+        Path anonymous = Files.createFile(home.resolve("source.properties"));
+        assertFails("some records could not be compared", "mirror promote old --source-config " + anonymous);
     }
 
     /// Changes the value in a segment of one batch, and gives the batch a checksum to match.

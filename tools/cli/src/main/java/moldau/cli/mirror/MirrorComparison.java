@@ -83,6 +83,8 @@ final class MirrorComparison {
     Outcome beforePromotion(MirrorStatus status) {
         var local = new ClusterTopics(target);
         promotedBefore = local.promotions();
+        // The brokers may just be finishing a promotion whose command was interrupted.
+        status.topics().forEach(promotedBefore::remove);
         var skipped = new HashSet<String>();
         status.stopped().forEach(each -> skipped.add(each.name()));
         status.unknown().forEach(each -> skipped.add(each.toString()));

@@ -17,6 +17,7 @@ import moldau.client.Unreachable;
 import moldau.status.MirrorStatus;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;
+import moldau.wire.mirror.MirrorReport;
 
 /// `moldau mirror failover`: says what may be missing, and ends the mirror without a look at its source.
 final class MirrorFailover {
@@ -66,6 +67,10 @@ final class MirrorFailover {
             if (each.stableEnd() < each.end()) printOpen(terminal, admin, each);
         }
         for (MirrorProgress each : status.stopped()) say(terminal, "stopped: " + each.name() + ": " + each.reason());
+        // A topic that the mirror has failed to create is in no other list.
+        for (MirrorReport.Note each : status.notes()) {
+            if (each.kind() == MirrorReport.Kind.PROBLEM) say(terminal, each.kind() + ": " + each.text());
+        }
     }
 
     private static void printOpen(Terminal terminal, Admin admin, MirrorProgress partition) {

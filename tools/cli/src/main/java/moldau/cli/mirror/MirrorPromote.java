@@ -11,6 +11,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
+import moldau.client.Refused;
 import moldau.status.MirrorStatus;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
@@ -66,10 +67,11 @@ final class MirrorPromote {
             MirrorComparison comparison = source == null ? null
                     : new MirrorComparison(source, admin, given, !given.has(SKIP_RECORDS));
             if (given.has(MirrorCommand.DRY_RUN)) return dryRun(status, comparison);
-            if (!status.definition().phase().isOver()) {
-                if (comparison != null) refuseDifferences(comparison.beforePromotion(status));
+            if (!status.definition().phase().isOver() && comparison != null) {
+                MirrorComparison.Outcome outcome = comparison.beforePromotion(status);
                 // The comparison may have taken hours.
                 status = MirrorCommand.status(admin, name);
+                if (!status.definition().phase().isOver()) refuseDifferences(status.definition(), outcome);
             }
             if (!status.definition().phase().isOver()) begin(status.definition());
             status = MirrorSwitch.await(terminal, admin, status, timeoutMs);
@@ -104,24 +106,34 @@ final class MirrorPromote {
         MirrorCommand.printDryRun(terminal, changes);
         print(outcome);
         MirrorListing.printStopped(terminal, name, status.stopped());
-        boolean isKnown = outcome.with(Verdict.NOT_COMPARED).isEmpty() && !outcome.rest().hasUnknown();
-        return isKnown && agrees(outcome) && status.stopped().isEmpty() ? Exit.OK : Exit.FAILED;
+        boolean isKnown = outcome.with(Verdict.NOT_COMPARED, Verdict.DENIED).isEmpty() && !outcome.rest().hasUnknown();
+        boolean isHeldUp = !status.stopped().isEmpty() || outcome.rest().hasProblem();
+        return isKnown && agrees(outcome) && !isHeldUp ? Exit.OK : Exit.FAILED;
     }
 
-    private void refuseDifferences(MirrorComparison.Outcome outcome) {
+    private void refuseDifferences(MirrorDefinition mirror, MirrorComparison.Outcome outcome) {
         List<RecordComparison.Result> different = outcome.with(Verdict.OTHER_RECORDS);
         if (different.isEmpty()) return;
         for (var each : different) say(terminal, each.name() + ": " + each.text());
+        // The brokers would otherwise finish what an interrupted command has begun.
+        if (mirror.phase() == MirrorPhase.PROMOTING) MirrorStatus.move(admin, mirror, MirrorPhase.RUNNING);
         throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "the records differ, so nothing was promoted")
                 .hint("to copy a topic again", "moldau topic delete TOPIC")
                 .hint("to accept the difference", "add " + SKIP_RECORDS);
     }
 
     private void begin(MirrorDefinition mirror) {
-        admin.alterConfigs(Admin.BROKER, "", List.of(
-                set(MirrorDefinition.STILL_MS, Long.toString(stillMs)),
-                set(MirrorDefinition.ACCEPTS_LEFT_OUT, given.has(ACCEPT_LEFT_OUT) ? "true" : null),
-                set(MirrorDefinition.STATE, mirror.next(MirrorPhase.PROMOTING))));
+        try {
+            admin.alterConfigs(Admin.BROKER, "", List.of(
+                    set(MirrorDefinition.STILL_MS, Long.toString(stillMs)),
+                    set(MirrorDefinition.ACCEPTS_LEFT_OUT, given.has(ACCEPT_LEFT_OUT) ? "true" : null),
+                    set(MirrorDefinition.STATE, mirror.next(MirrorPhase.PROMOTING))));
+        } catch (Refused moved) {
+            // The brokers may just have finished what an interrupted command has begun.
+            boolean wasBegun = mirror.phase() == MirrorPhase.PROMOTING;
+            if (wasBegun && MirrorCommand.status(admin, name).definition().phase().isOver()) return;
+            throw moved;
+        }
         say(terminal, "promoting " + name + ". If you interrupt this command, the brokers go on. To cancel:"
                 + " moldau mirror resume " + name);
     }
@@ -134,11 +146,19 @@ final class MirrorPromote {
 
     private void confirm(MirrorComparison.Outcome outcome) {
         print(outcome);
-        if (agrees(outcome)) return;
-        throw Failure.of(Exit.FAILED, MirrorCommand.FAILED,
-                        "mirror '" + name + "' is promoted, but this cluster differs from the source")
-                .hint("first", "stop whatever still uses the source")
-                .hint("to begin again", "delete the mirror and its topics here, as after a rehearsal");
+        String promoted = "mirror '" + name + "' is promoted, but ";
+        if (!agrees(outcome)) {
+            throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, promoted + "this cluster differs from the source")
+                    .hint("first", "stop whatever still uses the source")
+                    .hint("to begin again", "delete the mirror and its topics here, as after a rehearsal");
+        }
+        // Promoting takes no permission to read records, unless the operator has given a user for the comparison.
+        boolean isUnread = !outcome.with(Verdict.NOT_COMPARED).isEmpty()
+                || given.has(SOURCE_CONFIG) && !outcome.with(Verdict.DENIED).isEmpty();
+        if (isUnread && !given.has(ACCEPT_LEFT_OUT)) {
+            throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, promoted + "some records could not be compared")
+                    .hint("to compare again", "moldau mirror verify " + name);
+        }
     }
 
     private boolean agrees(MirrorComparison.Outcome outcome) {

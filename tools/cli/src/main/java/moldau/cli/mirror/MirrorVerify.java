@@ -12,6 +12,7 @@ import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.status.MirrorStatus;
+import moldau.wire.mirror.MirrorProgress;
 
 /// `moldau mirror verify`: prints a [MirrorComparison].
 final class MirrorVerify {
@@ -32,7 +33,12 @@ final class MirrorVerify {
                 var comparison = new MirrorComparison(source, target, given, true);
                 MirrorComparison.Outcome outcome = given.has("--topic")
                         ? comparison.only(status, given.all("--topic")) : comparison.everything(status);
-                return print(terminal, outcome, given.has(MirrorPromote.ACCEPT_LEFT_OUT));
+                int exit = print(terminal, outcome, given.has(MirrorPromote.ACCEPT_LEFT_OUT));
+                // What a stopped partition lacks looks like lag, but will never be copied.
+                List<MirrorProgress> stopped = status.stopped().stream()
+                        .filter(each -> !given.has("--topic") || given.all("--topic").contains(each.topic())).toList();
+                MirrorListing.printStopped(terminal, name, stopped);
+                return stopped.isEmpty() ? exit : Exit.FAILED;
             }
         });
     }

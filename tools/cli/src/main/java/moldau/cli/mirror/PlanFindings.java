@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import moldau.broker.mirror.MirrorNotes;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
@@ -82,6 +83,12 @@ final class PlanFindings {
 
     boolean hasLeftOut() {
         return !ofBrokers.isEmpty() || notes.of(mirror.name()).stream().anyMatch(PlanFindings::holdsUp);
+    }
+
+    /// Whether something fails that a promotion waits for, whatever the operator accepts.
+    boolean hasProblem() {
+        return Stream.concat(ofBrokers.stream(), notes.of(mirror.name()).stream())
+                .anyMatch(each -> each.kind() == MirrorReport.Kind.PROBLEM);
     }
 
     boolean hasUnknown() {

@@ -38,6 +38,8 @@ final class RecordComparison {
         /// One log has offsets that the other lacks. A promotion waits for the brokers to settle that.
         OTHER_ENDS,
         OTHER_RECORDS,
+        /// This command's user may not read one of the logs.
+        DENIED,
         NOT_COMPARED
     }
 
@@ -69,14 +71,16 @@ final class RecordComparison {
                     if (!skipped.contains(each.toString())) results.add(patiently(local, each));
                 }
             } catch (Refused | Unreachable e) {
-                results.add(notCompared(topic, e.getMessage()));
+                results.add(notCompared(topic, e));
             }
         }
         return results;
     }
 
-    private static Result notCompared(Object name, String why) {
-        return new Result(name.toString(), "?", 0, Verdict.NOT_COMPARED, "not compared: " + why);
+    private static Result notCompared(Object name, RuntimeException why) {
+        boolean isDenied = why instanceof Refused it && it.code() == Errors.TOPIC_AUTHORIZATION_FAILED;
+        return new Result(name.toString(), "?", 0, isDenied ? Verdict.DENIED : Verdict.NOT_COMPARED,
+                "not compared: " + why.getMessage());
     }
 
     private Result patiently(ClusterTopics local, TopicPartition partition) {
@@ -91,7 +95,7 @@ final class RecordComparison {
                 boolean mayPass = e instanceof Refused it
                         && (it.code() == Errors.OFFSET_OUT_OF_RANGE || Errors.retriable(it.code()));
                 if (!mayPass || attempt == ATTEMPTS || !target.links().pause()) {
-                    return notCompared(partition, e.getMessage());
+                    return notCompared(partition, e);
                 }
             }
         }
