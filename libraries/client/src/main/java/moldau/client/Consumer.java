@@ -141,9 +141,15 @@ public final class Consumer implements AutoCloseable {
         if (groupId.isEmpty()) throw new IllegalStateException("a member of a group needs group.id");
     }
 
-    /// Leaves the group and releases all partitions, even if the listener throws. It makes no automatic commit.
+    /// Makes the automatic commit if that is on, leaves the group and releases all partitions, even if the listener
+    /// throws.
     public void unsubscribe() {
         exit.unsubscribe();
+    }
+
+    /// Does the same as [#unsubscribe], but makes no automatic commit.
+    public void unsubscribeWithoutCommit() {
+        exit.unsubscribeWithoutCommit();
     }
 
     /// Commits the offsets after all records that [#poll] has returned, and waits for the result.

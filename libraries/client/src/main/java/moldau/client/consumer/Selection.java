@@ -103,7 +103,7 @@ final class Selection {
 
     void nothing() {
         try {
-            engine.unsubscribe();
+            engine.unsubscribeWithoutCommit();
         } finally {
             by = By.NOTHING;
         }

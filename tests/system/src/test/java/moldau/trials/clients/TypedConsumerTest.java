@@ -225,6 +225,19 @@ public class TypedConsumerTest {
         assertEquals(Map.of(), admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata().get());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void theConsumerForBytesCommitsWhenItUnsubscribes(String protocol) throws Exception {
+        try (var consumer = moldau.client.Consumer.open(Map.of("bootstrap.servers", node.address(), "group.id", group,
+                "group.protocol", protocol, "auto.offset.reset", "earliest", "auto.commit.interval.ms", "3600000"))) {
+            consumer.subscribe(List.of("t"));
+            var read = new AtomicInteger();
+            TwinStage.await("all is read", 0, () -> read.addAndGet(consumer.poll(Duration.ofMillis(100)).size()) == 10);
+            consumer.unsubscribe();
+        }
+        assertEquals(10, committed());
+    }
+
     @Test
     void aConsumerThatHasLeftKeepsItsGenerationUntilItAssignsItself() {
         try (var consumer = open("classic")) {

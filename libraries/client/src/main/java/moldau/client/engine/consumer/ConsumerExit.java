@@ -35,9 +35,20 @@ public final class ConsumerExit {
         return isClosed;
     }
 
-    /// There is no automatic commit: programs unsubscribe before they close so that records which they have polled and
-    /// not processed are read again.
+    /// Makes the automatic commit if that is on, and leaves the group.
     public void unsubscribe() {
+        try {
+            if (member.isSubscribed() && member.identity() != CommitIdentity.OUT) {
+                parts.handover().commitAndWait(links.nowMs() + PartitionHandover.COMMIT_MS_MAX);
+            }
+        } finally {
+            unsubscribeWithoutCommit();
+        }
+    }
+
+    /// Programs for Kafka's consumer unsubscribe before they close so that records which they have polled and not
+    /// processed are read again.
+    public void unsubscribeWithoutCommit() {
         leave(GroupMembershipOperation.DEFAULT, links.nowMs() + TIMEOUT.toMillis());
     }
 
