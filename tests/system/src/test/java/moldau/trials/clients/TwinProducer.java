@@ -30,6 +30,8 @@ final class TwinProducer {
     private final boolean isTransactional;
     private KafkaProducer<String, String> producer;
     private boolean isInTransaction;
+    /// Whether the open transaction has a record in the log.
+    private boolean hasWritten;
     private boolean hasFailed;
     private boolean isFenced;
     private int count;
@@ -51,16 +53,19 @@ final class TwinProducer {
         };
         producer = new KafkaProducer<>(settings, texts, values);
         isInTransaction = false;
+        hasWritten = false;
         hasFailed = false;
         isFenced = false;
         if (isTransactional) log.run("initTransactions", producer::initTransactions);
     }
 
     void close() {
-        producer.close();
+        producer.close(Duration.ZERO);
     }
 
+    /// Apache's producer takes `request.timeout.ms` to close if it has to abort a transaction without records.
     void reopen() {
+        if (isInTransaction && !hasWritten) end(false);
         log.run("close the producer", producer::close);
         log.run("send after close", () -> producer.send(record("late")));
         open();
@@ -124,6 +129,7 @@ final class TwinProducer {
         log.run("flush", producer::flush);
         List<String> outcomes = futures.stream().map(each -> CallLog.outcome(() -> describe(each.get()))).toList();
         hasFailed |= outcomes.stream().anyMatch(each -> each.startsWith("later"));
+        hasWritten |= isInTransaction && outcomes.stream().anyMatch(each -> !each.startsWith("later"));
         log.say(call, outcomes);
         log.say("callbacks", callbacks.values());
     }
@@ -149,6 +155,7 @@ final class TwinProducer {
         boolean hasEnded = commits ? log.run("commitTransaction", producer::commitTransaction)
                 : log.run("abortTransaction", producer::abortTransaction);
         isInTransaction &= !hasEnded;
+        hasWritten &= !hasEnded;
         hasFailed &= !hasEnded;
         if (isTransactional) stage.awaitMarkers();
     }
