@@ -11,7 +11,6 @@ import moldau.log.Log;
 import moldau.log.LogName;
 import moldau.log.Logs;
 import moldau.log.OpeningHints;
-import moldau.log.StrayLog;
 import moldau.log.TopicPartition;
 import moldau.wire.Uuid;
 
@@ -62,7 +61,7 @@ public record DataDirectory(
     ///
     /// @return false if it is being opened
     boolean setAside(TopicPartition name) {
-        if (!renameFound(name, () -> StrayLog.setAside(disk, name, hints(name, 0).highWatermark()))) return false;
+        if (!renameFound(name, () -> LogName.setAside(disk, name))) return false;
         disk.syncDirectory(Path.ROOT);
         return true;
     }

@@ -2,8 +2,11 @@ package moldau.broker.storage;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import moldau.base.Path;
 import moldau.base.fault.DiskFault;
 import moldau.log.StrayLog;
 import moldau.log.TopicPartition;
@@ -58,8 +61,10 @@ public final class StrayLogs {
         var found = new ArrayList<Found>();
         for (DataDirectory each : dirs.found()) {
             if (dirs.isOffline(each.disk().dir())) continue;
+            Map<Path, StrayLog> known = all.stream().filter(it -> it.directory() == each)
+                    .collect(Collectors.toMap(it -> it.log().directory(), Found::log));
             try {
-                for (StrayLog log : StrayLog.findAll(each.disk())) found.add(new Found(each, log));
+                for (StrayLog log : StrayLog.findAll(each.disk(), known)) found.add(new Found(each, log));
             } catch (DiskFault fault) {
                 LOG.debug("Cannot look at the stray logs in {}", each, fault);
                 all.stream().filter(it -> it.directory() == each).forEach(found::add);

@@ -11,6 +11,7 @@ import moldau.broker.partition.Component;
 import moldau.broker.partition.Shard;
 import moldau.broker.storage.StrayLogs;
 import moldau.broker.storage.StrayLogs.Found;
+import moldau.log.EpochEnd;
 import moldau.log.StrayLog;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.PartitionImage;
@@ -22,8 +23,9 @@ import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 
 /// Deletes each stray log once its partition is whole without it: all replicas are in sync, and the leader has every
-/// record that the stray log knows to be committed. After an unclean election, a stray log may be the only copy of such
-/// records. A log whose topic the metadata does not know stays too, because it may be the metadata that is wrong.
+/// record of the stray log. After an unclean election, a stray log may be the only copy of committed records, and it
+/// cannot tell which of its records were committed. A log whose topic the metadata does not know stays too, because it
+/// may be the metadata that is wrong.
 ///
 /// It lives on one event loop of the broker, and does nothing while there is no stray log.
 public final class StrayCleanup implements Component {
@@ -108,14 +110,15 @@ public final class StrayCleanup implements Component {
         private Request question(StrayLog log, PartitionImage partition) {
             return new OffsetForLeaderEpochRequest(nodeId, List.of(new OffsetForLeaderEpochRequest.Topic(
                     shard.image().topic(log.topicId()).name(), List.of(new OffsetForLeaderEpochRequest.Partition(
-                            log.partition().partition(), partition.leaderEpoch(), log.latestEpoch())))));
+                            log.partition().partition(), partition.leaderEpoch(), log.end().epoch())))));
         }
 
         /// The leader refuses the question if this broker's metadata names an old leader epoch.
         private void judge(Found stray, OffsetForLeaderEpochResponse answer) {
             answer.topics().stream().flatMap(each -> each.partitions().stream()).findFirst()
                     .filter(each -> each.errorCode() == Errors.NONE).ifPresent(each -> {
-                        if (Math.max(0, each.endOffset()) >= stray.log().highWatermark()) needless.add(stray);
+                        var ofLeader = new EpochEnd(each.leaderEpoch(), each.endOffset());
+                        if (stray.log().isCoveredBy(ofLeader)) needless.add(stray);
                         else ahead.add(stray.log());
                     });
         }
@@ -138,7 +141,7 @@ public final class StrayCleanup implements Component {
         Found named = all.stream().filter(each -> aheadOfLeader.contains(each.log())).findFirst()
                 .orElse(all.getFirst());
         String why = aheadOfLeader.contains(named.log())
-                ? "has committed records that the leader lacks, as after an unclean election. Save or delete it"
+                ? "may have records that the leader lacks, as after a crash or an unclean election. Save or delete it"
                 : partition(shard.image(), named.log()) == null
                 ? "belongs to no topic of this cluster. Delete it if its topic was deleted on purpose"
                 : "is deleted when all replicas of its partition are in sync";

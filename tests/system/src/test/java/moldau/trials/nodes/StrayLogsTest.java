@@ -64,6 +64,8 @@ class StrayLogsTest {
             third.stop();
             await(() -> admin.describeCluster().nodes().get().size() == 1);
 
+            // A crash leaves the high watermarks behind the logs.
+            Files.deleteIfExists(dir.resolve("broker2/replication-offset-checkpoint"));
             second.start();
             await(() -> admin.describeCluster().nodes().get().size() == 2 && !has("whole-0") && has("lost-0."));
             assertEquals(List.of("deleted", "lacking", "lost"), strays());
