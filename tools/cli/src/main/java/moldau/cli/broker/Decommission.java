@@ -177,11 +177,14 @@ final class Decommission {
 
     /// A plan leaves out the topics that this user may not describe, and the broker would be called empty while it has
     /// their only replicas. Its log directories list them all, and asking for such a topic by name is refused.
+    /// A broker that does not answer may have replicas of any topic that the others list.
     private void refuseHiddenTopics() {
-        if (presence() != Presence.UP) return;
+        List<Integer> asked = presence() == Presence.UP ? List.of(broker) : moves.layout().brokers().values().stream()
+                .filter(each -> each.presence() == Presence.UP).map(ClusterLayout.Broker::id).toList();
         Set<String> planned =
                 moves.layout().partitions().stream().map(each -> each.name().topic()).collect(Collectors.toSet());
-        cluster.admin().replicas().logDirs(broker).stream().flatMap(directory -> directory.topics().stream())
+        asked.stream().flatMap(id -> cluster.admin().replicas().logDirs(id).stream())
+                .flatMap(directory -> directory.topics().stream())
                 .map(DescribeLogDirsResponse.Topic::name).filter(name -> !planned.contains(name)).distinct()
                 .forEach(cluster.admin()::topic);
     }
