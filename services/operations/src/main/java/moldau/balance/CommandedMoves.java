@@ -229,7 +229,7 @@ public final class CommandedMoves {
     /// Lets a broker that was being removed take replicas again, and cancels the moves that are [#draining] it. The
     /// broker stays listed until its cordon is lifted, so that a second attempt still finds the removal.
     ///
-    /// @return the moves that go on, because the cluster has refused to cancel them
+    /// @return the moves that go on, because no old replica is in sync, or the cluster has refused to cancel them
     public List<TopicPartition> callOffRemoval(int broker) {
         MoveOrders orders = MoveOrders.empty();
         BrokerRemovals.liftCordon(broker, orders);
@@ -238,12 +238,13 @@ public final class CommandedMoves {
         BrokerRemovals.unlist(broker, configured(), orders);
         deliverOrThrow(orders);
         var cancelled = new HashMap<TopicPartition, List<Integer>>();
-        for (TopicPartition each : draining(broker)) cancelled.put(each, List.of());
-        if (cancelled.isEmpty()) return List.of();
-        return admin.replicas().move(cancelled).entrySet().stream()
-                .filter(each -> each.getValue().error() != Errors.NONE
-                        && each.getValue().error() != Errors.NO_REASSIGNMENT_IN_PROGRESS)
-                .map(Map.Entry::getKey).sorted().toList();
+        var goingOn = new TreeSet<>(draining(broker));
+        for (TopicPartition each : goingOn) if (layout.partition(each).isSafeToCancel()) cancelled.put(each, List.of());
+        if (cancelled.isEmpty()) return List.copyOf(goingOn);
+        admin.replicas().move(cancelled).forEach((name, it) -> {
+            if (it.error() == Errors.NONE || it.error() == Errors.NO_REASSIGNMENT_IN_PROGRESS) goingOn.remove(name);
+        });
+        return List.copyOf(goingOn);
     }
 
     private void deliverOrThrow(MoveOrders orders) {

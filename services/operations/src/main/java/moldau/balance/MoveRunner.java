@@ -252,7 +252,7 @@ public final class MoveRunner {
             }
         }
         it.targetFailedMs = failure == null ? NEVER : Math.min(it.targetFailedMs, nowMs);
-        if (failure == null || nowMs - it.targetFailedMs < patienceMs) return false;
+        if (failure == null || nowMs - it.targetFailedMs < patienceMs || !now.isSafeToCancel()) return false;
         it.failure = failure;
         return true;
     }

@@ -224,6 +224,25 @@ class BalancerTest {
     }
 
     @Test
+    void aMoveIsNotCancelledWhileOnlyANewReplicaIsInSync() {
+        found(5, 50 * GB, 0);
+        var command = new MoveRunner(true);
+        command.queue(List.of(new PlannedMove(first().name, first().replicas, List.of(1, 4, 5), MoveReason.DRAIN,
+                50 * GB, null)));
+        cluster.carryOut(command.step(cluster.layout(), BalancePolicy.DEFAULT, _ -> 0, 0), BalancedModel.ALL_STEPS);
+        model.stop(5);
+        first().copies.forEach((id, copy) -> copy.isInSync = id == 4);
+        first().leader = 4;
+        command.step(cluster.layout(), BalancePolicy.DEFAULT, _ -> 0, MINUTE_MS);
+
+        assertTrue(command.step(cluster.layout(), BalancePolicy.DEFAULT, _ -> 0, 9 * MINUTE_MS).cancel().isEmpty());
+
+        first().copies.get(1).isInSync = true;
+        assertTrue(command.step(cluster.layout(), BalancePolicy.DEFAULT, _ -> 0, 10 * MINUTE_MS).cancel()
+                .contains(first().name));
+    }
+
+    @Test
     void aFullDiskLosesItsLeadersAtOnceAndThenEnoughReplicas() {
         found(4, 50 * GB, 0);
         cluster.nodes.get(1).otherBytes[0] = 550 * GB;

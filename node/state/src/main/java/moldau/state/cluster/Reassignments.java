@@ -128,6 +128,10 @@ final class Reassignments {
             }
             wanted = wanted.withElection(PartitionChange.Election.UNCLEAN);
         }
+        if (partition.isr().isEmpty() && waitsForNewReplicas(partition)) {
+            return Assignments.invalid("The reassignment of " + topic.name() + "-" + index + " cannot be cancelled now,"
+                    + " because only its new replicas have all its records. Start one of their brokers.");
+        }
         if (isTooFew(topic, partition, replicas)) {
             return Assignments.invalid("The reassignment of " + topic.name() + "-" + index + " cannot be cancelled now,"
                     + " because fewer than min.insync.replicas would have all its records.");
@@ -135,6 +139,12 @@ final class Reassignments {
         change(topic, index,
                 wanted.withAssignment(replicas, Ids.NONE, Ids.NONE).withIsr(isr));
         return Problem.NONE;
+    }
+
+    /// Whether the replicas that can end a partition's time without a leader are all being added.
+    private static boolean waitsForNewReplicas(PartitionImage partition) {
+        Ids awaited = partition.elr().isEmpty() ? partition.lastKnownElr() : partition.elr();
+        return !awaited.isEmpty() && partition.adding().hasAll(awaited);
     }
 
     /// Whether of what was complete too little is among the replicas that would stay (I25).

@@ -212,6 +212,25 @@ class PartitionAdminTest {
         assertEquals(Errors.INVALID_REPLICA_ASSIGNMENT, reassign(1, 9));
     }
 
+    @Test
+    void aReassignmentIsNotCancelledWhileOnlyAnOfflineNewReplicaHasAllRecords() {
+        stage.start(1, 2, 3);
+        stage.create(Stage.topic("a", new int[] {1}));
+        reassign(2, 3);
+        alter(Requests.isr(stage.image(), "a", 0, 1, 2));
+        stage.pass(5_000);
+        stage.heartbeat(stage.beat(2));
+        stage.pass(4_000);
+        assertEquals(Ids.of(2), stage.partition("a", 0).isr());
+        stage.pass(9_000);
+        assertEquals(Ids.of(2), stage.partition("a", 0).elr());
+
+        assertEquals(Errors.INVALID_REPLICA_ASSIGNMENT, reassign((int[]) null));
+
+        stage.heartbeat(stage.beat(2));
+        assertEquals(2, stage.partition("a", 0).leader());
+    }
+
     /// The third broker is to get it, and before it is in sync the first two are to keep it after all.
     @Test
     void aReassignmentBackToWhatItWasEnds() {

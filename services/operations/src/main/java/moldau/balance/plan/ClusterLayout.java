@@ -144,6 +144,12 @@ public record ClusterLayout(
             return Math.max(0, bytes() - (storedOn(broker) instanceof Stored there ? there.bytes() : 0));
         }
 
+        /// Whether a cancellation keeps every record. It deletes the new replicas, and if the topic allows unclean
+        /// elections, a controller accepts it even when no other replica is in sync.
+        public boolean isSafeToCancel() {
+            return reassigning == null || !reassigning.adding().containsAll(inSync);
+        }
+
         public boolean changesDisk() {
             for (Stored each : stored) if (each.futureDisk() >= 0) return true;
             return false;

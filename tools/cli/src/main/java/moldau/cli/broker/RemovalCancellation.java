@@ -29,7 +29,10 @@ final class RemovalCancellation {
             return Exit.OK;
         }
         terminal.out().println("broker " + id + " loses its cordon, and may get replicas again");
-        for (TopicPartition each : moves.draining(id)) terminal.out().println("the move of " + each + " is cancelled");
+        for (TopicPartition each : moves.draining(id)) {
+            terminal.out().println("the move of " + each + (moves.layout().partition(each).isSafeToCancel()
+                    ? " is cancelled" : " goes on, because none of its old replicas is in sync"));
+        }
         if (isDryRun) return Exit.OK;
         List<TopicPartition> goingOn = moves.callOffRemoval(id);
         terminal.out().println("the removal of broker " + id + " is called off");
