@@ -9,15 +9,20 @@ final class PageName {
     private static final Pattern PARAMETERS = Pattern.compile(";[^/#;=]*+=[^/#]*+");
     private static final Pattern WEB_TOKEN = Pattern.compile("eyJ[\\w-]{8,}+\\.");
     private static final Pattern MAIL_ADDRESS = Pattern.compile("[\\w.+-]++@\\p{Alpha}[\\w.-]*\\.\\p{Alpha}{2,}");
+    private static final String TOKEN_WORDS = "reset|password|forgot|recover|recovery|token|verify|verification|confirm"
+            + "|confirmation|activate|activation|invite|invitation|magic|log[-_]?in|sign[-_]?in|auth|unsubscribe";
+    /// Such as `login`, `password_resets`, `resetPassword` and `magic-link`.
     private static final Pattern BEFORE_TOKEN = Pattern.compile(
-            "(?i)(?:[a-z]+[-_])?(?:reset|token|verify|confirm|activate|invite|magic|unsubscribe)(?:[-_][a-z]+)?");
-    /// Words with hyphens between them are the title of an article.
-    private static final Pattern TOKEN = Pattern.compile("(?![a-z]+-[a-z]+-)(?=.*[\\dA-Z])[\\w.=-]{16,}");
+            "(?i)(?:[a-z]+[-_]){0,2}(?:(?:" + TOKEN_WORDS + ")s?){1,2}(?:link|email|account|(?:[-_][a-z]+){1,2})?");
+    /// Words with hyphens between them are the title of an article, but a UUID can begin like one.
+    private static final Pattern TOKEN = Pattern.compile("\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}"
+            + "|(?![a-z]+\\d?-[a-z]+-)(?=.*[\\dA-Z])[\\w.=:+~-]{16,}");
 
     private PageName() {}
 
     static String of(String path) {
-        String[] segments = PARAMETERS.matcher(withoutFragmentFields(path)).replaceAll("").split("/", -1);
+        String[] segments = PARAMETERS.matcher(withoutFragmentFields(path)).replaceAll("")
+                .splitWithDelimiters("[/#]", -1);
         boolean expectsToken = false;
         for (int i = 0; i < segments.length; i++) {
             String each = segments[i];
@@ -27,7 +32,7 @@ final class PageName {
             }
             expectsToken |= BEFORE_TOKEN.matcher(each).matches();
         }
-        return String.join("/", segments);
+        return String.join("", segments);
     }
 
     /// Login services return their tokens as `#name=value`, also after a route.

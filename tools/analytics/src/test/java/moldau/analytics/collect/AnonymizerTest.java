@@ -111,6 +111,21 @@ class AnonymizerTest {
     }
 
     @Test
+    void theTokensOfLoginAndResetLinksAreHidden() throws IOException {
+        for (String link : List.of("/login/%s", "/users/sign_in/7/%s", "/auth/%s", "/password_resets/%s/edit",
+                "/passwords/%s/edit", "/resetPassword/%s", "/forgot-password/%s", "/magiclink/%s", "/invitations/%s",
+                "/email-verification/%s", "/reset-password#%s", "/#reset/%s")) {
+            for (String token : List.of("9f86d081884c7d659a2f", "MQ:1vXk2p:Zr-8_yQw3LmN",
+                    "abcdefab-cdef-4bcd-8fab-0123456789ab")) {
+                assertEquals(link.formatted("(hidden)"), view(link.formatted(token), "").page());
+            }
+        }
+        for (String each : List.of("/authors/9f86d081884c7d659a2f", "/auth/oauth2-client-credentials", "/login/help")) {
+            assertEquals(each, view(each, "").page());
+        }
+    }
+
+    @Test
     void aVisitorKeepsTheIdOverARestartButNotOverDaysOrSites() throws IOException {
         Anonymizer first = anonymizer(CountryFile.NONE);
         String id = first.visitor("a.example", NOON_MS, "192.0.2.7", FIREFOX);
