@@ -28,7 +28,7 @@ public final class Console implements AutoCloseable {
     /// @param callers null where all share one set of clients
     /// @throws IOException if it cannot listen there
     public static Console start(HttpListener.Place place, Routes routes, CallerRoutes callers) throws IOException {
-        var site = new Site(Console.class, "web");
+        Site site = Site.versioned(Console.class, "web");
         routes.get("/*", callers == null ? site : callers.guard(site));
         return new Console(HttpListener.start(place, routes));
     }

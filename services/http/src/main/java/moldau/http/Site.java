@@ -1,5 +1,7 @@
 package moldau.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +16,8 @@ public final class Site implements Answerer {
     private record Kept(byte[] plain, byte[] packed, String tag) {}
 
     private static final Pattern NAME = Pattern.compile("[a-z0-9-]+(\\.[a-z0-9-]+)*\\.[a-z0-9]+");
+    private static final Pattern LINK = Pattern.compile("(src|href)=\"([a-z0-9-]+\\.(?:js|css|svg))\"");
+    private static final Pattern VERSIONED = Pattern.compile("^v/[0-9a-f]+/(?=.*\\.(?:js|css|svg)$)");
     private static final Map<String, String> TYPES = Map.of(
             "html", "text/html; charset=utf-8",
             "js", "text/javascript; charset=utf-8",
@@ -23,24 +27,40 @@ public final class Site implements Answerer {
 
     private final Class<?> beside;
     private final String folder;
+    /// The directory in which pages look for their scripts and styles; empty if those are beside them.
+    private final String version;
     private final Map<String, Kept> kept = new ConcurrentHashMap<>();
 
     /// @param folder of resources beside that class
     public Site(Class<?> beside, String folder) {
+        this(beside, folder, "");
+    }
+
+    private Site(Class<?> beside, String folder, String version) {
         this.beside = beside;
         this.folder = folder;
+        this.version = version;
+    }
+
+    /// A site whose scripts and styles a browser loads once, instead of asking about each of them for every page. Their
+    /// directory has another name after each start, so the site must answer all paths below its pages.
+    public static Site versioned(Class<?> beside, String folder) {
+        return new Site(beside, folder, "v/" + HttpListener.random().substring(0, 12) + "/");
     }
 
     @Override
     public void answer(Call call) throws IOException {
-        String name = call.path().substring(1);
+        // A page from before a restart, or from another node, names another version. It gets its files too.
+        String name = VERSIONED.matcher(call.path().substring(1)).replaceFirst("");
         if (name.isEmpty()) name = "home.html";
         if (name.indexOf('.') < 0) name += ".html";
         String type = TYPES.get(name.substring(name.lastIndexOf('.') + 1));
         Kept file = type == null || !NAME.matcher(name).matches() ? null : file(name);
         if (file == null) throw new Refusal(404, "the page " + call.path() + " was not found");
-        // Checked each time, since a newer release has other files under the same names.
-        call.with("ETag", file.tag).with("Cache-Control", "no-cache").with("Vary", "Accept-Encoding");
+        // Any other file is checked each time, since a newer release has other files under the same names.
+        boolean isOwnVersion = !version.isEmpty() && call.path().startsWith("/" + version);
+        call.with("ETag", file.tag).with("Vary", "Accept-Encoding")
+                .with("Cache-Control", isOwnVersion ? "max-age=604800, immutable" : "no-cache");
         if (file.tag.equals(call.header("If-None-Match"))) {
             call.send(304, type, new byte[0]);
             return;
@@ -58,6 +78,9 @@ public final class Site implements Answerer {
         try (InputStream in = beside.getResourceAsStream(folder + "/" + name)) {
             if (in == null) return null;
             byte[] plain = in.readAllBytes();
+            if (name.endsWith(".html")) {
+                plain = LINK.matcher(new String(plain, UTF_8)).replaceAll("$1=\"" + version + "$2\"").getBytes(UTF_8);
+            }
             var packed = new ByteArrayOutputStream();
             try (var gzip = new GZIPOutputStream(packed)) {
                 gzip.write(plain);

@@ -40,6 +40,8 @@ final class RecordApi {
     private static final int COUNT_MAX = 1_000;
     private static final int MOMENTS = 90;
     private static final int MISSING_NAMED_MAX = 5;
+    /// A consumer fetches ahead. At the end of a partition, the broker would hold that fetch and the search behind it.
+    private static final Map<String, String> OF_SEARCH = Map.of("fetch.max.wait.ms", "10");
 
     private final CallerClients cluster;
     private final Views views;
@@ -93,7 +95,7 @@ final class RecordApi {
             Backwards.Found found;
             Map<String, Object> more;
             try (var _ = ReadBudget.SEARCHES.enter()) {
-                try (RecordReader reader = cluster.reader(call.memory(), Map.of())) {
+                try (RecordReader reader = cluster.reader(call.memory(), OF_SEARCH)) {
                     RecordSearch search = search(call, reader);
                     Map<TopicPartition, Long> before = before(call);
                     found = new Backwards(cluster, reader, before, search, new RecordPage(count, charge)).read();

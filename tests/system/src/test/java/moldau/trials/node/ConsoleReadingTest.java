@@ -136,6 +136,27 @@ class ConsoleReadingTest {
     }
 
     @Test
+    void aBrowserKeepsTheScriptsOfThisStartAndChecksEverythingElse() throws Exception {
+        HttpResponse<String> page = file("messages");
+        String script = page.body().replaceFirst("(?s).*<script src=\"([^\"]+)\".*", "$1");
+        String imported = script.replace("messages.js", "dom.js");
+
+        for (String each : List.of(script, imported)) {
+            assertEquals(List.of("max-age=604800, immutable"), file(each).headers().allValues("Cache-Control"), each);
+        }
+        for (String each : List.of("messages", "dom.js", "v/0123/dom.js")) {
+            assertEquals(List.of("no-cache"), file(each).headers().allValues("Cache-Control"), each);
+        }
+        assertEquals(file("dom.js").body(), file(imported).body());
+        assertEquals(404, file(script.replace(".js", ".html")).statusCode());
+    }
+
+    private static HttpResponse<String> file(String name) throws Exception {
+        return HTTP.send(HttpRequest.newBuilder(URI.create(console.address() + "/" + name)).build(),
+                BodyHandlers.ofString());
+    }
+
+    @Test
     void keysAndValuesAreReadSearchedAndExportedAsChosen() throws Exception {
         create("numbers");
         cluster.producer().send(Event.of("numbers", ByteBuffer.allocate(8).putLong(Long.MAX_VALUE).array(),
