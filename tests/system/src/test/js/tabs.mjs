@@ -65,8 +65,13 @@ async function write (topic, value) {
   assert.equal(response.status, 200)
 }
 
-// Deep JSON, a timestamp in nanoseconds, and a choice of reading that outlasts its page.
+// A value that is cut says so.
+await write('long', 'x'.repeat(70_000))
 const page = await context.newPage()
+await page.goto(`${address}/messages?topic=long`)
+await page.getByText('only the beginning of').waitFor()
+
+// Deep JSON, a timestamp in nanoseconds, and a choice of reading that outlasts its page.
 await page.goto(`${address}/messages?topic=odd`)
 await page.locator('pre.json').getByText('"green-tea"').waitFor()
 await page.getByText('timestamp 1767225600123456789').waitFor()

@@ -11,6 +11,9 @@ import { FORMATS, exactly, isNested } from './schema-text.js';
 export const text = (part) =>
   part === null ? '' : typeof part === 'string' ? part : (part.text ?? part.hex);
 const isBytes = (part) => part !== null && part.hex !== undefined;
+/** In `hex`, a byte has two digits and a space. */
+const isCut = (part) => (isBytes(part) ? part.hex.length + 1 < 3 * part.of : part?.of !== undefined);
+const cutNote = (part) => `only the beginning of ${fmt.bytes(part.of)} is shown`;
 
 function parsed(part) {
   if (reading.valueAs === 'text' || typeof part !== 'string' || !/^[[{]/.test(part)) return undefined;
@@ -121,9 +124,13 @@ export function whole(topic, record, sameKey) {
     ['Size', fmt.bytes(record.size)],
     ...outcomeFacts(record),
     ...(record.keyAs?.format || misfit(record, 'keyAs') ? [['Key', decoded(record.keyAs, 'keyAs')]] : []),
+    ...(isCut(record.key) ? [['Long key', cutNote(record.key)]] : []),
   ];
   const decode = [...(record.valueAs?.format && reading.valueAs === 'auto' ? ['--decode'] : []), ...readingOptions()];
-  const headers = record.headers.map((each) => [each.name, text(each.value)]);
+  const headers = record.headers.map((each) => [
+    each.name,
+    [text(each.value), isCut(each.value) && h('span.warn', {}, ` … ${cutNote(each.value)}`)],
+  ]);
   const copied = JSON.stringify(
     {
       topic,
@@ -149,6 +156,7 @@ export function whole(topic, record, sameKey) {
       'section',
       {},
       h('div.head', {}, h('h3', {}, 'Value'), h('span.faint', {}, kind)),
+      isCut(record.value) && h('p.warn', {}, `The value is long: ${cutNote(record.value)}.`),
       h('pre.json', { tabindex: 0 }, shown),
     ),
     h(
@@ -169,7 +177,7 @@ export function whole(topic, record, sameKey) {
       button('moldau', 'Command copied', moldau('consume', topic, ...place, '-n', 1, ...decode)),
       button('kcat', 'Command copied', kcat('-C', '-t', topic, ...place, '-c', 1)),
       h('span.grow'),
-      record.key !== null && h('button.link', { onclick: sameKey }, 'Same key'),
+      record.key !== null && !isCut(record.key) && h('button.link', { onclick: sameKey }, 'Same key'),
     ),
   ];
 }

@@ -48,6 +48,7 @@ class TabsInBrowserTest {
                 admin.createTopic(new Admin.NewTopic("t" + i, 1, (short) 1, Map.of()), false);
                 producer.send(Event.of("t" + i, null, ("first of t" + i).getBytes(UTF_8))).join();
             }
+            admin.createTopic(new Admin.NewTopic("long", 1, (short) 1, Map.of()), false);
             admin.createTopic(new Admin.NewTopic("odd", 1, (short) 1,
                     Map.of("message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE))), false);
             producer.send(new Event("odd", 0, NANOSECONDS, ByteBuffer.allocate(8).putLong(4711).array(),
