@@ -89,8 +89,22 @@ for (const [width, height] of [[1440, 900], [360, 760]]) {
     await page.getByRole('button', { name: 'Create', exact: true }).click()
     await page.locator('#rows a[href$="=own"]').waitFor()
     await tryFromElsewhere(context)
+    await page.close()
+    if (user) await logOutBesideAnotherTab(context)
   }
   await context.close()
+}
+
+// A hidden tab asks the node nothing, so no refusal tells it that its user has left. It must give up its records anyway.
+async function logOutBesideAnotherTab (context) {
+  context.setDefaultTimeout(60_000)
+  const [tab, page] = [await context.newPage(), await context.newPage()]
+  await tab.goto(`${address}/messages?topic=${topic}`)
+  await tab.getByText(text).first().waitFor()
+  await tab.route('**/api/**', route => route.abort())
+  await page.goto(`${address}/recovery`)
+  await page.getByRole('button', { name: 'Log out' }).click()
+  await tab.getByRole('button', { name: 'Log in' }).waitFor()
 }
 
 // A page of another site asks in every way that a browser lets it: what it sends must change nothing.

@@ -1,6 +1,7 @@
 import { $, h, mark } from './dom.js';
 import { params } from './address.js';
 import { post } from './api.js';
+import { announce } from './identity.js';
 import './theme.js';
 
 /** The page that was asked for; never one of another site. */
@@ -33,6 +34,7 @@ async function enter(e) {
   wrong.textContent = '';
   try {
     await post('/api/login', { user: user.value, password: password.value });
+    announce(user.value);
     location.replace(wanted());
   } catch (fault) {
     wrong.textContent = `${fault.message}.`;

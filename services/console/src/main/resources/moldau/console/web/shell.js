@@ -2,6 +2,7 @@
 import { $, h, icon, mark, put } from './dom.js';
 import { fmt } from './format.js';
 import { post, watch } from './api.js';
+import { announce, leaveWithUser, noteUser } from './identity.js';
 import { copy, say } from './talk.js';
 import { flipTheme } from './theme.js';
 import { openPalette } from './palette.js';
@@ -23,7 +24,10 @@ export const LATE_MS = 60_000;
 
 const leave = () =>
   post('/api/logout', {}).then(
-    () => (location.href = 'login'),
+    () => {
+      announce(null);
+      location.href = 'login';
+    },
     (fault) => say(`Logging out failed. ${fault.message}.`, 4000),
   );
 
@@ -93,7 +97,9 @@ export function frame(current, told = () => {}) {
   // On a phone, the menu is wider than the screen. `scrollIntoView` would also move where the Tab key starts.
   const here = document.querySelector('.nav [aria-current]');
   if (here) here.closest('.nav').scrollLeft = here.getBoundingClientRect().left - innerWidth / 2;
+  leaveWithUser();
   watch('/api/summary', 2000, (summary) => {
+    noteUser(summary.user);
     for (const each of names) {
       each.textContent = summary.cluster.slice(0, 8);
       each.title = `Cluster ${summary.cluster}`;
