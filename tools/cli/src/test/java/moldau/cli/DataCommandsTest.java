@@ -269,6 +269,46 @@ class DataCommandsTest {
     }
 
     @Test
+    void anImportDoesNotGoOnIfARowThatItHasWrittenHasChanged() {
+        ok("", "topic", "create", "edited", "-p", "1", "-c", "max.message.bytes=1000");
+        String noise = new Random(1).ints(9_000, 'a', 'z').mapToObj(Character::toString).collect(Collectors.joining());
+        String rows = "id,note\n1,a\n2,b\n3,c\n";
+        String[] command = {"produce", "edited", "--csv", "-z", "gzip", "-X", "batch.size=1"};
+        assertEquals(Exit.FAILED, say(rows + "4," + noise + "\n", command).exit());
+        ok("another producer\n", "produce", "edited");
+
+        for (String cell : List.of(",a", ",b", ",c")) {
+            Said changed = say(rows.replace(cell, ",z") + "4,d\n", command);
+            assertTrue(changed.exit() == Exit.FAILED && changed.err().contains("have changed"), cell + changed);
+        }
+        ok(rows + "4,d\n", command);
+
+        assertEquals(List.of("another producer", "{\"id\":1,\"note\":\"a\"}", "{\"id\":2,\"note\":\"b\"}",
+                "{\"id\":3,\"note\":\"c\"}", "{\"id\":4,\"note\":\"d\"}"), read("edited").lines().sorted().toList());
+    }
+
+    @Test
+    void anExportedTombstoneStaysOneWithASchemaAndWithoutTheColumnOfWholeValues() throws IOException {
+        register("people-value", "person.avsc", """
+                {"type":"record","name":"Person","fields":[{"name":"name","type":"string"}]}""");
+        // Release 0.4.0 exports a tombstone like this.
+        fill("people", """
+                _timestamp,_partition,_offset,_key,name
+                2026-03-01T12:00:00Z,0,0,a,""
+                2026-03-01T12:00:01Z,0,1,a,
+                """, "--csv", "--encode");
+        ok(read("people", "-o", "csv"), "produce", "people", "--csv", "--encode");
+
+        Said selected = say(sql("from people"), "produce", "people", "--csv", "--encode");
+        Said narrow = say(read("people", "-o", "csv", "--columns", "_timestamp,_partition,_offset,_key,age"),
+                "produce", "people", "--csv");
+
+        assertTrue(selected.err().contains("line 3: the row has no fields"), selected.err());
+        assertTrue(narrow.err().contains("line 2: the row has no fields"), narrow.err());
+        assertEquals("t\nfalse\ntrue\nfalse\ntrue\n", sql("select _value is null t from people order by _offset"));
+    }
+
+    @Test
     void aFileOfJsonLinesIsCheckedAsAWholeAndAStreamIsWarnedOfRetention() throws IOException {
         ok("", "topic", "create", "week", "-p", "1", "-c", "retention.ms=604800000");
         String lines = "{\"value\":1}\n{\"value\":2,\"timestamp\":1000}\n";

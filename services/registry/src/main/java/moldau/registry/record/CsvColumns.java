@@ -23,6 +23,7 @@ public final class CsvColumns {
     public static final String NULLS = "_nulls";
     public static final String HEADERS = "_headers";
     private static final Set<String> RESERVED = Set.of(TIMESTAMP, PARTITION, OFFSET, KEY, VALUE, NULLS, HEADERS);
+    private static final List<String> RECORD_PARTS = List.of(TIMESTAMP, PARTITION, OFFSET, KEY);
     private static final int COLUMNS_MAX = 1_000;
 
     private final Map<String, FieldPath> columns = new LinkedHashMap<>();
@@ -33,7 +34,7 @@ public final class CsvColumns {
 
     /// Begins with the records' own parts; [#widen] adds the others.
     public CsvColumns() {
-        for (String each : List.of(TIMESTAMP, PARTITION, OFFSET, KEY)) columns.put(each, FieldPath.of(each));
+        for (String each : RECORD_PARTS) columns.put(each, FieldPath.of(each));
         isChosen = false;
     }
 
@@ -41,6 +42,11 @@ public final class CsvColumns {
     public CsvColumns(List<String> names) {
         for (String each : names) columns.put(each, FieldPath.of(each));
         isChosen = true;
+    }
+
+    /// Whether the columns begin as those of an export of whole records.
+    public static boolean beginsWithRecordParts(List<String> names) {
+        return names.size() >= RECORD_PARTS.size() && names.subList(0, RECORD_PARTS.size()).equals(RECORD_PARTS);
     }
 
     /// Adds the columns that this record needs. All calls come before [#header].
@@ -113,6 +119,12 @@ public final class CsvColumns {
                     : path.exportedIn(record);
             row.add(isForImport && !RESERVED.contains(name) ? ExportedCell.of(cell) : cell);
         });
+        // Quotes around the partition keep an import from taking a value that has no column for a tombstone.
+        boolean isLeftOut = record.record().value() != null && !additions.contains(VALUE)
+                && row.stream().skip(RECORD_PARTS.size()).allMatch(Objects::isNull);
+        if (isLeftOut && beginsWithRecordParts(List.copyOf(columns.keySet()))) {
+            row.set(RECORD_PARTS.indexOf(PARTITION), String.valueOf(record.record().partition()));
+        }
         Map<String, Object> cells = additions.isEmpty() ? Map.of() : cells(record);
         for (String each : additions) row.add(cells.get(each));
         return CsvLine.of(row);

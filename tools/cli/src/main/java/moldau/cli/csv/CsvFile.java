@@ -135,12 +135,17 @@ public final class CsvFile {
     private void settleTypes(CsvOptions options, Consumer<String> notice) throws IOException {
         var first = new ArrayList<CsvRow>(1);
         var unclearTimes = new ArrayList<CsvRow>(1);
+        var tombstones = new ArrayList<CsvRow>(1);
         CsvRow last = eachRow(row -> {
             if (first.isEmpty()) first.add(row);
             if (timeIndex >= 0 && unclearTimes.isEmpty() && times.isUnclear(row.cells().get(timeIndex).strip())) {
                 unclearTimes.add(row);
                 notice.accept("line " + row.line() + " has a time that " + times.zone() + " repeats or skips when its"
                         + " clocks change; such times get the offset from before the change");
+            }
+            if (tombstones.isEmpty() && valueIndex < 0 && !emptyIsTombstone && isWholeRecord(row) && isEmpty(row)) {
+                tombstones.add(row);
+                notice.accept("line " + row.line() + " has no fields; such rows of an export are tombstones");
             }
             for (int i = 0; i < columns.size(); i++) {
                 if (!showsItsType(row, i)) columns.get(i).see(row.line(), row.cells().get(i));
@@ -268,9 +273,8 @@ public final class CsvFile {
             boolean isKept = value != null || !hasSchema && !isExport || nulls.contains(names.get(i));
             if (isKept) fields.put(columns.get(i).name, value);
         }
-        boolean isEmpty = isExport ? fields.isEmpty() : IntStream.range(0, names.size()).noneMatch(
-                i -> i != keyIndex && i != timeIndex && isField(names.get(i)) && !row.cells().get(i).isEmpty());
-        if (isEmpty && (emptyIsTombstone || isExport && valueIndex >= 0)) return null;
+        boolean isEmpty = isEmpty(row);
+        if (isEmpty && (emptyIsTombstone || isExport && valueIndex >= 0 || isWholeRecord(row))) return null;
         if (isEmpty && isExport) {
             // A tombstone would delete its key from a compacted topic.
             throw CsvProblems.at(row.line(), "the row has no fields, so it is a tombstone or a value that was left out")
@@ -278,6 +282,21 @@ public final class CsvFile {
                     .hint("to export whole values", "add the column _value, as in select *, _value");
         }
         return PlainJson.write(fields).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// The cells decide this, and not their values, because a schema turns an empty cell into an empty text.
+    private boolean isEmpty(CsvRow row) {
+        return nulls(row).isEmpty() && IntStream.range(0, names.size())
+                .filter(i -> isField(names.get(i)) && (isExport || i != keyIndex && i != timeIndex))
+                .allMatch(i -> row.cells().get(i).isEmpty() && !isQuotedAsText(row, i));
+    }
+
+    /// Whether `consume` or the console has written all of a record in this row. A tombstone then needs no column
+    /// `_value`, which exports of release 0.4.0 lack. `select *` has the same columns and leaves values out, but writes
+    /// a space in place of the `T` in a time.
+    private boolean isWholeRecord(CsvRow row) {
+        return CsvColumns.beginsWithRecordParts(names) && row.cells().getFirst().indexOf('T') > 0
+                && !row.quoted().get(names.indexOf(CsvColumns.PARTITION));
     }
 
     /// The names of the fields whose empty cells stand for null.

@@ -1,11 +1,15 @@
 package moldau.cli.topic;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -17,19 +21,28 @@ import moldau.registry.json.JsonFields;
 import moldau.registry.json.PlainJson;
 
 /// The file that says how far an unfinished import has come. It exists from before the first record is sent until the
-/// last is acknowledged. It is named after the topic's id and the first record, so that the import is recognized also
-/// if its input was corrected, renamed or piped.
+/// last is acknowledged. It is named after the topic's id and the first two records. One of those is enough to
+/// recognize the import, so its input may be corrected, renamed or piped.
 record ImportJournal(Path file) {
     /// @param records how many of the input's first records are known to be written
     /// @param digest of those records
     /// @param offsets by partition: whatever else was written lies at these offsets or behind them
-    record Checkpoint(long records, long digest, Map<Integer, Long> offsets) {}
+    /// @param next the hashes of the records that may be sent before the next checkpoint, as far as they are known
+    record Checkpoint(long records, long digest, Map<Integer, Long> offsets, long[] next) {}
 
-    static ImportJournal of(Terminal terminal, String topicId, long firstRecord) {
+    /// @param first the hash of the first record; so is `second`, if the input has only one
+    static ImportJournal of(Terminal terminal, String topicId, long first, long second) {
         String usual = Path.of(System.getProperty("user.home"), ".local", "state").toString();
         String state = terminal.environment().getOrDefault("XDG_STATE_HOME", "");
-        return new ImportJournal(Path.of(state.isEmpty() ? usual : state, "moldau", "imports",
-                topicId + "-" + HexFormat.of().toHexDigits(firstRecord) + ".json"));
+        Path directory = Path.of(state.isEmpty() ? usual : state, "moldau", "imports");
+        String start = topicId + "-" + HexFormat.of().toHexDigits(first);
+        String end = "-" + HexFormat.of().toHexDigits(second) + ".json";
+        Path own = directory.resolve(start + end);
+        String[] all = directory.toFile().list();
+        if (all == null || Files.exists(own)) return new ImportJournal(own);
+        return new ImportJournal(Arrays.stream(all).sorted()
+                .filter(each -> each.startsWith(start) || each.startsWith(topicId) && each.endsWith(end))
+                .findFirst().map(directory::resolve).orElse(own));
     }
 
     /// @return null if no such import is unfinished
@@ -41,7 +54,11 @@ record ImportJournal(Path file) {
             for (JsonFields each : json.objects("offsets")) {
                 offsets.put(each.number("partition"), Long.valueOf(each.text("offset")));
             }
-            return new Checkpoint(Long.parseLong(json.text("records")), Long.parseLong(json.text("digest")), offsets);
+            LongBuffer hashes = ByteBuffer.wrap(Base64.getDecoder().decode(json.text("next"))).asLongBuffer();
+            var next = new long[hashes.remaining()];
+            hashes.get(next);
+            return new Checkpoint(Long.parseLong(json.text("records")), Long.parseLong(json.text("digest")), offsets,
+                    next);
         } catch (NoSuchFileException e) {
             return null;
         } catch (IOException | IllegalArgumentException e) {
@@ -53,9 +70,12 @@ record ImportJournal(Path file) {
     void write(Checkpoint checkpoint) throws IOException {
         List<?> offsets = checkpoint.offsets.entrySet().stream()
                 .map(each -> PlainJson.object("partition", each.getKey(), "offset", "" + each.getValue())).toList();
+        ByteBuffer hashes = ByteBuffer.allocate(checkpoint.next.length * Long.BYTES);
+        hashes.asLongBuffer().put(checkpoint.next);
         Path next = Files.createTempFile(Files.createDirectories(file.getParent()), "next-", ".json");
         Files.writeString(next, PlainJson.write(PlainJson.object("records", "" + checkpoint.records,
-                "digest", "" + checkpoint.digest, "offsets", offsets)), StandardOpenOption.SYNC);
+                "digest", "" + checkpoint.digest, "offsets", offsets,
+                "next", Base64.getEncoder().encodeToString(hashes.array()))), StandardOpenOption.SYNC);
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 import java.util.zip.Checksum;
 import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.terminal.Waiting;
 import moldau.cli.topic.ImportJournal.Checkpoint;
@@ -31,6 +33,8 @@ final class ImportProgress {
     static final int CHECKPOINT_RECORDS = 100_000;
     /// A corrected input may have more records before those that were written.
     private static final int DOUBTFUL_RECORDS = 2 * CHECKPOINT_RECORDS;
+    /// The hashes of so many records are kept, which are more than a spreadsheet has.
+    private static final int HASHES_MAX = 1 << 21;
     private static final Duration POLL = Duration.ofMillis(200);
 
     private final Terminal terminal;
@@ -40,6 +44,9 @@ final class ImportProgress {
     private final Map<Long, Integer> doubtful = new HashMap<>();
     /// Those of them that the topic has, and that are not passed over yet.
     private final Map<Long, Integer> found = new HashMap<>();
+    /// Of the input's first `hashCount` records.
+    private long[] hashes = new long[2];
+    private int hashCount;
     private ImportJournal journal;
     /// Null unless an earlier import is resumed.
     private Checkpoint earlier;
@@ -57,10 +64,22 @@ final class ImportProgress {
     /// Is shown each record of the input, before any is sent.
     void see(Event event) {
         long hash = hash(event.key(), event.value());
-        if (journal == null) {
-            journal = ImportJournal.of(terminal, cluster.topic(topic).topicId().toString(), hash);
-            earlier = journal.read();
+        if (hashCount < HASHES_MAX) {
+            if (hashCount == hashes.length) hashes = Arrays.copyOf(hashes, 2 * hashCount);
+            hashes[hashCount++] = hash;
         }
+        if (journal != null) compare(hash);
+        else if (hashCount == 2) openJournal();
+    }
+
+    private void openJournal() {
+        journal = ImportJournal.of(terminal, cluster.topic(topic).topicId().toString(), hashes[0],
+                hashes[hashCount - 1]);
+        earlier = journal.read();
+        for (int i = 0; i < hashCount; i++) compare(hashes[i]);
+    }
+
+    private void compare(long hash) {
         if (earlier == null) return;
         if (records < earlier.records()) digest = with(digest, hash);
         else if (records < earlier.records() + DOUBTFUL_RECORDS) doubtful.merge(hash, 1, Integer::sum);
@@ -69,9 +88,10 @@ final class ImportProgress {
 
     /// Comes between the last [#see] and the first [#isWritten].
     void begin() {
+        if (hashCount == 1) openJournal();
         if (earlier != null) {
             if (records < earlier.records() || digest != earlier.digest()) {
-                throw journal.obstacle("its first " + earlier.records() + " records are written, and have changed");
+                throw changed("its first " + earlier.records() + " records are written, and have changed");
             }
             findWritten();
         }
@@ -80,7 +100,14 @@ final class ImportProgress {
         if (earlier == null && journal != null) noteCheckpoint();
     }
 
+    /// To go on would leave a row in the topic in both its forms, or pass over rows of what is really another input.
+    private Failure changed(String cause) {
+        return journal.obstacle(cause).hint("to resume", "undo the changes to written rows, and send them afterwards");
+    }
+
     private void findWritten() {
+        var planned = new HashMap<Long, Integer>();
+        for (long each : earlier.next()) planned.merge(each, 1, Integer::sum);
         List<TopicPartition> partitions = cluster.admin().partitions(topic);
         Map<TopicPartition, Long> ends = cluster.admin().offsets(partitions, Admin.LATEST);
         try (Consumer consumer = cluster.consumer(Map.of("auto.offset.reset", "earliest",
@@ -93,7 +120,13 @@ final class ImportProgress {
             while (partitions.stream().anyMatch(each -> consumer.position(each) < ends.get(each))) {
                 for (Received each : consumer.poll(POLL)) {
                     long hash = hash(each.key(), each.value());
-                    if (takeOne(doubtful, hash)) found.merge(hash, 1, Integer::sum);
+                    boolean wasPlanned = takeOne(planned, hash);
+                    if (takeOne(doubtful, hash)) {
+                        found.merge(hash, 1, Integer::sum);
+                    } else if (wasPlanned) {
+                        throw changed("records that it has written have changed, such as the one at offset "
+                                + each.offset() + " of partition " + each.partition());
+                    }
                 }
             }
         } catch (Refused e) {
@@ -122,8 +155,10 @@ final class ImportProgress {
         var offsets = new TreeMap<Integer, Long>();
         cluster.admin().offsets(cluster.admin().partitions(topic), Admin.LATEST)
                 .forEach((each, end) -> offsets.put(each.partition(), end));
+        long[] next = Arrays.copyOfRange(hashes, (int) Math.min(records, hashCount),
+                (int) Math.min(records + CHECKPOINT_RECORDS, hashCount));
         try {
-            journal.write(new Checkpoint(records, digest, offsets));
+            journal.write(new Checkpoint(records, digest, offsets, next));
         } catch (IOException e) {
             isJournaled = false;
             terminal.err().println("% if this import stops midway, it cannot be resumed, because " + journal.file()
