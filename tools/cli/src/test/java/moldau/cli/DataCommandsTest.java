@@ -288,6 +288,22 @@ class DataCommandsTest {
     }
 
     @Test
+    void anImportDoesNotGoOnIfCompactionMayHaveRemovedItsRecords() {
+        ok("", "topic", "create", "thinned", "-p", "1", "-c", "max.message.bytes=1000", "-c",
+                "cleanup.policy=compact,delete");
+        String noise = new Random(1).ints(9_000, 'a', 'z').mapToObj(Character::toString).collect(Collectors.joining());
+        String rows = "id,note\n1,old\n1,new\n";
+        String[] command = {"produce", "thinned", "--csv", "--key-column", "id", "-z", "gzip", "-X", "batch.size=1"};
+        assertEquals(Exit.FAILED, say(rows + "2," + noise + "\n", command).exit());
+        ok("", "topic", "trim", "thinned", "--before", "1", "--yes");
+
+        Said resumed = say(rows + "2,short\n", command);
+
+        assertTrue(resumed.exit() == Exit.FAILED && resumed.err().contains("compaction may have"), resumed.err());
+        assertEquals("{\"id\":1,\"note\":\"new\"}\n", read("thinned"));
+    }
+
+    @Test
     void anExportedTombstoneStaysOneWithASchemaAndWithoutTheColumnOfWholeValues() throws IOException {
         register("people-value", "person.avsc", """
                 {"type":"record","name":"Person","fields":[{"name":"name","type":"string"}]}""");

@@ -87,13 +87,13 @@ final class ImportProgress {
     }
 
     /// Comes between the last [#see] and the first [#isWritten].
-    void begin() {
+    void begin(boolean mayBeCompacted) {
         if (hashCount == 1) openJournal();
         if (earlier != null) {
             if (records < earlier.records() || digest != earlier.digest()) {
                 throw changed("its first " + earlier.records() + " records are written, and have changed");
             }
-            findWritten();
+            findWritten(mayBeCompacted);
         }
         records = 0;
         digest = 0;
@@ -105,7 +105,7 @@ final class ImportProgress {
         return journal.obstacle(cause).hint("to resume", "undo the changes to written rows, and send them afterwards");
     }
 
-    private void findWritten() {
+    private void findWritten(boolean mayBeCompacted) {
         var planned = new HashMap<Long, Integer>();
         for (long each : earlier.next()) planned.merge(each, 1, Integer::sum);
         List<TopicPartition> partitions = cluster.admin().partitions(topic);
@@ -114,11 +114,17 @@ final class ImportProgress {
                         "isolation.level", "read_uncommitted", "enable.auto.commit", "false"));
                 Waiting _ = Waiting.tell(terminal, consumer::waitingFor)) {
             consumer.assign(partitions);
+            var expected = new HashMap<>(earlier.offsets());
             for (TopicPartition each : partitions) {
-                consumer.seek(each, Math.min(ends.get(each), earlier.offsets().getOrDefault(each.partition(), 0L)));
+                consumer.seek(each, Math.min(ends.get(each), expected.computeIfAbsent(each.partition(), _ -> 0L)));
             }
             while (partitions.stream().anyMatch(each -> consumer.position(each) < ends.get(each))) {
                 for (Received each : consumer.poll(POLL)) {
+                    // A row that compaction has removed would be written again, and replace the later one of its key.
+                    if (expected.put(each.partition(), each.offset() + 1) < each.offset() && mayBeCompacted) {
+                        throw journal.obstacle("compaction may have removed some of its records, before offset "
+                                + each.offset() + " of partition " + each.partition());
+                    }
                     long hash = hash(each.key(), each.value());
                     boolean wasPlanned = takeOne(planned, hash);
                     if (takeOne(doubtful, hash)) {

@@ -64,7 +64,7 @@ final class RecordImport {
     ///
     /// @return the number of records
     long send(Producer producer) {
-        progress.begin();
+        progress.begin(rules.mayBeCompacted());
         var deliveries = new Deliveries();
         try {
             for (Checked each : inputs) send(each.input, producer, deliveries);

@@ -102,6 +102,10 @@ final class TopicRules {
         return limit >= 0 && amount > limit;
     }
 
+    boolean mayBeCompacted() {
+        return !settings.containsKey(POLICY) || hasPolicy("compact");
+    }
+
     private boolean hasPolicy(String policy) {
         return String.valueOf(settings.get(POLICY)).contains(policy);
     }
