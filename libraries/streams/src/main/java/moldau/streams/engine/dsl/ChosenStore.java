@@ -19,6 +19,7 @@ final class ChosenStore implements StoreBuilder<StateStore>, ByConfig {
     private final Kind kind;
     private final boolean isVersioned;
     private final long historyMs;
+    private long spareMs;
     private boolean caching;
     private boolean logging;
     private Map<String, String> topicConfig;
@@ -44,6 +45,16 @@ final class ChosenStore implements StoreBuilder<StateStore>, ByConfig {
     /// How long versions are kept.
     long historyMs() {
         return historyMs;
+    }
+
+    /// How much longer windows are kept than they can change.
+    long spareMs() {
+        return spareMs;
+    }
+
+    ChosenStore withSpareMs(long ms) {
+        spareMs = ms;
+        return this;
     }
 
     @Override

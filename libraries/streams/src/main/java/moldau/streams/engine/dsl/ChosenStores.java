@@ -79,7 +79,7 @@ final class ChosenStores {
                     ? Stores.timestampedWindowStoreWithHeadersBuilder(
                             supplier, keySerde, valueSerde)
                     : Stores.timestampedWindowStoreBuilder(supplier, keySerde, valueSerde);
-        });
+        }).withSpareMs(spareMs(asked, retentionMs, windowing));
     }
 
     /// Results by key and session.
@@ -99,7 +99,15 @@ final class ChosenStores {
             return hasHeaders(supplier, settings)
                     ? Stores.sessionStoreWithHeadersBuilder(supplier, keySerde, valueSerde)
                     : Stores.sessionStoreBuilder(supplier, keySerde, valueSerde);
-        });
+        }).withSpareMs(spareMs(asked, retentionMs, windowing));
+    }
+
+    /// A store that the program supplies has a retention of its own.
+    private static long spareMs(Materialized<?, ?, ?> asked, long retentionMs, Windowing windowing) {
+        long keptMs = retentionMs;
+        if (asked.storeSupplier() instanceof WindowBytesStoreSupplier own) keptMs = own.retentionPeriod();
+        if (asked.storeSupplier() instanceof SessionBytesStoreSupplier own) keptMs = own.retentionPeriod();
+        return Math.max(0, keptMs - windowing.neededMs);
     }
 
     private static DslStoreSuppliers suppliers(

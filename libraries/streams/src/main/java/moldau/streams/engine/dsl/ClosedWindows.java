@@ -10,26 +10,45 @@ final class ClosedWindows {
     private final ProcessorContext<?, ?> context;
     private final String storeName;
     private final long intervalMs;
+    private final long spareMs;
+    private final long sizeMs;
+    private final long advanceMs;
     private long nextWallClockMs;
     private long lastCloseTime;
 
-    ClosedWindows(ProcessorContext<?, ?> context, String storeName) {
+    /// For windows that can end at any time.
+    ClosedWindows(ProcessorContext<?, ?> context, ChosenStore store) {
+        this(context, store, 0, 1);
+    }
+
+    /// For windows of one size that start at multiples of `advanceMs`.
+    ClosedWindows(ProcessorContext<?, ?> context, ChosenStore store, long sizeMs, long advanceMs) {
         this.context = context;
-        this.storeName = storeName;
+        this.storeName = store.name();
+        this.spareMs = store.spareMs();
+        this.sizeMs = sizeMs;
+        this.advanceMs = advanceMs;
         this.intervalMs = EmitInterval.WINDOWS.ms(context.appConfigs());
         this.lastCloseTime = ((NodeContext) context).notedTime(storeName);
     }
 
-    /// Whether results may be due. Asked once for each record; at most one yes in an interval.
+    /// Whether results may be due. Asked once for each record; one yes in an interval, unless results cannot wait.
     ///
     /// @param closeTime windows that end before have closed
     boolean isDue(long closeTime) {
         long now = context.currentSystemTimeMs();
-        if (now < nextWallClockMs) {
+        if (now < nextWallClockMs && !mayExpire(closeTime)) {
             return false;
         }
         nextWallClockMs = now + intervalMs;
         return lastCloseTime == NEVER || lastCloseTime < closeTime;
+    }
+
+    /// Whether a closed window may leave the store before the interval is over. An application that catches up passes
+    /// through hours of stream time in one interval.
+    private boolean mayExpire(long closeTime) {
+        return closeTime > lastCloseTime && closeTime - spareMs / 2 > lastCloseTime
+                && Math.floorDiv(closeTime - sizeMs, advanceMs) > Math.floorDiv(lastCloseTime - sizeMs, advanceMs);
     }
 
     /// Until when results have been emitted; [#NEVER] if none have.

@@ -112,7 +112,7 @@ final class SessionFoldedRows<K, V, A>
             task = (NodeContext) context;
             rows = SessionRows.of(context, store.name());
             if (whenClosed) {
-                closing = new ClosedWindows(context, store.name());
+                closing = new ClosedWindows(context, store);
             } else {
                 updates = new Updates<>(context, rows.store(), sendsOldValues,
                         (session, _) -> session.window().end());

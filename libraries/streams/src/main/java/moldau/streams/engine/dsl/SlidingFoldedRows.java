@@ -93,7 +93,8 @@ final class SlidingFoldedRows<K, V, A>
         public void init(ProcessorContext<Windowed<K>, Change<A>> context) {
             task = (NodeContext) context;
             rows = WindowRows.of(context, store.name());
-            results = new WindowResults<>(context, rows, whenClosed, sendsOldValues);
+            ClosedWindows closing = whenClosed ? new ClosedWindows(context, store) : null;
+            results = new WindowResults<>(context, rows, closing, sendsOldValues);
         }
 
         @Override

@@ -70,7 +70,13 @@ final class WindowFoldedRows<K, V, A>
         public void init(ProcessorContext<Windowed<K>, Change<A>> context) {
             task = (NodeContext) context;
             rows = WindowRows.of(context, store.name());
-            results = new WindowResults<>(context, rows, whenClosed, sendsOldValues);
+            results = new WindowResults<>(context, rows, whenClosed ? closing(context) : null, sendsOldValues);
+        }
+
+        private ClosedWindows closing(ProcessorContext<?, ?> context) {
+            return windows instanceof TimeWindows aligned
+                    ? new ClosedWindows(context, store, aligned.sizeMs, aligned.advanceMs)
+                    : new ClosedWindows(context, store);
         }
 
         /// Null values are handed to the program's function.

@@ -18,13 +18,14 @@ final class WindowResults<K, A> {
     /// Null if results are emitted with every update.
     private final ClosedWindows closing;
 
+    /// @param closing null if results are emitted with every update
     WindowResults(
             ProcessorContext<Windowed<K>, Change<A>> next, WindowRows<K, A> rows,
-            boolean whenClosed, boolean withOldValues) {
+            ClosedWindows closing, boolean withOldValues) {
         this.next = next;
         this.rows = rows;
-        this.updates = whenClosed ? null : new Updates<>(next, rows.store(), withOldValues);
-        this.closing = whenClosed ? new ClosedWindows(next, rows.store().name()) : null;
+        this.updates = closing != null ? null : new Updates<>(next, rows.store(), withOldValues);
+        this.closing = closing;
     }
 
     /// Stores a result and sends it on if it is time.
