@@ -99,6 +99,8 @@ final class RuntimeRun implements AutoCloseable {
                 "state.dir", home.resolve("instance-" + instance).toString(), "isolation.level", "read_committed",
                 "max.partition.fetch.bytes", "" + FETCH_BYTES, "topic.retention.ms", "-1",
                 "transaction.timeout.ms", "120000", "repartition.purge.interval.ms", "500"));
+        // Events are years old, and Kafka Streams does not apply topic.retention.ms to the changelogs of windows.
+        settings.put("windowstore.changelog.additional.retention.ms", TimeUnit.DAYS.toMillis(100 * 365));
         // These only save time.
         settings.putAll(Map.of("retry.backoff.ms", "50", "fetch.max.wait.ms", "200", "metric.reporters", "",
                 "enable.metrics.push", "false"));
