@@ -161,9 +161,18 @@ final class TaskLayout {
         /// @param forAll settings of the program for all such topics
         Map<String, String> settings(Map<String, String> forAll) {
             Map<String, String> settings = new TreeMap<>(needed);
-            settings.putAll(forAll);
+            forAll.forEach((name, value) -> {
+                if (!shortensHistory(name, value)) settings.put(name, value);
+            });
             settings.putAll(given);
             return settings;
+        }
+
+        /// Whether the changelog would forget windows or versions that its store still has, which a restore would lose.
+        private boolean shortensHistory(String name, String value) {
+            boolean isHistory = name.equals("retention.ms") || name.equals("min.compaction.lag.ms");
+            return isHistory && needed.containsKey(name) && value.strip().matches("[0-9]{1,18}")
+                    && Long.parseLong(value.strip()) < Long.parseLong(needed.get(name));
         }
     }
 

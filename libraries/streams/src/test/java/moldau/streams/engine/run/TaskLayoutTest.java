@@ -109,4 +109,19 @@ class TaskLayoutTest {
 
         assertTrue(refused.getMessage().contains("clicks"), refused.getMessage());
     }
+
+    @Test
+    void settingsForAllTopicsDoNotShortenTheHistoryThatAStoreNeeds() {
+        for (String name : List.of("retention.ms", "min.compaction.lag.ms")) {
+            Map<String, String> needed = Map.of(name, "1000");
+            TaskLayout.Made changelog = new TaskLayout.Made("changelog", 1, needed, Map.of());
+            assertEquals(needed, changelog.settings(Map.of(name, "999")));
+            assertEquals(Map.of(name, "1001"), changelog.settings(Map.of(name, "1001")));
+            assertEquals(Map.of(name, "5"),
+                    new TaskLayout.Made("changelog", 1, needed, Map.of(name, "5")).settings(Map.of(name, "999")));
+        }
+        Map<String, String> forEver = Map.of("retention.ms", "-1");
+        assertEquals(forEver,
+                new TaskLayout.Made("changelog", 1, Map.of("retention.ms", "1000"), Map.of()).settings(forEver));
+    }
 }
