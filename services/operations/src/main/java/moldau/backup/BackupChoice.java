@@ -27,7 +27,8 @@ final class BackupChoice {
     boolean serves(String id) {
         if (!store.summary(id).isPartial()) return true;
         if (required == null) {
-            required = ids.reversed().stream().filter(each -> !store.summary(each).isPartial()).findFirst()
+            required = ids.reversed().stream()
+                    .filter(each -> store.summaryIfKept(each).filter(it -> !it.isPartial()).isPresent()).findFirst()
                     .map(this::wantedIn).orElse(Set.of());
         }
         Set<String> held = wantedIn(id);

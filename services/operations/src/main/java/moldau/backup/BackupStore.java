@@ -79,6 +79,18 @@ public final class BackupStore implements AutoCloseable {
                 nameOf(manifestKey(id)));
     }
 
+    /// A restore takes no lock, so a schedule may prune a backup that it has just listed.
+    ///
+    /// @return empty if the backup is gone
+    Optional<Manifest.Summary> summaryIfKept(String id) {
+        try {
+            return Optional.of(summary(id));
+        } catch (StoreFault e) {
+            if (ids().contains(id)) throw e;
+            return Optional.empty();
+        }
+    }
+
     void put(Manifest manifest) {
         byte[] text = ManifestText.write(manifest);
         if (text.length > MANIFEST_BYTES_MAX) {

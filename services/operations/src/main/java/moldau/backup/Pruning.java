@@ -10,7 +10,8 @@ import moldau.backup.Manifest.Summary;
 /// Deletes the old backups that a new one covers.
 ///
 /// Jobs with different selections of topics may share a location. Only backups of the new one's selection count
-/// towards the number to keep, and none is deleted that has a topic which the new one does not stand for.
+/// towards the number to keep, and none is deleted that has a topic which the new one does not stand for. It
+/// stands for no topic of another cluster.
 final class Pruning {
     private final BackupStore store;
     private final Summary newest;
@@ -37,7 +38,7 @@ final class Pruning {
             }
             each.files().forEach(file -> needed.add(file.key()));
             String selection = each.summary().selection();
-            if (selection == null ? isCovered(each) : selection.equals(newest.selection())) kept++;
+            if (isCovered(each) && selection == null || isOfSameJob(each.summary())) kept++;
         }
         for (String id : old.reversed()) {
             List<RecordFile> files = store.manifest(id).files();
@@ -46,7 +47,12 @@ final class Pruning {
         }
     }
 
+    private boolean isOfSameJob(Summary other) {
+        return newest.clusterId().equals(other.clusterId()) && newest.selection().equals(other.selection());
+    }
+
     private boolean isCovered(Manifest old) {
+        if (!old.summary().clusterId().equals(newest.clusterId())) return false;
         if (newest.isPartial() && Summary.ALL_TOPICS.equals(old.summary().selection())) return false;
         return old.topics().stream().map(Manifest.Topic::name).allMatch(coversTopic);
     }

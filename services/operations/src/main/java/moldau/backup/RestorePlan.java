@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.backup.Manifest.Partition;
 import moldau.backup.Manifest.RecordFile;
 import moldau.backup.Manifest.Topic;
+import moldau.base.Printable;
 import moldau.client.TopicPartition;
 
 /// What a restore takes from which backups.
@@ -75,7 +77,8 @@ public record RestorePlan(
     public static RestorePlan until(BackupStore store, long untilMs, Pattern wanted) {
         var choice = new BackupChoice(store, wanted);
         List<String> ids = choice.ids();
-        int earlier = (int) ids.stream().takeWhile(each -> store.summary(each).startedMs() <= untilMs).count();
+        int earlier = (int) ids.stream()
+                .takeWhile(each -> store.summaryIfKept(each).filter(it -> it.startedMs() > untilMs).isEmpty()).count();
         Manifest before = ids.subList(0, earlier).reversed().stream().filter(choice::serves).findFirst()
                 .map(store::manifest).orElse(null);
         Manifest after = ids.stream().skip(earlier).filter(choice::serves).findFirst().map(store::manifest)
@@ -152,6 +155,30 @@ public record RestorePlan(
         return new RestorePlan(source, chosen, state, untilMs, false, gaps.stream()
                 .filter(each -> each.topic == null || names.matcher(each.topic).matches()).toList(),
                 earlierEnds, base);
+    }
+
+    /// Two clusters may have written to one location. Nobody has then said which of them a plan is meant to restore,
+    /// unless it was made from the id of a backup.
+    ///
+    /// @param clusterId of the cluster that is restored into
+    public void checkCluster(BackupStore store, String clusterId, Consumer<String> notes) {
+        if (base.clusterId().equals(clusterId)) return;
+        var others = new TreeMap<String, String>();
+        for (String id : store.ids()) {
+            try {
+                store.summaryIfKept(id).ifPresent(it -> others.put(it.clusterId(), id));
+            } catch (BackupFailure _) {
+                // A damaged backup is no choice, and must not stop the restore of another.
+            }
+        }
+        others.remove(base.clusterId());
+        String origin = "backup " + base.id() + " is of cluster " + Printable.escape(base.clusterId());
+        // An earlier point in time may rightly lie in the cluster that this one was restored from.
+        if (others.containsKey(clusterId) && untilMs == Long.MAX_VALUE) {
+            throw BackupFailure.refused(origin + ", and the newest of this cluster is " + others.get(clusterId)
+                    + ". Choose one with --backup");
+        }
+        if (!others.isEmpty()) notes.accept("The location has backups of several clusters, and " + origin + ".");
     }
 
     /// @param newName null if the topics keep their names

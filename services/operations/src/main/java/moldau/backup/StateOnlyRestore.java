@@ -63,15 +63,18 @@ public final class StateOnlyRestore {
             throw BackupFailure.notFound("backup " + plan.source() + " has no offsets of these groups in these topics");
         }
         List<Offset> all = offsets.idle().stream().flatMap(it -> it.offsets().stream()).toList();
+        var starts = new HashMap<TopicPartition, Long>();
         var ends = new HashMap<TopicPartition, Long>();
         for (Topic each : plan.topics()) {
             String name = names.get(each.name());
             if (all.stream().noneMatch(it -> it.topic().equals(name))) continue;
             checkTopic(admin, name, each, notes);
+            starts.putAll(admin.offsets(admin.partitions(name), Admin.EARLIEST));
             ends.putAll(admin.offsets(admin.partitions(name), Admin.LATEST));
         }
         offsets.idle().forEach(group -> noteLowered(group, ends, notes));
-        return new StateOnlyRestore(admin, offsets.lines(), state -> state.groups(offsets.idle(), ends));
+        List<GroupOffsets> raised = offsets.idle().stream().map(group -> raised(group, starts, notes)).toList();
+        return new StateOnlyRestore(admin, offsets.lines(), state -> state.groups(raised, ends));
     }
 
     /// Records have timestamps to cut them by. Offsets and ACLs of a later backup would simply be the wrong ones.
@@ -96,6 +99,18 @@ public final class StateOnlyRestore {
 
     private static boolean has(Admin admin, MetadataResponse.Topic topic, String setting) {
         return MirrorStatus.topicSetting(admin, List.of(topic), setting).containsKey(topic.name());
+    }
+
+    /// Retention may have passed an offset since the backup. A consumer would reset it, by default to the end.
+    private static GroupOffsets raised(GroupOffsets group, Map<TopicPartition, Long> starts, Consumer<String> notes) {
+        return new GroupOffsets(group.group(), group.isShare(), group.offsets().stream().map(each -> {
+            var partition = new TopicPartition(each.topic(), each.partition());
+            long start = starts.getOrDefault(partition, 0L);
+            if (each.offset() >= start) return each;
+            notes.accept("Group " + group.group() + " was at offset " + each.offset() + " of " + partition
+                    + ", and gets the partition's start, " + start + ".");
+            return new Offset(each.topic(), each.partition(), start, each.metadata());
+        }).toList());
     }
 
     private static void noteLowered(GroupOffsets group, Map<TopicPartition, Long> ends, Consumer<String> notes) {

@@ -41,6 +41,9 @@ public record MirrorDefinition(
     /// Present if a promotion may leave things out. It stands among the client settings, because release 0.4.0 passes
     /// over those that it does not know, but over the whole mirror if any other field is unknown.
     public static final String ACCEPTS_LEFT_OUT = CLIENT + "accept.left.out";
+    /// Present if the brokers have ended the mirror because both clusters agreed, which a failover does not ask. It
+    /// stands among the client settings for the same reason.
+    public static final String ENDED_LEVEL = CLIENT + "ended.level";
 
     public static final List<String> EXTRAS = List.of("groups", "acls", "quotas");
     public static final long STILL_MS_DEFAULT = 5_000;
@@ -181,6 +184,10 @@ public record MirrorDefinition(
 
     public boolean acceptsLeftOut() {
         return client.containsKey(ACCEPTS_LEFT_OUT.substring(CLIENT.length()));
+    }
+
+    public boolean hasEndedLevel() {
+        return client.containsKey(ENDED_LEVEL.substring(CLIENT.length()));
     }
 
     /// Returns the source as `bootstrap.servers` would have it.

@@ -107,7 +107,7 @@ final class Promotion {
         }
         assert now.ends().entrySet().stream().allMatch(each -> progress.get(each.getKey()).end() == each.getValue())
                 : mirror + " is about to end before it has reached " + now.ends();
-        if (areGroupsFinal) return target.advance(mirror, MirrorPhase.CLOSING);
+        if (areGroupsFinal) return target.endLevel(mirror);
         var offsets = new TreeMap<>(now.groups());
         offsets.replaceAll((_, its) -> GroupCopier.withinLogs(its, progress));
         return groups.write(mirror, offsets, notes).thenRun(() -> areGroupsFinal = !notes.holdsUp());

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import moldau.base.Endpoint;
@@ -128,6 +129,13 @@ final class TargetCluster implements BrokerCalls, LocalTopics {
         assert from.phase().mayBecome(to) : from.phase() + " to " + to;
         return alter(ConfigResource.ALL_BROKERS,
                 Map.of(MirrorDefinition.key(from.name(), MirrorDefinition.STATE), from.next(to)));
+    }
+
+    /// Moves a promotion on to [MirrorPhase#CLOSING], and records in the same step that it was no failover.
+    CompletableFuture<Void> endLevel(MirrorDefinition from) {
+        return alter(ConfigResource.ALL_BROKERS, new TreeMap<>(Map.of(
+                MirrorDefinition.key(from.name(), MirrorDefinition.STATE), from.next(MirrorPhase.CLOSING),
+                MirrorDefinition.key(from.name(), MirrorDefinition.ENDED_LEVEL), "true")));
     }
 
     /// Asks the leaders how far the partitions of a mirror are. Those of a broker that does not answer are left out.

@@ -204,7 +204,8 @@ public final class BackupSchedule implements AutoCloseable {
                 if (found.isEmpty()) throw damaged;
             }
         }
-        newest = List.copyOf(found);
+        // The backups of another cluster in the location would make this one look backed up.
+        newest = found.stream().filter(each -> each.clusterId().equals(node.clusterId())).toList();
     }
 
     /// A backup of other topics, which another job wrote to the location, does not stand in for a scheduled one.

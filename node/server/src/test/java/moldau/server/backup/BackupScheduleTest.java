@@ -1,10 +1,14 @@
 package moldau.server.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -46,6 +50,34 @@ class BackupScheduleTest {
                 await(() -> !schedule.status().backups().isEmpty() && schedule.status().failure() == null);
 
                 assertEquals(1, node.containment().count(Part.JOB));
+            } finally {
+                node.stop();
+            }
+        }
+    }
+
+    @Test
+    void theBackupOfAnotherClusterDoesNotStandInForAScheduledOne() throws Exception {
+        String location = home.resolve("backups").toString();
+        var read = (NodeSettings.Read.Good) NodeSettings.development(Map.of("log.dirs", home.resolve("data").toString(),
+                "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "moldau.backup.to", location));
+        String first = """
+                {"format":"moldau-backup","version":1,"id":"20200101T000000.000Z","clusterId":"another",\
+                "startedMs":%1$d,"finishedMs":%1$d,"topicCount":0,"bytes":0,"newBytes":0,"selection":".*"}
+                """.formatted(System.currentTimeMillis());
+        String sum = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(first.getBytes(UTF_8)));
+        Files.writeString(Files.createDirectories(Path.of(location, "backups")).resolve("20200101T000000.000Z.jsonl"),
+                first + "{\"sha256\":\"" + sum + "\"}\n");
+        try (var world = new OsWorld(OsWorld.Options.standard())) {
+            Node node = Node.start(world, read.node(), "");
+            String address = node.listeners().stream().filter(each -> !each.controller()).findFirst().orElseThrow()
+                    .bound().toString();
+            try (var cluster = new NodeConnection(() -> Map.of("bootstrap.servers", address));
+                    var schedule = new BackupSchedule(world, node, cluster).start()) {
+                await(() -> schedule.status().failure() != null || !schedule.status().backups().isEmpty());
+
+                assertEquals(List.of(), schedule.status().backups());
+                assertTrue(schedule.status().failure().contains("of another cluster"), schedule.status()::toString);
             } finally {
                 node.stop();
             }

@@ -388,6 +388,7 @@ class BackupTest {
         site.run("topic", "create", "erased");
         backUp("erased");
         site.run("topic", "delete", "erased", "--yes");
+        Site.await("the deletion", () -> site.admin.topic("erased") == null);
 
         assertTrue(site.say("backup", backups, "--keep", 1).err().contains("none of its topics exists any more"));
     }
@@ -453,7 +454,9 @@ class BackupTest {
 
         Site.await("a backup", () -> Site.offline("backup", "verify", scheduled).out().contains("in 1 file"));
 
-        site.run("restore", scheduled, "--topics", "scheduled", "--as", "scheduled-back");
+        // This schedule prunes a backup after two seconds, which a restore on a busy machine may need to read it.
+        Site.await("the restore", () -> site.say(
+                "restore", scheduled, "--topics", "scheduled", "--as", "scheduled-back").exit() == 0);
         assertEquals(List.of("0 by itself"), site.values("scheduled-back"));
     }
 

@@ -351,6 +351,7 @@ class MirrorCommandsTest {
             open.commitTransaction();
         }
         west.write("orders", 2, "never copied");
+        startWorkersAt(west, 6);
         east.write("orders", 2, "since");
         assertTrue(east.moldau("mirror", "verify", "dr").text().contains("of the source were not copied"));
 
@@ -366,6 +367,7 @@ class MirrorCommandsTest {
                 StandardCharsets.ISO_8859_1).contains("never copied"));
         west.moldau("mirror", "promote", "back", "--still", "0s").orFail();
         assertEquals(east.lines("orders"), west.lines("orders"));
+        assertEquals(4, workersStart(west), "a share group goes back to the truncation");
         west.write("orders", 1, "home");
         assertEquals(List.of("copied", "copied", "copied", "since", "since", "home"),
                 west.records("orders").stream().map(each -> each.value()).toList());

@@ -17,6 +17,7 @@ import moldau.backup.Backup;
 import moldau.backup.BackupFailure;
 import moldau.backup.BackupStore;
 import moldau.backup.Manifest;
+import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.server.backup.BackupLocation;
 import moldau.trials.operator.Workplace.Said;
@@ -125,6 +126,93 @@ class BadDayTest {
             assertEquals(west.model.topics.get("orders").partitions.get(i).records, restored.partitions.get(i).records);
         }
         assertTrue(said.err().contains("because it was truncated"), said::toString);
+    }
+
+    @Test
+    void aGroupThatHasReadTruncatedRecordsSkipsNoneOfThoseThatReplaceThem() {
+        OperatedSite east = at.sites.getLast();
+        var partition = new TopicPartition("orders", 0);
+        at.must(east, "mirror", "create", "out", "--from", west.at(OperatedSite.OPEN_PORT));
+        at.universe.run(5_000 * Workplace.MILLI);
+        at.must(east, "mirror", "failover", "out", "--yes");
+        east.model.topics.put("orders", west.model.topics.get("orders").copy());
+        long common = end(west, partition);
+        write(west);
+        west.admin.groups().commit("ahead", Map.of(partition, end(west, partition)));
+        west.admin.groups().commit("behind", Map.of(partition, 0L));
+        while (end(east, partition) <= end(west, partition)) write(east);
+        at.must(west, "mirror", "create", "back", "--from", east.at(OperatedSite.OPEN_PORT), "--failback");
+        at.universe.run(5_000 * Workplace.MILLI);
+
+        Said planned = at.must(west, "mirror", "resume", "back", "--truncate", at.files.toString(), "--dry-run");
+        at.must(west, "mirror", "resume", "back", "--truncate", at.files.toString());
+        at.must(west, "mirror", "promote", "back", "--still", "0s");
+
+        assertEquals(common, west.admin.groups().committed("ahead").get(partition).offset());
+        assertEquals(0, west.admin.groups().committed("behind").get(partition).offset());
+        assertTrue(planned.out().contains("group ahead in orders-0 to " + common), planned::toString);
+    }
+
+    private static long end(OperatedSite site, TopicPartition partition) {
+        return site.admin.offsets(List.of(partition), Admin.LATEST).get(partition);
+    }
+
+    @Test
+    void aFailoverIsNotTakenForAPromotionThatTheBrokersHaveChecked() throws IOException {
+        OperatedSite east = at.sites.getLast();
+        at.must(west, "topic", "create", "audit");
+        at.must(west, "acl", "grant", "limited", "all", "cluster");
+        for (String each : List.of("orders", "audit")) at.must(west, "acl", "grant", "limited", "all", "topic", each);
+        String login = Files.write(at.files.resolve("limited.properties"),
+                OperatedSite.login("limited").entrySet().stream().map(Object::toString).toList()).toString();
+        at.universe.run(100 * Workplace.MILLI);
+        for (String each : List.of("orders", "audit")) {
+            at.must(east, "mirror", "create", each, "--from", west.at(OperatedSite.LOGIN_PORT), "--topics", each,
+                    "--copy", "none", "--command-config", login);
+        }
+        at.universe.run(5_000 * Workplace.MILLI);
+        at.must(east, "mirror", "failover", "orders", "--yes");
+        write(west);
+
+        Said said = at.run(east, List.of("mirror", "promote", "orders"));
+
+        assertTrue(!said.succeeded() && said.err().contains("has ended without a comparison"), said::toString);
+        assertFalse(said.out().contains("where the logs end"), said::toString);
+        for (int i = 0; i < 2; i++) at.must(east, "mirror", "promote", "audit", "--still", "0s");
+    }
+
+    @Test
+    void anotherClusterInTheLocationNeitherPushesOutNorStandsInForTheBackups() {
+        OperatedSite east = at.sites.getLast();
+        var partition = new TopicPartition("orders", 0);
+        at.must(east, "topic", "create", "orders", "-p", "3");
+        at.universe.run(100 * Workplace.MILLI);
+        west.admin.groups().commit("billing", Map.of(partition, 0L));
+        east.admin.groups().commit("billing", Map.of(partition, 1L));
+        at.must(west, "backup", LOCATION, "--keep", "1");
+        String own = store.ids().getFirst();
+
+        for (int i = 0; i < 2; i++) at.must(east, "backup", LOCATION, "--full", "--keep", "1");
+
+        assertTrue(store.ids().size() == 2 && store.ids().contains(own), store.ids()::toString);
+        Said said = at.run(west, List.of("restore", LOCATION, "--only", "offsets"));
+        assertTrue(!said.succeeded() && said.err().contains("of this cluster is " + own), said::toString);
+        assertEquals(0, west.admin.groups().committed("billing").get(partition).offset());
+        at.must(west, "restore", LOCATION, "--only", "offsets", "--backup", own);
+    }
+
+    @Test
+    void aRestoredOffsetIsNotBeforeTheStartOfItsPartition() {
+        var partition = new TopicPartition("orders", 0);
+        west.admin.groups().commit("billing", Map.of(partition, 0L));
+        at.must(west, "backup", LOCATION);
+        write(west);
+        west.admin.deleteRecords(Map.of(partition, 1L));
+
+        Said said = at.must(west, "restore", LOCATION, "--only", "offsets");
+
+        assertEquals(1, west.admin.groups().committed("billing").get(partition).offset());
+        assertTrue(said.err().contains("gets the partition's start, 1"), said::toString);
     }
 
     @Test

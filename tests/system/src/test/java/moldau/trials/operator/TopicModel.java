@@ -3,6 +3,7 @@ package moldau.trials.operator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -83,6 +84,16 @@ final class TopicModel {
 
     boolean isUnused() {
         return partitions.stream().allMatch(each -> each.end == 0);
+    }
+
+    /// Takes the groups back to the end of the records that `other` has too.
+    void rewindGroups(TopicModel other) {
+        for (int i = 0; i < partitions.size(); i++) {
+            Set<Written> theirs = Set.copyOf(other.partitions.get(i).records);
+            long common = partitions.get(i).records.stream().takeWhile(theirs::contains)
+                    .mapToLong(each -> each.offset() + 1).max().orElse(0);
+            partitions.get(i).offsets.replaceAll((_, offset) -> Math.min(offset, common));
+        }
     }
 
     /// Makes a mirrored topic writable.

@@ -183,6 +183,7 @@ final class Workplace {
                 fail("the failback has removed records of " + each.name + "-" + i + " unasked");
             }
         }
+        for (TopicModel each : mirror.toContinue()) each.rewindGroups(mirror.from.model.topics.get(each.name));
         saw("a failback continued a topic");
         Said said = run(mirror.to, List.of("mirror", "resume", mirror.name, "--truncate", files.toString()));
         if (said.out().contains("saved ")) saw("a failback truncated a topic");

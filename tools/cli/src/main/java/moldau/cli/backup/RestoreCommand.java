@@ -57,6 +57,9 @@ public final class RestoreCommand {
                     : RestorePlan.newest(store, topics);
             RestorePlan plan = given.has("--topics") ? whole.only(topics) : whole;
             return Session.run(terminal, given, null, cluster -> {
+                if (!given.has("--backup")) {
+                    plan.checkCluster(store, cluster.admin().describeCluster().clusterId(), Location.notes(terminal));
+                }
                 if (!only.isEmpty()) return restoreOnly(terminal, given, cluster.admin(), plan, only);
                 var restore = new Restore(cluster.admin(), store, plan, options, Location.notes(terminal));
                 return given.has("--dry-run") ? dryRun(terminal, plan, restore) : restore(terminal, plan, restore);

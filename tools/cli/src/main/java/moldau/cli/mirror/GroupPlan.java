@@ -28,14 +28,25 @@ record GroupPlan(Admin source, Admin target, MirrorDefinition mirror, PlanFindin
 
     /// A source leaves groups out of its list without an error.
     private void checkListIsWhole() {
-        int operations = source.describeCluster(false, true).clusterAuthorizedOperations();
-        if ((operations & 1 << AclOperation.DESCRIBE.code()) == 0) {
+        if (!mayListAll(source)) {
             found.notes.leftOut("the groups that the source does not list, if there are any: the mirror's user lacks"
                     + " the permission Describe on the cluster");
         }
-        boolean lacksCoordinator = source.topics().stream().filter(each -> each.name().equals(OFFSETS))
+        if (lacksCoordinator(source)) found.notCompared("some groups", "they have no coordinator at the source");
+    }
+
+    static boolean mayListAll(Admin admin) {
+        int operations = admin.describeCluster(false, true).clusterAuthorizedOperations();
+        return (operations & 1 << AclOperation.DESCRIBE.code()) != 0;
+    }
+
+    static boolean lacksCoordinator(Admin admin) {
+        return admin.topics().stream().filter(each -> each.name().equals(OFFSETS))
                 .flatMap(each -> each.partitions().stream()).anyMatch(each -> each.leaderId() < 0);
-        if (lacksCoordinator) found.notCompared("some groups", "they have no coordinator at the source");
+    }
+
+    static boolean hasMembers(ListGroupsResponse.Group group) {
+        return !Set.of("Empty", "Dead").contains(group.groupState());
     }
 
     /// Returns the offsets that a group has for some topics.
@@ -58,7 +69,7 @@ record GroupPlan(Admin source, Admin target, MirrorDefinition mirror, PlanFindin
         if (theirs.isEmpty()) return;
         // A mirror commits no offset beyond the end of the log.
         source.offsets(theirs.keySet(), Admin.LATEST).forEach((each, end) -> theirs.merge(each, end, Math::min));
-        boolean hasMembers = listed != null && !Set.of("Empty", "Dead").contains(listed.groupState());
+        boolean hasMembers = listed != null && hasMembers(listed);
         theirs.forEach((partition, there) -> compare(
                 group.groupId(), partition, there, ours.getOrDefault(partition, -1L), hasMembers));
     }

@@ -75,7 +75,8 @@ final class MirrorPromote {
             }
             if (!status.definition().phase().isOver()) begin(status.definition());
             status = MirrorSwitch.await(terminal, admin, status, timeoutMs);
-            if (comparison != null) confirm(comparison.everything(status));
+            if (comparison == null) requireLevelEnd(status.definition());
+            else confirm(status.definition(), comparison.everything(status));
             return Exit.OK;
         }
     }
@@ -92,7 +93,7 @@ final class MirrorPromote {
             why = unreachable.getMessage();
         }
         if (given.has(MirrorCommand.DRY_RUN)) throw given.grammar().misused("cannot read the source: " + why);
-        say(terminal, "not compared: the records, but only where the logs end: " + why);
+        say(terminal, "not compared: the records: " + why);
         return null;
     }
 
@@ -144,7 +145,17 @@ final class MirrorPromote {
                 MirrorDefinition.key(name, field), value == null ? Admin.ConfigOp.DELETE : Admin.ConfigOp.SET, value);
     }
 
-    private void confirm(MirrorComparison.Outcome outcome) {
+    /// What this command cannot read is left to the brokers, which compare nothing in a failover.
+    private void requireLevelEnd(MirrorDefinition mirror) {
+        if (!mirror.hasEndedLevel()) {
+            throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "mirror '" + name + "' has ended without a comparison"
+                    + " on record, as in a failover, so this cluster may lack records")
+                    .hint("to compare", "moldau mirror verify " + name + " --command-config FILE");
+        }
+        say(terminal, "the brokers have compared where the logs end");
+    }
+
+    private void confirm(MirrorDefinition mirror, MirrorComparison.Outcome outcome) {
         print(outcome);
         String promoted = "mirror '" + name + "' is promoted, but ";
         if (!agrees(outcome)) {
@@ -159,6 +170,7 @@ final class MirrorPromote {
             throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, promoted + "some records could not be compared")
                     .hint("to compare again", "moldau mirror verify " + name);
         }
+        if (!outcome.with(Verdict.NOT_COMPARED, Verdict.DENIED).isEmpty()) requireLevelEnd(mirror);
     }
 
     private boolean agrees(MirrorComparison.Outcome outcome) {

@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.Session;
@@ -43,7 +44,8 @@ final class MirrorResume {
         return Session.run(terminal, given, null, cluster -> {
             Admin admin = cluster.admin();
             MirrorStatus status = MirrorCommand.active(admin, name);
-            if (given.has(MirrorCommand.DRY_RUN)) return dryRun(terminal, given, status);
+            List<GroupRewind> rewinds = GroupRewind.plan(admin, cuts(given, status));
+            if (given.has(MirrorCommand.DRY_RUN)) return dryRun(terminal, given, status, rewinds);
             var accepted = new TreeMap<String, List<String>>();
             for (MirrorProgress each : status.stopped()) {
                 if (skips(given, each)) say(terminal, "accepted for " + each.name() + ": " + each.reason());
@@ -51,6 +53,11 @@ final class MirrorResume {
                 else continue;
                 accepted.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(
                         each.partition() + ":" + each.remedy());
+            }
+            // The groups come first, because nothing tells after a truncation where it was.
+            for (GroupRewind each : rewinds) {
+                each.commit(admin);
+                each.changes().forEach(change -> say(terminal, change));
             }
             accepted.forEach((topic, remedies) -> admin.alterConfigs(Admin.TOPIC, topic,
                     List.of(new Admin.ConfigOp(TopicMirror.ACCEPTED, Admin.ConfigOp.SET, String.join(",", remedies)))));
@@ -74,7 +81,16 @@ final class MirrorResume {
         return Long.parseLong(stopped.remedy().split(":")[1]);
     }
 
-    private static int dryRun(Terminal terminal, Arguments given, MirrorStatus status) {
+    private static Map<TopicPartition, Long> cuts(Arguments given, MirrorStatus status) {
+        var cuts = new TreeMap<TopicPartition, Long>();
+        for (MirrorProgress each : status.stopped()) {
+            if (!truncates(given, each)) continue;
+            cuts.put(new TopicPartition(each.topic(), each.partition()), firstRemoved(each));
+        }
+        return cuts;
+    }
+
+    private static int dryRun(Terminal terminal, Arguments given, MirrorStatus status, List<GroupRewind> rewinds) {
         var changes = new ArrayList<String>();
         for (MirrorProgress each : status.stopped()) {
             if (skips(given, each)) changes.add("accept for " + each.name() + ": " + each.reason());
@@ -83,6 +99,7 @@ final class MirrorResume {
                         + each.name());
             }
         }
+        rewinds.forEach(each -> changes.addAll(each.changes()));
         MirrorDefinition mirror = status.definition();
         if (mirror.phase() != MirrorPhase.RUNNING) {
             changes.add("resume mirror " + mirror.name() + ", which is " + mirror.phase());

@@ -1,0 +1,62 @@
+package moldau.cli.mirror;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import moldau.base.Printable;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicPartition;
+import moldau.wire.message.ListGroupsResponse;
+
+/// Takes a group of this cluster back to where its partitions are truncated. The source's records get the offsets
+/// after that, so a group that stayed ahead would skip them.
+record GroupRewind(ListGroupsResponse.Group group, SortedMap<TopicPartition, Long> offsets) {
+    /// Finds the groups that are ahead, and changes nothing. It fails unless all of them can be found and moved.
+    ///
+    /// @param cuts the first offset that is removed from each partition
+    static List<GroupRewind> plan(Admin admin, Map<TopicPartition, Long> cuts) {
+        var rewinds = new ArrayList<GroupRewind>();
+        if (cuts.isEmpty()) return rewinds;
+        if (!GroupPlan.mayListAll(admin)) throw refused("listing all groups takes Describe on the cluster");
+        if (GroupPlan.lacksCoordinator(admin)) throw refused("some groups have no coordinator");
+        Set<String> topics = cuts.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
+        for (ListGroupsResponse.Group group : admin.groups().list(List.of(), List.of())) {
+            SortedMap<TopicPartition, Long> offsets = GroupPlan.offsets(admin, group, topics);
+            offsets.entrySet().removeIf(each -> each.getValue() <= cuts.getOrDefault(each.getKey(), Long.MAX_VALUE));
+            if (offsets.isEmpty()) continue;
+            if (GroupPlan.hasMembers(group)) {
+                throw refused("group " + Printable.escape(group.groupId()) + " has read records that would be removed,"
+                        + " and has active members. Stop them");
+            }
+            offsets.replaceAll((partition, _) -> cuts.get(partition));
+            rewinds.add(new GroupRewind(group, offsets));
+        }
+        return rewinds;
+    }
+
+    private static Failure refused(String why) {
+        return Failure.of(Exit.FAILED, MirrorCommand.FAILED, "nothing was truncated, because " + why);
+    }
+
+    /// Returns each change, beginning with a verb.
+    List<String> changes() {
+        return offsets.entrySet().stream().map(each -> "set the offset of group " + group.groupId() + " in "
+                + each.getKey() + " to " + each.getValue()).toList();
+    }
+
+    void commit(Admin admin) {
+        if (!group.groupType().equalsIgnoreCase("share")) {
+            admin.groups().commit(group.groupId(), offsets);
+            return;
+        }
+        for (Refused each : admin.groups().shares().alterOffsets(group.groupId(), offsets).values()) {
+            if (each != null) throw each;
+        }
+    }
+}
