@@ -143,6 +143,7 @@ public final class RandomCalls implements BiFunction<TwinStage, Long, List<Strin
                 group.keepAlive();
                 int before = log.lines().size();
                 oneOf(random, steps).run();
+                consumer.readWhereOvertaken();
                 if (log.lines().size() > before) consumer.tellState();
             }
             log.run("close", group.consumer()::close);

@@ -169,6 +169,16 @@ final class TwinConsumer {
         readAll();
     }
 
+    /// Reads at once where retention has overtaken the position. Otherwise timing would decide whether Apache's
+    /// consumer has a fetch under way, and so resets the position in a poll for which the partition is paused.
+    void readWhereOvertaken() {
+        List<TopicPartition> overtaken = assigned().stream()
+                .filter(each -> stage.isDeleted(each.topic(), each.partition(), consumer().position(each))).toList();
+        if (overtaken.isEmpty()) return;
+        consumer().resume(overtaken);
+        readAll();
+    }
+
     void pauseOrResume() {
         List<TopicPartition> chosen = List.of(pick());
         if (random.nextInt(3) == 0) log.run("pause " + chosen, () -> consumer().pause(chosen));

@@ -1,6 +1,7 @@
 package moldau.trials.clients;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +38,7 @@ public final class TwinStage implements AutoCloseable {
     private final Links links;
     private final String name;
     private final int pollIntervalMs;
+    private final Map<TopicPartition, Long> starts = new HashMap<>();
     private volatile boolean hasStalled;
 
     /// The offsets of one partition.
@@ -97,6 +99,11 @@ public final class TwinStage implements AutoCloseable {
     public void deleteRecords(String topic, int partition, long before) {
         get(admin.deleteRecords(Map.of(new TopicPartition(topic, partition), RecordsToDelete.beforeOffset(before)))
                 .all());
+        starts.put(new TopicPartition(topic, partition), before);
+    }
+
+    public boolean isDeleted(String topic, int partition, long offset) {
+        return offset < starts.getOrDefault(new TopicPartition(topic, partition), 0L);
     }
 
     /// The group's offsets, each with its metadata.
