@@ -115,7 +115,7 @@ class OwnClientsTest {
     }
 
     @Test
-    void anErrorOfAPlugInFailsTheProducer() {
+    void anErrorOfAListenerThatOnlyWatchesLosesNoRecord() throws Exception {
         var cause = new NoClassDefFoundError("of the listener");
         class Listening extends StringSerializer implements ClusterResourceListener {
             @Override
@@ -124,8 +124,7 @@ class OwnClientsTest {
             }
         }
         try (var producer = new KafkaProducer<>(settings(), new Listening(), new StringSerializer())) {
-            assertSame(cause, assertThrows(KafkaException.class,
-                    () -> producer.send(new ProducerRecord<>("jobs", "one"))).getCause());
+            assertEquals(0, producer.send(new ProducerRecord<>("jobs", "one")).get().offset());
         }
     }
 
