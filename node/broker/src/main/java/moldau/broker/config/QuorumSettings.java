@@ -110,8 +110,9 @@ public final class QuorumSettings {
     public static final Setting<Integer> METADATA_LOG_SEGMENT_BYTES =
             TABLE.add(ofInt("metadata.log.segment.bytes", 1_073_741_824).atLeast(8_388_608).high()
                     .note("Largest size of a segment of the metadata log."));
+    /// A node writes the whole reserve before it starts, so a large one would keep it down for long.
     public static final Setting<Long> MOLDAU_METADATA_RESERVE_BYTES =
-            TABLE.add(ofLong("moldau.metadata.reserve.bytes", 0).atLeast(0).internal()
+            TABLE.add(ofLong("moldau.metadata.reserve.bytes", 0).between(0, 128L << 20).internal()
                     .note("Disk space, at most 5%, that is set aside for the metadata log, so that the node outlives "
                             + "a disk that partitions have filled."));
     public static final Setting<Long> METADATA_LOG_SEGMENT_MS =
