@@ -25,6 +25,7 @@ import moldau.base.sim.Weather;
 import moldau.cli.Main;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Refused;
+import moldau.client.Unreachable;
 
 /// What the steps of one seed share: two clusters, a bucket, the load, a way to run commands, and the check that the
 /// clusters equal their models.
@@ -196,7 +197,7 @@ final class Workplace {
             SiteModel seen;
             try {
                 seen = SiteReader.read(site.admin);
-            } catch (Refused e) {
+            } catch (Refused | Unreachable e) {
                 // A mirror may be truncating what is being read.
                 return List.of(site + " cannot be read: " + e.getMessage());
             }
