@@ -276,7 +276,7 @@ public abstract class NetworkContract {
         stage.until(() -> server.bytes.size() >= expected.size());
         assertTrue(Arrays.equals(expected.toByteArray(), server.bytes()));
         stage.until(() -> client.connection.unsentBytes() == 0);
-        assertEquals(0, loop.buffers().budget().used());
+        assertNoBufferIsInUse();
     }
 
     @Test
@@ -298,7 +298,11 @@ public abstract class NetworkContract {
         stage.until(() -> server.bytes.size() >= 4);
         assertEquals("mine", new String(server.bytes(), StandardCharsets.US_ASCII));
         stage.until(() -> client.connection.unsentBytes() == 0);
-        // The loop may still be in the read that delivered the bytes, and hold buffers for that.
+        assertNoBufferIsInUse();
+    }
+
+    /// Looks between two tasks of the loop, because the loop holds buffers during the read that delivers bytes.
+    private void assertNoBufferIsInUse() {
         stage.on(loop, () -> assertEquals(0, loop.buffers().budget().used()));
     }
 
@@ -515,6 +519,6 @@ public abstract class NetworkContract {
             stage.until(() -> accepted.stream().allMatch(it -> it.closed != null));
             stage.until(() -> clients.stream().allMatch(it -> it.closed == Reason.OURS));
         }
-        assertEquals(0, loop.buffers().budget().used());
+        assertNoBufferIsInUse();
     }
 }
