@@ -110,6 +110,11 @@ public final class QuorumSettings {
     public static final Setting<Integer> METADATA_LOG_SEGMENT_BYTES =
             TABLE.add(ofInt("metadata.log.segment.bytes", 1_073_741_824).atLeast(8_388_608).high()
                     .note("Largest size of a segment of the metadata log."));
+    /// Read it through [FastFailover], which also knows of the timeouts that the user has set.
+    public static final Setting<Boolean> MOLDAU_FAST_FAILOVER =
+            TABLE.add(ofBoolean("moldau.fast.failover", true).internal()
+                    .note("Whether dead, silent and slow nodes and consumers are replaced before Kafka's timeouts"
+                            + " end. A timeout that you have set still applies, unless you also set this to `true`."));
     /// A node writes the whole reserve before it starts, so a large one would keep it down for long.
     public static final Setting<Long> MOLDAU_METADATA_RESERVE_BYTES =
             TABLE.add(ofLong("moldau.metadata.reserve.bytes", 0).between(0, 128L << 20).internal()

@@ -1,0 +1,19 @@
+package moldau.broker.config;
+
+import moldau.base.settings.Setting;
+import moldau.base.settings.Settings;
+
+/// Says whether a node may act on a failure before one of Kafka's timeouts has ended.
+public final class FastFailover {
+    private FastFailover() {}
+
+    public static boolean isOn(Settings settings) {
+        return settings.get(QuorumSettings.MOLDAU_FAST_FAILOVER);
+    }
+
+    /// Whether the node may act before `timeout`. Users who have set the timeout mean it, unless they have also
+    /// asked for fast failover by name.
+    public static boolean shortens(Settings settings, Setting<?> timeout) {
+        return isOn(settings) && (settings.isGiven(QuorumSettings.MOLDAU_FAST_FAILOVER) || !settings.isGiven(timeout));
+    }
+}
