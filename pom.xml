@@ -67,6 +67,8 @@
     <logback.version>1.6.6</logback.version>
     <jackson.version>3.3.0</jackson.version>
     <jetty.version>12.1.10</jetty.version>
+    <nimbus-jose.version>10.9.1</nimbus-jose.version>
+    <nimbus-oidc.version>11.39</nimbus-oidc.version>
     <avro.version>1.12.2</avro.version>
     <json-schema.version>2.0.8</json-schema.version>
     <squareup-wire.version>7.2.2</squareup-wire.version>
@@ -155,6 +157,8 @@
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId><version>${jetty.version}</version></dependency>
       <!-- Apache Kafka's tools would bring an older version into the system tests, on which the console fails. -->
       <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-util</artifactId><version>${jetty.version}</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId><version>${nimbus-jose.version}</version></dependency>
+      <dependency><groupId>com.nimbusds</groupId><artifactId>oauth2-oidc-sdk</artifactId><version>${nimbus-oidc.version}</version></dependency>
       <dependency><groupId>software.amazon.awssdk</groupId><artifactId>url-connection-client</artifactId><version>${awssdk.version}</version></dependency>
       <dependency>
         <groupId>software.amazon.awssdk</groupId><artifactId>s3</artifactId><version>${awssdk.version}</version>
