@@ -3,6 +3,7 @@ package moldau.base;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
+import moldau.base.audit.Audit;
 import moldau.base.fault.DiskFault;
 
 /// The world of one node between start and crash. Passed to constructors; never static, never
@@ -60,6 +61,11 @@ public interface World {
     }
 
     Witness witness();
+
+    /// Where the node records who did what.
+    default Audit audit() {
+        return Audit.OFF;
+    }
 
     /// Hears of a bug that [Containment] has kept from ending the process. In the simulator and with [Checks#ALL] it
     /// fails the run as an uncaught one would, so that containment hides nothing from a test.

@@ -49,19 +49,26 @@ public final class Call {
     private final ServiceContext context;
     private final ServiceMemory.Charge charge;
     private final List<Runnable> endings;
+    private final CallAudit audit;
     private Fields query;
 
     Call(Request request, Response response, ServiceContext context) {
-        this(request, response, Map.of(), context, context.memory().open(ServiceMemory.Use.WORK), new ArrayList<>());
-    }
-
-    private Call(Request request, Response response, Map<String, String> parts, ServiceContext context,
-            ServiceMemory.Charge charge, List<Runnable> endings) {
         this.context = context;
-        this.charge = charge;
-        this.endings = endings;
+        this.charge = context.memory().open(ServiceMemory.Use.WORK);
+        this.endings = new ArrayList<>();
+        this.audit = new CallAudit(request, context);
         this.request = request;
         this.response = response;
+        this.parts = Map.of();
+    }
+
+    private Call(Call same, Map<String, String> parts) {
+        this.context = same.context;
+        this.charge = same.charge;
+        this.endings = same.endings;
+        this.audit = same.audit;
+        this.request = same.request;
+        this.response = same.response;
         this.parts = parts;
     }
 
@@ -72,7 +79,12 @@ public final class Call {
 
     /// The same request, with what its route has in braces.
     Call with(Map<String, String> parts) {
-        return new Call(request, response, parts, context, charge, endings);
+        return new Call(this, parts);
+    }
+
+    /// What the audit log is told of this request.
+    public CallAudit audit() {
+        return audit;
     }
 
     public ServiceMemory memory() {
@@ -196,7 +208,7 @@ public final class Call {
     /// Sends the browser to another page of this console.
     public void lead(String to) throws IOException {
         response.getHeaders().put(HttpHeader.LOCATION, to).put(HttpHeader.CACHE_CONTROL, "no-store");
-        response.setStatus(303);
+        status(303);
         Content.Sink.write(response, true, ByteBuffer.allocate(0));
     }
 
@@ -311,7 +323,7 @@ public final class Call {
     }
 
     public void noContent() throws IOException {
-        response.setStatus(204);
+        status(204);
         Content.Sink.write(response, true, ByteBuffer.allocate(0));
     }
 
@@ -364,7 +376,12 @@ public final class Call {
     }
 
     private org.eclipse.jetty.http.HttpFields.Mutable head(int status, String type) {
-        response.setStatus(status);
+        status(status);
         return response.getHeaders().put(HttpHeader.CONTENT_TYPE, type);
+    }
+
+    private void status(int status) {
+        audit.answered(status);
+        response.setStatus(status);
     }
 }

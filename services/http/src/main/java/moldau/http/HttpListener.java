@@ -221,7 +221,7 @@ public final class HttpListener implements AutoCloseable {
             Call call = new Call(request, response, context);
             try {
                 try {
-                    answer(request, call);
+                    call.audit().during(() -> answer(request, call));
                 } finally {
                     call.end();
                 }
@@ -230,15 +230,17 @@ public final class HttpListener implements AutoCloseable {
             } catch (Throwable e) {
                 refuse(call, e, callback);
             }
+            call.audit().answered(0);
             return true;
         }
 
-        private void answer(Request request, Call call) throws Exception {
+        private Void answer(Request request, Call call) throws Exception {
             Routes.Found found = routes.find(call);
             HttpFields headers = request.getHeaders();
             gate.admit(found.route().callers(), call.method(), headers.get("Host"), headers.get("Origin"),
                     headers.get(Gate.TOKEN_HEADER), headers.get("Content-Type"));
             found.route().answerer().answer(call.with(found.parts()));
+            return null;
         }
 
         private static void refuse(Call call, Throwable why, Callback callback) {

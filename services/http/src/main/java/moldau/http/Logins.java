@@ -130,7 +130,7 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         String key = "basic " + digest(salt + address + " " + header);
         Identity identity = trusted(key);
         if (identity == null) {
-            identity = passwords.check(given, address, () -> trusted(key));
+            identity = audited(call, given.user(), passwords.check(given, address, () -> trusted(key)));
             if (identity == null) throw unauthenticated();
             prove(key, identity, false);
         }
@@ -159,8 +159,8 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
     ///
     /// @return false if the password is wrong
     public boolean logIn(Call call, String user, String password) throws InterruptedException {
-        Identity identity =
-                passwords.check(new Credentials(user, password), access.addresses.address(call), () -> null);
+        Identity identity = audited(call, user,
+                passwords.check(new Credentials(user, password), access.addresses.address(call), () -> null));
         if (identity == null) return false;
         forget(cookieKey(call));
         String cookie = HttpListener.random();
@@ -169,7 +169,18 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         return true;
     }
 
+    /// @param identity null if the password is wrong
+    private static Identity audited(Call call, String user, Identity identity) {
+        if (identity == null) call.audit().loginFailed(user, "password", "the user name or password is wrong");
+        else call.audit().loggedIn(user, "password");
+        return identity;
+    }
+
     public void logOut(Call call) {
+        if (trusted(cookieKey(call)) instanceof Identity identity) {
+            call.audit().caller(identity.user);
+            call.audit().loggedOut();
+        }
         forget(cookieKey(call));
         call.keep(cookieName(call), "");
     }
@@ -218,6 +229,7 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
     }
 
     private T enter(Call call, String key, Identity identity, boolean hasCookie) {
+        call.audit().caller(identity.user);
         if (!call.charge().tryAdd(REQUEST_BYTES)) throw ServiceMemory.busy();
         try {
             synchronized (this) {

@@ -11,7 +11,7 @@ public final class Routes {
     /// Who may ask.
     enum Callers { OWN_PAGES, PROGRAMS, ANY_PAGE }
 
-    record Route(String method, String[] parts, Answerer answerer, Callers callers) {
+    record Route(String method, String[] parts, Answerer answerer, Callers callers, boolean isChange) {
         /// What the parts in braces stand for; null if the path is another one.
         Map<String, String> match(String[] path) {
             boolean isPrefix = isPrefix();
@@ -44,6 +44,12 @@ public final class Routes {
 
     /// Changes something: only pages of this console may ask.
     public Routes post(String path, Answerer answerer) {
+        routes.add(new Route("POST", path.split("/", -1), answerer, Callers.OWN_PAGES, true));
+        return this;
+    }
+
+    /// As [#post], for what changes nothing in the cluster and is therefore no change for the audit log.
+    public Routes postWithoutChange(String path, Answerer answerer) {
         return add("POST", path, answerer, Callers.OWN_PAGES);
     }
 
@@ -58,15 +64,17 @@ public final class Routes {
     }
 
     private Routes add(String method, String path, Answerer answerer, Callers callers) {
-        routes.add(new Route(method, path.split("/", -1), answerer, callers));
+        routes.add(new Route(method, path.split("/", -1), answerer, callers, false));
         return this;
     }
 
-    /// Answers as the listener does, for who decides first whose routes these are.
+    /// Answers as the listener does, for who decides first whose routes these are. The caller is known by now, so a
+    /// change gets its entry in the audit log.
     ///
     /// @throws Refusal if nobody here answers it
     public void answer(Call call) throws Exception {
         Found found = find(call);
+        if (found.route.isChange) call.audit().changes();
         found.route.answerer.answer(call.with(found.parts));
     }
 
@@ -74,7 +82,10 @@ public final class Routes {
     Found find(Call call) {
         String[] path = call.parts();
         Found found = find(call.method(), path);
-        if (found != null) return found;
+        if (found != null) {
+            call.audit().routed(found.route.isPrefix() ? null : String.join("/", found.route.parts), found.parts);
+            return found;
+        }
         if (isKnown(path)) throw new Refusal(405, "the method " + call.method() + " is not allowed for " + call.path());
         throw new Refusal(404, call.path() + " was not found");
     }

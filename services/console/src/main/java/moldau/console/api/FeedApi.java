@@ -34,14 +34,14 @@ final class FeedApi {
     FeedApi(CallerClients cluster, Routes routes) {
         this.cluster = cluster;
         this.routes = routes;
-        routes.get("/api/stream", this::carry).post(OF_FEED + "/close", this::close);
+        routes.get("/api/stream", this::carry).postWithoutChange(OF_FEED + "/close", this::close);
     }
 
     /// @param path below `/api`
     /// @param opener must take all that the feed needs from the request, which may end before the feed starts
     void offer(String path, Function<Call, Feed> opener) {
         routes.get("/api" + path, explained(call -> opener.apply(call).answer(call)));
-        routes.post(OF_FEED + path, explained(call -> {
+        routes.postWithoutChange(OF_FEED + path, explained(call -> {
             SharedStream stream = streams.get(call.part("stream"));
             if (stream == null) throw new Refusal(GONE, "this event stream has ended");
             stream.open(call.part("feed"), opener.apply(call));

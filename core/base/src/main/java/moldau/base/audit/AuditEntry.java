@@ -1,0 +1,28 @@
+package moldau.base.audit;
+
+/// One action on one resource. A request that names several resources has an entry for each, because each has an
+/// outcome of its own.
+///
+/// @param operation a Kafka API such as `CreateTopics`, an HTTP route, or for a login its mechanism
+public record AuditEntry(Actor actor, Activity activity, String operation, Resource resource, Outcome outcome) {
+    public enum Activity {
+        LOGIN, LOGOUT,
+        /// Records or secrets were read.
+        READ,
+        /// Records were written.
+        WRITE,
+        /// Another request that is no change, and has an entry because it was refused.
+        ACCESS,
+        CREATE, UPDATE, DELETE,
+        /// Of the audit log itself.
+        START, STOP;
+
+        public boolean isChange() {
+            return this == CREATE || this == UPDATE || this == DELETE;
+        }
+    }
+
+    public static AuditEntry login(Actor actor, String mechanism, Outcome outcome) {
+        return new AuditEntry(actor, Activity.LOGIN, mechanism, Resource.CLUSTER, outcome);
+    }
+}
