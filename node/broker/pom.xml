@@ -24,6 +24,7 @@
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-log</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-replication</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-state</artifactId></dependency>
+    <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>dev.moldau</groupId><artifactId>moldau-base</artifactId><classifier>sim</classifier><scope>test</scope></dependency>

@@ -86,15 +86,15 @@ final class Advertised {
     }
 
     private static Sorted<String, BrokerImage.FeatureRange> supported(NodeSettings node) {
-        return Features.supported(
-                node.settings().get(BrokerSettings.UNSTABLE_FEATURE_VERSIONS_ENABLE));
+        var ours = new BrokerImage.FeatureRange((short) 0, BrokerImage.MOLDAU_GROUP_ACLS);
+        return Features.supported(node.settings().get(BrokerSettings.UNSTABLE_FEATURE_VERSIONS_ENABLE))
+                .with(BrokerImage.MOLDAU_FEATURE, ours);
     }
 
     private static List<BrokerRegistrationRequest.Feature> features(NodeSettings node) {
         var features = new ArrayList<BrokerRegistrationRequest.Feature>();
         supported(node).each((name, range) ->
                 features.add(new BrokerRegistrationRequest.Feature(name, range.min(), range.max())));
-        features.add(new BrokerRegistrationRequest.Feature(BrokerImage.MOLDAU_FEATURE, (short) 0, (short) 1));
         return features;
     }
 }

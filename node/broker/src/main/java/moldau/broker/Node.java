@@ -36,6 +36,7 @@ import moldau.broker.metrics.MemoryFigures;
 import moldau.broker.mirror.MirrorBoard;
 import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
+import moldau.broker.security.BearerTokens;
 import moldau.broker.security.Guards;
 import moldau.broker.share.QueueRoom;
 import moldau.broker.storage.DataDirectory;
@@ -367,6 +368,11 @@ public final class Node {
 
     public NodeSettings settings() {
         return settings;
+    }
+
+    /// Returns what checks the bearer tokens of a listener, or null if it does not offer OAUTHBEARER.
+    public BearerTokens tokens(String listener) {
+        return guards.authentications().tokens(listener);
     }
 
     public String clusterId() {

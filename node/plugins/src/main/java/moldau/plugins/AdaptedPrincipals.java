@@ -50,7 +50,7 @@ final class AdaptedPrincipals implements PrincipalMaker {
     }
 
     private Principal ours(KafkaPrincipal it) {
-        return new Principal(it.getPrincipalType(), it.getName(), it.tokenAuthenticated(), new Built(it, this));
+        return new Principal(it.getPrincipalType(), it.getName(), it.tokenAuthenticated(), new Built(it, this), null);
     }
 
     private <A> A with(Function<KafkaPrincipalBuilder, A> use) throws ReflectiveOperationException, IOException {

@@ -34,7 +34,7 @@ public final class Access {
     public Access(ClusterImage image, Policy policy, Request request, PluginDecisions decisions) {
         this.image = image;
         this.policy = policy;
-        this.whom = new Whom(request.principal().toString(), request.host());
+        this.whom = new Whom(request.principal().toString(), request.host(), request.principal().groups());
         this.request = request;
         this.judge = widened(decisions != null ? decisions : policy.judge(image, whom));
     }

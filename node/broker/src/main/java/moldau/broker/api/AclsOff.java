@@ -3,9 +3,13 @@ package moldau.broker.api;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import moldau.base.Loop;
 import moldau.broker.access.Policy;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.controller.ControllerChannel;
+import moldau.state.cluster.ClusterImage;
 import moldau.wire.Errors;
 import moldau.wire.message.Api;
 import moldau.wire.message.CreateAclsRequest;
@@ -26,8 +30,9 @@ final class AclsOff {
     /// Switched off, or handled: without an authorizer there are no rules, and a plug-in keeps its own.
     ///
     /// @param policy null without an authorizer
-    /// @param forwarded takes what changes them to the controller
-    static void into(Map<Api, Handler> table, Policy policy, Handler describe, Handler forwarded) {
+    /// @param controller decides their changes
+    static void into(
+            Map<Api, Handler> table, Policy policy, Function<Loop, ClusterImage> images, ControllerChannel controller) {
         if (policy != null && policy.plugin() != null) {
             Handler asked = (request, responder) -> policy.plugin()
                     .administer(request, Bodies.read(request, request.api()::readRequest))
@@ -36,9 +41,9 @@ final class AclsOff {
             return;
         }
         if (policy != null) {
-            table.put(Api.DESCRIBE_ACLS, describe);
-            table.put(Api.CREATE_ACLS, forwarded);
-            table.put(Api.DELETE_ACLS, forwarded);
+            table.put(Api.DESCRIBE_ACLS, new DescribeAcls(images));
+            table.put(Api.CREATE_ACLS, new CreateAcls(controller, images));
+            table.put(Api.DELETE_ACLS, new Forwarded(controller));
             return;
         }
         table.put(Api.DESCRIBE_ACLS, AclsOff::describe);

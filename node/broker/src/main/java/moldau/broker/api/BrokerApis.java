@@ -98,7 +98,7 @@ public final class BrokerApis {
         sasl(table);
         var forwarded = new Forwarded(parts.controller());
         Policy policy = Policy.of(parts.settings(), parts.plugins().authorizer());
-        AclsOff.into(table, policy, new DescribeAcls(images), forwarded);
+        AclsOff.into(table, policy, images, parts.controller());
         new DelegationTokens(parts.settings(), parts.controller(), images).into(table);
         for (Api api : Api.values()) if (api.forwarded() && api.onBroker()) table.putIfAbsent(api, forwarded);
         table.put(Api.API_VERSIONS, new ApiVersions(table.keySet(), parts.features(),

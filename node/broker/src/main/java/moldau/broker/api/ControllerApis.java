@@ -56,7 +56,7 @@ public final class ControllerApis {
         BrokerApis.sasl(table);
         Function<Loop, ClusterImage> images = _ -> parts.image().get();
         Policy policy = Policy.of(parts.settings(), parts.plugins().authorizer());
-        AclsOff.into(table, policy, new DescribeAcls(images), asked);
+        AclsOff.into(table, policy, images, here);
         for (Api api : Api.values()) if (api.forwarded() && api.onController()) table.putIfAbsent(api, asked);
         table.put(Api.ENVELOPE, new Enclosed(
                 Guarded.all(table, policy, images), parts.controller()::isActive));

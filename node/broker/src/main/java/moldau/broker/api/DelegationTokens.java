@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.function.Function;
 import moldau.base.Loop;
 import moldau.base.settings.Settings;
+import moldau.broker.config.OidcSettings;
 import moldau.broker.config.TokenSettings;
 import moldau.broker.connection.Principal;
 import moldau.broker.connection.Request;
@@ -21,15 +22,17 @@ import moldau.wire.message.ExpireDelegationTokenResponse;
 import moldau.wire.message.RenewDelegationTokenResponse;
 
 /// Delegation tokens (KIP-48) are for those who have proved who they are, and not by a token: it must not beget
-/// others (T26).
+/// others (T26). With single sign-on, a bearer token begets none either, because access must end when it expires.
 final class DelegationTokens {
     private final TokenRules rules;
+    private final boolean isSingleSignOn;
     private final Forwarded forwarded;
     private final Function<Loop, ClusterImage> images;
 
     /// @param images what is in force, for the loop a request came in on
     DelegationTokens(Settings settings, ControllerChannel controller, Function<Loop, ClusterImage> images) {
         this.rules = TokenSettings.of(settings);
+        this.isSingleSignOn = OidcSettings.isOn(settings);
         this.forwarded = new Forwarded(controller);
         this.images = images;
     }
@@ -46,7 +49,9 @@ final class DelegationTokens {
     }
 
     private void forward(Request request, Responder responder, Responder.Body refusal) {
-        if (mayAsk(request.principal())) forwarded.handle(request, responder);
+        boolean outlivesBearer = isSingleSignOn && request.api() == Api.CREATE_DELEGATION_TOKEN
+                && request.principal().claimed() != null;
+        if (mayAsk(request.principal()) && !outlivesBearer) forwarded.handle(request, responder);
         else responder.send(refusal);
     }
 

@@ -9,6 +9,7 @@ import moldau.base.fault.Malformed;
 import moldau.broker.connection.Principal;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.controller.Envelopes;
 import moldau.broker.controller.Unanswered;
 import moldau.wire.Errors;
 import moldau.wire.WireReader;
@@ -48,7 +49,7 @@ final class Enclosed implements Handler {
         }
         Request inner;
         try {
-            inner = request.enclosed(envelope.requestData(), principal, host);
+            inner = request.enclosed(envelope.requestData(), Envelopes.withGroups(principal, envelope), host);
         } catch (Malformed malformed) {
             refuse(responder, Errors.INVALID_REQUEST);
             return;

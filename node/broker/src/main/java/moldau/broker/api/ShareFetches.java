@@ -78,7 +78,7 @@ final class ShareFetches {
         ClientConnection connection = request.client();
         ShareSessions.Step step = sessions.fetch(member, body.shareSessionEpoch(), connection, named, forgotten);
         boolean opens = body.shareSessionEpoch() == ShareSessions.OPENS;
-        long deadlineNanos = request.arrivedNanos() + Math.max(0, body.maxWaitMs()) * 1_000_000L;
+        long deadlineNanos = request.withinSession(request.arrivedNanos() + Math.max(0, body.maxWaitMs()) * 1_000_000L);
         if (step.error() == Errors.SHARE_SESSION_LIMIT_REACHED) {
             // At once, the client would ask again at once.
             Loop.Timer timer = request.loop().at(deadlineNanos, () -> responder.send(ShareFetchResponse.DEFAULT

@@ -142,11 +142,14 @@ public final class AccessSettings {
         return key.equals(SUPER_USERS) || key.equals(OPEN_WITHOUT_ACL);
     }
 
-    /// Principals that may do everything, such as `User:admin`. They are parted by semicolons, for names of
-    /// certificates have commas.
+    /// Principals that may do everything, such as `User:admin`.
     public static List<String> superUsers(Settings settings) {
-        return Stream.of(settings.given().getOrDefault(SUPER_USERS, "").split(";"))
-                .map(String::strip).filter(each -> !each.isEmpty()).toList();
+        return principals(settings.given().getOrDefault(SUPER_USERS, ""));
+    }
+
+    /// Splits a list of principals. They are separated by semicolons, because the names of certificates have commas.
+    public static List<String> principals(String list) {
+        return Stream.of(list.split(";")).map(String::strip).filter(each -> !each.isEmpty()).toList();
     }
 
     /// Whether everybody may do everything to what no rule is about.

@@ -25,6 +25,7 @@ public final class BrokerSettings {
             .include(BalanceSettings.TABLE)
             .include(GroupCoordinatorSettings.TABLE)
             .include(BrokerLogSettings.TABLE)
+            .include(OidcSettings.TABLE)
             .include(QuorumSettings.TABLE)
             .include(ReplicationSettings.TABLE)
             .include(ShareGroupSettings.TABLE)

@@ -552,6 +552,7 @@ public final class ClientConnection implements Connection.Events, Guard {
             all.counts().expired(this);
             responder.close("the SASL session expired, and the client did not re-authenticate");
         } else {
+            if (isIn) request.sessionEnds(inUntilNanos);
             all.apis().handle(request, responder);
         }
     }

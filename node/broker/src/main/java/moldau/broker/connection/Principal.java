@@ -2,6 +2,7 @@ package moldau.broker.connection;
 
 import java.nio.ByteBuffer;
 import moldau.base.fault.Malformed;
+import moldau.state.access.UserGroups;
 import moldau.wire.WireReader;
 import moldau.wire.WireWriter;
 import moldau.wire.message.DefaultPrincipalData;
@@ -16,7 +17,9 @@ import moldau.wire.message.DefaultPrincipalData;
 /// @param type `User`, unless a plug-in knows better
 /// @param byToken known by a delegation token
 /// @param made what a plug-in has made of it, which may know more than a name; null without one
-public record Principal(String type, String name, boolean byToken, Made made) {
+/// @param claimed the groups in the bearer token that the client logged in with; null without such a token. Apache's
+///     format has no place for them, so they travel beside it in the Envelope.
+public record Principal(String type, String name, boolean byToken, Made made, UserGroups claimed) {
     /// Who has not said who it is.
     public static final Principal ANONYMOUS = new Principal("User", "ANONYMOUS", false);
 
@@ -29,10 +32,21 @@ public record Principal(String type, String name, boolean byToken, Made made) {
     }
 
     public Principal(String type, String name, boolean byToken) {
-        this(type, name, byToken, null);
+        this(type, name, byToken, null, null);
     }
 
-    /// Whether it is the same user, known in the same way.
+    public Principal withClaimed(UserGroups groups) {
+        return new Principal(type, name, byToken, made, groups);
+    }
+
+    /// The groups that ACLs are matched with. A delegation token does not record its owner's groups, and must not be a
+    /// way around their deny ACLs.
+    public UserGroups groups() {
+        if (claimed != null) return claimed;
+        return byToken ? UserGroups.UNKNOWN : UserGroups.NONE;
+    }
+
+    /// Whether it is the same user, known in the same way. Its groups may have changed.
     public boolean isSame(Principal other) {
         return type.equals(other.type) && name.equals(other.name) && byToken == other.byToken;
     }

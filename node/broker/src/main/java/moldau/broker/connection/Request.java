@@ -29,6 +29,7 @@ public final class Request implements Requester {
     private Bill bill;
     private String nodePass;
     private boolean asksAsNode;
+    private long sessionEndNanos = Long.MAX_VALUE;
 
     Request(
             ClientConnection client, Api api, short version, int correlationId, String clientId,
@@ -55,6 +56,7 @@ public final class Request implements Requester {
         var rest = new Request(client, api, version, correlationId, clientId, body, arrivedNanos, passedOn);
         rest.bill = bill;
         rest.asksAsNode = asksAsNode;
+        rest.sessionEndNanos = sessionEndNanos;
         return rest;
     }
 
@@ -85,6 +87,16 @@ public final class Request implements Requester {
     /// This broker will ask the controller in its own name. Called before the request is handled.
     public void askAsNode() {
         asksAsNode = true;
+    }
+
+    void sessionEnds(long atNanos) {
+        sessionEndNanos = atNanos;
+    }
+
+    /// Returns the deadline, or the end of the SASL session if that is earlier. A fetch that waited longer would
+    /// deliver records to a client whose token has expired.
+    public long withinSession(long deadlineNanos) {
+        return Math.min(deadlineNanos, sessionEndNanos);
     }
 
     void bill(Bill bill) {

@@ -1,9 +1,12 @@
 package moldau.broker.controller;
 
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import moldau.base.Addresses;
 import moldau.base.fault.Malformed;
 import moldau.broker.connection.Asker;
+import moldau.broker.connection.Principal;
+import moldau.state.access.UserGroups;
 import moldau.wire.WireReader;
 import moldau.wire.WireWriter;
 import moldau.wire.message.Api;
@@ -37,10 +40,19 @@ public final class Envelopes {
         question.write(out, version);
         ByteBuffer data = ByteBuffer.wrap(out.toBytes());
         byte[] address = Addresses.bytes(asker.host());
+        UserGroups groups = Objects.requireNonNullElse(asker.principal().claimed(), UserGroups.NONE);
         return EnvelopeRequest.DEFAULT
                 .withRequestData(data)
                 .withRequestPrincipal(asker.principal().toBytes())
-                .withClientHostAddress(address == null ? LOOPBACK.clone() : address);
+                .withClientHostAddress(address == null ? LOOPBACK.clone() : address)
+                .withGroups(groups.names().stream().sorted().toList())
+                .withGroupsUnknown(!groups.areKnown());
+    }
+
+    /// Returns the principal of an envelope with the groups that came beside it.
+    public static Principal withGroups(Principal principal, EnvelopeRequest envelope) {
+        if (envelope.groupsUnknown()) return principal.withClaimed(UserGroups.UNKNOWN);
+        return envelope.groups().isEmpty() ? principal : principal.withClaimed(UserGroups.of(envelope.groups()));
     }
 
     /// @throws Malformed if it is not the answer to such a question

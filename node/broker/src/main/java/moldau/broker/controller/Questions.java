@@ -14,6 +14,7 @@ import moldau.state.Reply;
 import moldau.state.Runtime;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.Controller;
+import moldau.state.cluster.GroupAcls;
 import moldau.state.cluster.MirrorRules;
 import moldau.state.cluster.Problem;
 import moldau.state.cluster.Vetting;
@@ -137,13 +138,21 @@ final class Questions {
         }
     }
 
-    /// The response to a registration has no message, so only this log can say why a mirror keeps a broker out.
+    /// The response to a registration has no message, so only this log can say why a broker is kept out.
     private void explain(BrokerRegistrationRequest request, Response answer) {
         boolean isRefused = ((BrokerRegistrationResponse) answer).errorCode() == Errors.UNSUPPORTED_VERSION;
-        String why = isRefused && !BrokerImage.isMoldau(request) ? MirrorRules.whyOnlyMoldau(controller.image()) : "";
+        String why = isRefused ? whyKeptOut(request) : "";
         if (why.isEmpty() || !logged.isDue("broker " + request.brokerId())) return;
-        LOG.warn("Broker {} runs Apache Kafka or an older release of Moldau, and cannot join while {}. Promote or"
-                + " delete the mirror first", request.brokerId(), why);
+        LOG.warn("Broker {} runs Apache Kafka or an older release of Moldau, and cannot join while {}",
+                request.brokerId(), why);
+    }
+
+    private String whyKeptOut(BrokerRegistrationRequest request) {
+        if (GroupAcls.keepOut(controller.image(), request)) {
+            return "there are deny ACLs for groups, which it would ignore. Delete them first";
+        }
+        String mirror = BrokerImage.isMoldau(request) ? "" : MirrorRules.whyOnlyMoldau(controller.image());
+        return mirror.isEmpty() ? "" : mirror + ". Promote or delete the mirror first";
     }
 
     private <A extends Response> void ask(

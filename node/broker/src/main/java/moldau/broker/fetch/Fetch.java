@@ -129,7 +129,7 @@ public final class Fetch {
         var terms = new Reading.Terms(
                 Math.min(body.minBytes(), allowed),
                 Math.min(Math.min(Math.max(0, body.maxBytes()), choice.bytesMax()), allowed),
-                home.clock().nowNanos() + waitNanos,
+                request.withinSession(home.clock().nowNanos() + waitNanos),
                 body.isolationLevel() == READ_COMMITTED,
                 reader(request, body, follower),
                 wantsToWait && !lacksMemory,

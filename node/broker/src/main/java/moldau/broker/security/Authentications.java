@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -19,6 +20,7 @@ import moldau.broker.config.AccessSettings;
 import moldau.broker.config.Listener;
 import moldau.broker.config.ListenerSettings;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.config.OidcSettings;
 import moldau.broker.config.SecurityProtocol;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.config.TokenSettings;
@@ -32,28 +34,38 @@ import moldau.wire.ScramMechanism;
 import moldau.wire.sasl.Credentials;
 import moldau.wire.sasl.Jaas;
 import moldau.wire.sasl.JaasFile;
+import moldau.wire.sasl.Urls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// How clients prove who they are, listener by listener: by certificates, or by the SASL mechanisms that
 /// `sasl.enabled.mechanisms` names.
 public final class Authentications {
+    static final String OAUTHBEARER = "OAUTHBEARER";
+
     private static final Logger LOG = LoggerFactory.getLogger(Authentications.class);
     private static final String PLAIN = "PLAIN";
     private static final String JAAS = ".sasl.jaas.config";
-    private static final String OAUTHBEARER = "OAUTHBEARER";
     /// Of a JAAS option that names a user and holds a password.
     private static final String USER = "user_";
 
     private final Map<String, ListenerAuthentication> byName = new ConcurrentHashMap<>();
     private final List<IssuerKeys> issuers = new CopyOnWriteArrayList<>();
+    private final Map<String, BearerTokens> tokensByListener = new ConcurrentHashMap<>();
+    /// The users of PLAIN on all listeners.
+    private final Set<String> plainUsers = ConcurrentHashMap.newKeySet();
     private final ScramUsers users;
+    private final SuperUserNames superUsers;
+    /// The URL of the provider for single sign-on, or empty.
+    private final String provider;
     private final NodePlugins plugins;
 
     /// @throws SettingsRefused if a listener is to ask for a log-in and cannot
     public Authentications(World world, NodeSettings node, NodePlugins plugins) {
         this.plugins = plugins;
         users = new ScramUsers(world.random(), world.clock(), TokenSettings.of(node.settings()));
+        superUsers = new SuperUserNames(node.settings(), user -> plainUsers.contains(user) || users.has(user));
+        provider = node.settings().get(OidcSettings.ISSUER);
         for (Listener each : node.listeners()) add(world, each, node.settings());
     }
 
@@ -68,7 +80,7 @@ public final class Authentications {
     /// @param maker has the last word on who a client is; null without such a plug-in
     private record Guarded(
             SecurityProtocol protocol, CertificateNames names, Map<String, Supplier<Exchange>> mechanisms,
-            PrincipalMaker maker, int frameBytesMax, SaslLogin.Terms terms, Work work)
+            PrincipalMaker maker, SuperUserNames superUsers, int frameBytesMax, SaslLogin.Terms terms, Work work)
             implements ListenerAuthentication {
         @Override
         public Principal recognized(Connection it) {
@@ -95,8 +107,16 @@ public final class Authentications {
         public Login login(ClientConnection client) {
             if (mechanisms.isEmpty()) return null;
             if (maker == null) return new SaslLogin(client, mechanisms, terms, work, (_, user) -> user);
-            return new SaslLogin(client, mechanisms, terms, work, (mechanism, user) -> maker.make(
-                    new PrincipalMaker.Arrival(protocol, client.peer().host(), client.tlsSession(), mechanism, user)));
+            return new SaslLogin(client, mechanisms, terms, work, (mechanism, user) -> made(client, mechanism, user));
+        }
+
+        /// The plug-in renames the user. The groups of a token stay, and so does the rule for its name.
+        private Principal made(ClientConnection client, String mechanism, Principal user) {
+            Principal made = maker.make(
+                    new PrincipalMaker.Arrival(protocol, client.peer().host(), client.tlsSession(), mechanism, user));
+            if (made == null) throw new Malformed(SaslLogin.NAMELESS);
+            if (user.claimed() != null) superUsers.check(made);
+            return made.withClaimed(user.claimed());
         }
     }
 
@@ -108,7 +128,7 @@ public final class Authentications {
         boolean isSasl = protocol == SecurityProtocol.SASL_PLAINTEXT || protocol == SecurityProtocol.SASL_SSL;
         try {
             return new Guarded(protocol, new CertificateNames(own.get(AccessSettings.SSL_PRINCIPAL_MAPPING_RULES)),
-                    isSasl ? mechanisms(world, own, listener) : Map.of(), maker,
+                    isSasl ? mechanisms(world, own, listener) : Map.of(), maker, superUsers,
                     own.get(AccessSettings.SASL_SERVER_MAX_RECEIVE_SIZE),
                     new SaslLogin.Terms(own.get(AccessSettings.CONNECTION_FAILED_AUTHENTICATION_DELAY_MS),
                             Math.max(0, own.get(AccessSettings.CONNECTIONS_MAX_REAUTH_MS))),
@@ -125,13 +145,15 @@ public final class Authentications {
             ScramMechanism scram = ScramMechanism.of(each);
             if (each.equals(PLAIN)) {
                 Map<String, Secret> passwords = passwords(world, own, listener.name());
+                plainUsers.addAll(passwords.keySet());
                 offered.put(each, () -> new Exchange.Plain(passwords));
             } else if (scram != null) {
                 offered.put(each, () -> new Exchange.ByScram(scram, users));
             } else if (each.equals(OAUTHBEARER)) {
-                var keys = new IssuerKeys(world, own);
+                var keys = new IssuerKeys(world.clock(), url -> Urls.read(world, url, List.of(), null), provider, own);
+                var tokens = new BearerTokens(world.clock(), keys, superUsers, own);
                 issuers.add(keys);
-                var tokens = new BearerTokens(world.clock(), keys, own);
+                tokensByListener.put(listener.name(), tokens);
                 offered.put(each, () -> new Exchange.ByToken(tokens));
             } else if (each.equals(Credentials.GSSAPI) && enabled.size() > 1
                     && find(world, own, listener.name(), each) == null) {
@@ -209,6 +231,11 @@ public final class Authentications {
     /// By the name of a listener, in upper case.
     public ListenerAuthentication of(String listener) {
         return byName.get(listener);
+    }
+
+    /// Returns what checks the bearer tokens of a listener, or null if it does not offer OAUTHBEARER.
+    public BearerTokens tokens(String listener) {
+        return tokensByListener.get(listener);
     }
 
     /// What the cluster knows of its users from now on. On any thread.

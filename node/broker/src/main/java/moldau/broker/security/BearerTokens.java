@@ -1,100 +1,120 @@
 package moldau.broker.security;
 
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import java.text.ParseException;
+import java.util.Date;
 import java.util.List;
-import java.util.Map;
 import moldau.base.Clock;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
-import moldau.wire.sasl.JsonValue;
-import moldau.wire.sasl.ScramText;
+import moldau.broker.config.OidcSettings;
+import moldau.broker.connection.Principal;
+import moldau.state.access.UserGroups;
 
-/// Judges tokens (RFC 7519, KIP-768): signed by a key of the issuer, for us, and of today. What a token says of
-/// where its key is, or that it needs none, is never followed (T27).
-final class BearerTokens {
+/// Decides which tokens a listener accepts (RFC 7519, KIP-768). Nimbus parses a token and verifies its signature, and
+/// this class compares its claims with Kafka's settings. What a token says of where its key is, or that it needs none,
+/// is never followed (T27). On any thread.
+public final class BearerTokens {
+    static final String NOT_SIGNED = "the token is not signed with a key of the issuer";
+
     private static final int CHARS_MAX = 64 << 10;
 
     private final Clock clock;
     private final IssuerKeys keys;
-    private final Rules rules;
+    private final SuperUserNames superUsers;
+    private final GroupsClaim groups;
+    /// A token must name one of them, unless there are none.
+    private final List<String> audiences;
+    /// Empty for any.
+    private final String issuer;
+    private final long skewMs;
+    private final String subjectClaim;
 
-    /// What a token must say.
+    /// A token that is accepted.
     ///
-    /// @param audiences of which it names one; empty for any
-    /// @param issuer empty for any
-    /// @param skewSeconds by which clocks may differ
-    /// @param subject the claim that holds the user's name
-    private record Rules(List<String> audiences, String issuer, int skewSeconds, String subject) {}
+    /// @param lifetimeMs until it expires; 1 if only the tolerated clock skew keeps it valid
+    public record Good(String user, UserGroups groups, long lifetimeMs) {
+        Principal principal() {
+            return new Principal("User", user, false).withClaimed(groups);
+        }
+    }
 
-    /// A token that is good.
-    ///
-    /// @param lifetimeMs how long it will be
-    record Good(String user, long lifetimeMs) {}
-
-    /// @throws IllegalArgumentException if the settings would take tokens that are for others
-    BearerTokens(Clock clock, IssuerKeys keys, Settings own) {
+    /// @param own the settings of the listener
+    /// @throws IllegalArgumentException if the settings would accept tokens that are meant for others
+    BearerTokens(Clock clock, IssuerKeys keys, SuperUserNames superUsers, Settings own) {
         this.clock = clock;
         this.keys = keys;
-        this.rules = new Rules(own.find(SecuritySettings.SASL_OAUTHBEARER_EXPECTED_AUDIENCE).orElse(List.of()),
-                own.find(SecuritySettings.SASL_OAUTHBEARER_EXPECTED_ISSUER).orElse(""),
-                own.get(SecuritySettings.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS),
-                own.get(SecuritySettings.SASL_OAUTHBEARER_SUB_CLAIM_NAME));
-        boolean anyAudience = own.get(SecuritySettings.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE);
-        boolean anyIssuer = own.get(SecuritySettings.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER);
-        if (rules.audiences.isEmpty() && !anyAudience) {
+        this.superUsers = superUsers;
+        this.groups = new GroupsClaim(own.get(OidcSettings.GROUPS_CLAIM));
+        this.audiences = own.find(SecuritySettings.SASL_OAUTHBEARER_EXPECTED_AUDIENCE).orElse(List.of());
+        this.issuer = own.find(SecuritySettings.SASL_OAUTHBEARER_EXPECTED_ISSUER).filter(it -> !it.isEmpty())
+                .orElse(own.get(OidcSettings.ISSUER));
+        this.skewMs = own.get(SecuritySettings.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS) * 1_000L;
+        this.subjectClaim = own.get(SecuritySettings.SASL_OAUTHBEARER_SUB_CLAIM_NAME);
+        if (audiences.isEmpty() && !own.get(SecuritySettings.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_AUDIENCE)) {
             throw new IllegalArgumentException("sasl.oauthbearer.expected.audience is missing: without it, tokens for"
                     + " other services would be accepted");
         }
-        if (rules.issuer.isEmpty() && !anyIssuer) {
+        if (issuer.isEmpty() && !own.get(SecuritySettings.SASL_OAUTHBEARER_ALLOW_UNVERIFIED_ISSUER)) {
             throw new IllegalArgumentException("sasl.oauthbearer.expected.issuer is missing: without it, tokens from"
                     + " other issuers would be accepted");
         }
     }
 
-    /// @throws Malformed with the reason, if it is not good
-    Good judge(String token) {
-        if (token.length() > CHARS_MAX) throw new Malformed("the token is too long");
-        String[] parts = token.split("\\.", -1);
-        if (parts.length != 3) throw new Malformed("the token has " + parts.length + " parts: expected 3");
-        Map<String, Object> header = json(parts[0]);
-        if (header.containsKey("crit")) throw new Malformed("the token has critical headers, which are not supported");
-        String id = header.get("kid") instanceof String kid ? kid : "";
-        if (!keys.get().has(id)) keys.missing();
-        boolean isSigned = keys.get().isSigned(id, String.valueOf(header.get("alg")), parts[0] + "." + parts[1],
-                Jwks.bytes(parts[2]));
-        if (!isSigned) throw new Malformed("the token is not signed with a key of the issuer");
-        return claims(json(parts[1]));
-    }
-
-    private Good claims(Map<String, Object> claims) {
-        long now = clock.wallMs() / 1_000;
-        double until = seconds(claims, "exp", true);
-        if (until + rules.skewSeconds <= now) throw new Malformed("the token has expired");
-        if (seconds(claims, "nbf", false) - rules.skewSeconds > now) throw new Malformed("the token is not valid yet");
-        if (seconds(claims, "iat", false) - rules.skewSeconds > now) throw new Malformed(
-                "the token's issue time is in the future");
-        if (!rules.issuer.isEmpty() && !rules.issuer.equals(claims.get("iss"))) {
+    /// @throws Malformed with the reason, which never quotes the token, if it is not accepted
+    public Good judge(String token) {
+        JWTClaimsSet claims = verified(token);
+        long lifetimeMs = lifetimeMs(claims);
+        if (!issuer.isEmpty() && !issuer.equals(claims.getIssuer())) {
             throw new Malformed("the token's issuer is not the expected issuer");
         }
-        Object audience = claims.get("aud");
-        List<?> named = audience instanceof List<?> list ? list : List.of(String.valueOf(audience));
-        if (!rules.audiences.isEmpty() && rules.audiences.stream().noneMatch(named::contains)) {
+        if (!audiences.isEmpty() && audiences.stream().noneMatch(claims.getAudience()::contains)) {
             throw new Malformed("the token's audience is not the expected audience");
         }
-        if (!(claims.get(rules.subject) instanceof String user) || user.isBlank()) {
-            throw new Malformed("the token has no subject: its claim " + rules.subject + " is missing");
+        if (!(claims.getClaim(subjectClaim) instanceof String user) || user.isBlank()) {
+            throw new Malformed("the token has no subject: its claim " + subjectClaim + " is missing");
         }
-        return new Good(user, Math.max(1, (long) (until * 1_000) - clock.wallMs()));
+        var good = new Good(user, groups.read(claims.getClaims()), lifetimeMs);
+        superUsers.check(good.principal());
+        return good;
     }
 
-    private static double seconds(Map<String, Object> claims, String name, boolean isRequired) {
-        Object value = claims.get(name);
-        if (value instanceof Double seconds) return seconds;
-        if (value == null && !isRequired) return 0;
-        throw new Malformed("the token's claim " + name + " is missing or is not a time");
+    private JWTClaimsSet verified(String token) {
+        if (token.length() > CHARS_MAX) throw new Malformed("the token is too long");
+        SignedJWT jwt;
+        try {
+            jwt = SignedJWT.parse(token);
+        } catch (ParseException | RuntimeException e) {
+            // Anybody can send this text, and Nimbus reports some malformed headers with unchecked exceptions.
+            throw new Malformed(NOT_SIGNED + ": it is not a signed JWT");
+        }
+        if (jwt.getHeader().getCriticalParams() != null) {
+            throw new Malformed("the token has critical headers, which are not supported");
+        }
+        keys.verify(jwt);
+        try {
+            return jwt.getJWTClaimsSet();
+        } catch (ParseException e) {
+            throw new Malformed("the token's claims are not valid: " + e.getMessage());
+        }
     }
 
-    private static Map<String, Object> json(String part) {
-        return JsonValue.object(ScramText.text(Jwks.bytes(part)));
+    private long lifetimeMs(JWTClaimsSet claims) {
+        long nowMs = clock.wallMs();
+        Date expiry = claims.getExpirationTime();
+        if (expiry == null) throw new Malformed("the token's claim exp is missing");
+        if (expiry.getTime() <= nowMs - skewMs) throw new Malformed("the token has expired");
+        if (isAfter(claims.getNotBeforeTime(), nowMs + skewMs)) throw new Malformed("the token is not valid yet");
+        if (isAfter(claims.getIssueTime(), nowMs + skewMs)) {
+            throw new Malformed("the token's issue time is in the future");
+        }
+        return Math.max(1, expiry.getTime() - nowMs);
+    }
+
+    /// @param time null if the token does not have it
+    private static boolean isAfter(Date time, long ms) {
+        return time != null && time.getTime() > ms;
     }
 }

@@ -93,7 +93,7 @@ interface Exchange {
                 return new Said.Refused(
                         "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
-            return new Said.Proved(new byte[0], new Principal("User", good.user(), false), good.lifetimeMs());
+            return new Said.Proved(new byte[0], good.principal(), good.lifetimeMs());
         }
     }
 

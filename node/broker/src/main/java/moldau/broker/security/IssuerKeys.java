@@ -1,70 +1,112 @@
 package moldau.broker.security;
 
-import java.util.List;
-import java.util.function.Supplier;
-import moldau.base.World;
+import com.nimbusds.jose.JWSObject;
+import com.nimbusds.jose.util.JSONObjectUtils;
+import java.text.ParseException;
+import java.util.Map;
+import java.util.function.Function;
+import moldau.base.Clock;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
+import moldau.broker.config.OidcSettings;
 import moldau.wire.sasl.ScramText;
 import moldau.wire.sasl.Urls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The keys of who issues tokens, fetched again from time to time, and earlier when a token names one that is not
-/// known; but then once a minute at most, whatever comes (T27).
-final class IssuerKeys implements Supplier<Jwks> {
+/// The keys of the token issuer. They are fetched again from time to time, and earlier when none of them fits a token,
+/// but then at most once a minute (T27). While the issuer is down, the known keys stay in use.
+final class IssuerKeys {
     private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
     private static final long PAUSE_MS = 60_000;
+    private static final String DISCOVERY = "/.well-known/openid-configuration";
+    private static final String HTTPS = "https://";
+    private static final String HTTP = "http://";
 
-    private final World world;
+    private final Clock clock;
+    private final Function<String, byte[]> pages;
+    /// Empty if the provider is asked for it.
     private final String url;
+    private final String provider;
     private final long refreshMs;
-    private volatile Jwks now = Jwks.NONE;
+    private volatile SigningKeys keys = SigningKeys.NONE;
     private volatile boolean isWanted;
     private long fetchedMs;
 
-    /// Blocks: they are fetched.
+    /// Blocks, because it fetches the keys.
     ///
-    /// @throws IllegalArgumentException if they may not be
-    IssuerKeys(World world, Settings own) {
-        this.world = world;
+    /// @param pages reads a URL, or throws [DiskFault]
+    /// @param provider `moldau.oidc.issuer`
+    /// @param own the settings of the listener
+    /// @throws IllegalArgumentException if the settings name no place that keys may be fetched from
+    IssuerKeys(Clock clock, Function<String, byte[]> pages, String provider, Settings own) {
+        this.clock = clock;
+        this.pages = pages;
+        this.provider = provider;
         this.url = own.find(SecuritySettings.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL).orElse("");
         this.refreshMs = own.get(SecuritySettings.SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS);
-        if (url.isEmpty()) {
+        if (!url.isEmpty()) {
+            Urls.check("sasl.oauthbearer.jwks.endpoint.url", url);
+        } else if (provider.isEmpty()) {
+            throw new IllegalArgumentException("sasl.oauthbearer.jwks.endpoint.url is missing: set it to the URL of"
+                    + " the token issuer's keys, or set " + OidcSettings.ISSUER.key());
+        } else if (!provider.startsWith(HTTPS) && !provider.startsWith(HTTP)) {
             throw new IllegalArgumentException(
-                    "sasl.oauthbearer.jwks.endpoint.url is missing: set it to the URL of the token issuer's keys");
+                    OidcSettings.ISSUER.key() + " must be an https or http URL: " + provider);
         }
-        Urls.check("sasl.oauthbearer.jwks.endpoint.url", url);
         fetch();
     }
 
-    @Override
-    public Jwks get() {
-        return now;
-    }
-
-    /// A token names a key that is not known.
-    void missing() {
+    /// On any thread.
+    ///
+    /// @throws Malformed unless one of the keys has signed the token
+    void verify(JWSObject token) {
+        SigningKeys known = keys;
+        if (known.signed(token)) return;
         isWanted = true;
+        throw new Malformed(known.isEmpty() ? "the node could not load the token issuer's keys yet"
+                : BearerTokens.NOT_SIGNED);
     }
 
-    /// Fetches them again if it is time. Blocks; one call at a time.
+    /// Fetches the keys again if it is time, and each time while there are none. Blocks; one call at a time.
     void look() {
-        long ageMs = world.clock().nowMs() - fetchedMs;
-        boolean isDue = ageMs >= refreshMs || ageMs >= PAUSE_MS && (isWanted || now.isEmpty());
-        if (isDue) fetch();
+        long ageMs = clock.nowMs() - fetchedMs;
+        if (keys.isEmpty() || ageMs >= refreshMs || ageMs >= PAUSE_MS && isWanted) fetch();
     }
 
     private void fetch() {
-        fetchedMs = world.clock().nowMs();
+        fetchedMs = clock.nowMs();
         isWanted = false;
         try {
-            now = Jwks.read(ScramText.text(Urls.read(world, url, List.of(), null)));
-            if (now.isEmpty()) LOG.error("The JWKS at {} contains no usable key", url);
-        } catch (DiskFault | Malformed e) {
+            String at = url.isEmpty() ? discover() : url;
+            keys = SigningKeys.read(json(at));
+            if (keys.isEmpty()) LOG.error("The JWKS at {} contains no usable key", at);
+        } catch (DiskFault | Malformed | ParseException e) {
+            // A key that the issuer has withdrawn must not stay in use for another whole period.
+            isWanted = true;
             LOG.error("Could not load the token issuer's keys, so the previous keys stay in use: {}", e.getMessage());
         }
+    }
+
+    /// Asks the provider for the URL of its keys (OpenID Connect Discovery).
+    private String discover() throws ParseException {
+        Map<String, Object> metadata = json(provider.replaceFirst("/$", "") + DISCOVERY);
+        String named = JSONObjectUtils.getString(metadata, "issuer");
+        if (!provider.equals(named)) {
+            throw new Malformed("the provider calls itself " + named + ", but " + OidcSettings.ISSUER.key() + " is "
+                    + provider);
+        }
+        // The provider must not send the node to a local file, or from TLS to plain text.
+        String at = JSONObjectUtils.getString(metadata, "jwks_uri");
+        if (at != null && (at.startsWith(HTTPS) || at.startsWith(HTTP) && provider.startsWith(HTTP))) return at;
+        throw new Malformed("the provider's jwks_uri is not an https URL: " + at);
+    }
+
+    private Map<String, Object> json(String at) throws ParseException {
+        Map<String, Object> object = JSONObjectUtils.parse(ScramText.text(pages.apply(at)));
+        if (object == null) throw new Malformed(at + " is not a JSON object");
+        return object;
     }
 }

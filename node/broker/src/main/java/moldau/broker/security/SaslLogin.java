@@ -56,7 +56,8 @@ final class SaslLogin implements ListenerAuthentication.Login {
 
     /// @param mechanisms that are offered, by their names
     /// @param work for those that take long
-    /// @param naming says, given a mechanism and who has proved itself by it, whose the connection is; null: nobody's
+    /// @param naming says, given a mechanism and who has proved itself by it, whose the connection is, or throws
+    ///     [Malformed]
     SaslLogin(
             ClientConnection client, Map<String, Supplier<Exchange>> mechanisms, Terms terms, Work work,
             BiFunction<String, Principal, Principal> naming) {
@@ -161,9 +162,12 @@ final class SaslLogin implements ListenerAuthentication.Login {
 
     private Exchange.Said named(Exchange.Said said) {
         if (!(said instanceof Exchange.Said.Proved proved)) return said;
-        Principal principal = naming.apply(mechanism, proved.principal());
-        return principal == null ? new Exchange.Said.Refused("Authentication failed: " + NAMELESS)
-                : new Exchange.Said.Proved(proved.bytes(), principal, proved.lifetimeMs());
+        try {
+            return new Exchange.Said.Proved(
+                    proved.bytes(), naming.apply(mechanism, proved.principal()), proved.lifetimeMs());
+        } catch (Malformed nobody) {
+            return new Exchange.Said.Refused("Authentication failed: " + nobody.getMessage());
+        }
     }
 
     private void answer(Exchange.Said said, Responder responder) {

@@ -40,6 +40,12 @@ final class ScramUsers implements Exchange.Users {
         this.image = image;
     }
 
+    /// Whether the user has a password of any mechanism.
+    boolean has(String user) {
+        return Arrays.stream(ScramMechanism.values())
+                .anyMatch(mechanism -> image.scrams().get(new Scram.Key(mechanism.code(), user)) != null);
+    }
+
     @Override
     public Scram of(ScramMechanism mechanism, String user) {
         Scram known = image.scrams().get(new Scram.Key(mechanism.code(), user));

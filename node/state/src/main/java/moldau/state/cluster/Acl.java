@@ -1,6 +1,7 @@
 package moldau.state.cluster;
 
 import java.util.Comparator;
+import moldau.wire.acl.AclPermission;
 import moldau.wire.acl.PatternType;
 import moldau.wire.acl.ResourceType;
 
@@ -16,6 +17,8 @@ public record Acl(
 
     /// For whom or what a rule holds that names nobody and nothing in particular.
     public static final String ANY = "*";
+    /// What the principal of an ACL for a group of users begins with.
+    public static final String GROUP = "Group:";
 
     /// What rules are about: one resource, or all whose names are so.
     public record Pattern(byte resourceType, byte patternType, String name) implements Comparable<Pattern> {
@@ -35,6 +38,14 @@ public record Acl(
         public int compareTo(Pattern other) {
             return ORDER.compare(this, other);
         }
+    }
+
+    public boolean isForGroup() {
+        return principal.startsWith(GROUP);
+    }
+
+    public boolean deniesGroup() {
+        return isForGroup() && permissionType == AclPermission.DENY.code();
     }
 
     public Pattern pattern() {

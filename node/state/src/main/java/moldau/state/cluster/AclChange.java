@@ -87,7 +87,8 @@ final class AclChange {
             return invalid("'" + it.principal() + "' is not a principal. Write a type, a colon and a name, such as"
                     + " User:alice.");
         }
-        return checkHost(it.host());
+        Problem ofGroup = GroupAcls.check(scene.image(), it.principal());
+        return ofGroup.isNone() ? checkHost(it.host()) : ofGroup;
     }
 
     private Problem checkHost(String host) {

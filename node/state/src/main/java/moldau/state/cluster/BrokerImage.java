@@ -28,8 +28,10 @@ public record BrokerImage(
         List<Uuid> directories,
         List<Uuid> cordoned) {
 
-    /// Moldau's brokers list this among the features that they support. It is never finalized, so it binds nobody.
+    /// Moldau's nodes list this among the features that they support. It is never finalized, so it binds nobody.
     public static final String MOLDAU_FEATURE = "moldau.version";
+    /// The level of [#MOLDAU_FEATURE] from which a node enforces ACLs for groups. Controllers list it from here on.
+    public static final short MOLDAU_GROUP_ACLS = 2;
 
     /// False for an Apache broker, and for a broker of a release that did not say.
     public boolean isMoldau() {

@@ -111,6 +111,7 @@ final class BrokerRegistrations {
     private short check(BrokerRegistrationRequest request, String clusterId, long nowMs) {
         if (!request.clusterId().equals(clusterId)) return Errors.INCONSISTENT_CLUSTER_ID;
         if (request.isMigratingZkBroker()) return Errors.BROKER_ID_NOT_REGISTERED;
+        if (GroupAcls.keepOut(scene.image(), request)) return Errors.UNSUPPORTED_VERSION;
         BrokerImage existing = scene.image().broker(request.brokerId());
         // A broker writes its epoch down only when it has stopped, so that epoch proves the end of its earlier life.
         boolean otherLives = existing != null
