@@ -17,6 +17,7 @@ import moldau.client.engine.producer.ProducerMetrics;
 import moldau.client.engine.producer.SendObserver;
 import moldau.client.engine.producer.SharedReceipt;
 import moldau.client.engine.producer.TransactionFailure;
+import moldau.wire.Errors;
 
 /// Sends records as bytes. A producer is thread-safe. Share one in the whole process, so that records form larger
 /// batches.
@@ -105,6 +106,22 @@ public final class Producer implements AutoCloseable {
     public void sendOffsetsToTransaction(
             Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata) {
         transact(() -> engine.transactions().sendOffsets(offsets, groupMetadata));
+    }
+
+    /// As [#sendOffsetsToTransaction], for a consumer whose group is rebalancing.
+    ///
+    /// @return false if the consumer's generation has ended. The transaction then stays open: poll the consumer, and
+    ///     send the offsets again if it has kept its partitions. Abort the transaction if it has lost them.
+    public boolean offerOffsetsToTransaction(
+            Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata groupMetadata) {
+        try {
+            engine.transactions().offerOffsets(offsets, groupMetadata);
+            return true;
+        } catch (TransactionFailure failed) {
+            boolean hasEnded = failed.why() instanceof Refused refused && refused.code() == Errors.ILLEGAL_GENERATION;
+            if (!hasEnded || failed.isEarlier()) throw failed.why();
+            return false;
+        }
     }
 
     /// Waits until all records are written, and commits the transaction.

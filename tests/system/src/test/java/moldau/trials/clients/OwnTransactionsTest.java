@@ -1,8 +1,11 @@
 package moldau.trials.clients;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,6 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import moldau.client.Admin;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.common.KafkaException;
 import moldau.client.common.errors.InvalidProducerEpochException;
@@ -94,6 +100,36 @@ class OwnTransactionsTest {
         } else {
             assertEquals(first, epochs.get(1), "commits leave the epoch as it is");
         }
+        level(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void offsetsThatAreOfferedForAnEndedGenerationLeaveTheTransactionOpen(int version) {
+        String name = "offer-" + version;
+        var source = new TopicPartition(name, 0);
+        Map<TopicPartition, OffsetAndMetadata> offsets = Map.of(source, new OffsetAndMetadata(1));
+        create(name, 1);
+        level(version);
+        try (var producer = Producer.open(Map.of("bootstrap.servers", node.bootstrap(), "transactional.id", name));
+                var member = new KafkaConsumer<>(Map.of("bootstrap.servers", node.bootstrap(), "group.id", name,
+                        "enable.auto.commit", false), new StringDeserializer(), new StringDeserializer())) {
+            member.subscribe(List.of(name));
+            while (member.assignment().isEmpty()) member.poll(Duration.ofMillis(50));
+            ConsumerGroupMetadata now = member.groupMetadata();
+            var other = new ConsumerGroupMetadata(name, now.generationId() + 1, now.memberId(), Optional.empty());
+            producer.initTransactions();
+            producer.send(new Event(name, 0, Event.NOW, null, "kept".getBytes(StandardCharsets.UTF_8), List.of()));
+
+            assertFalse(producer.offerOffsetsToTransaction(offsets, other));
+            assertTrue(producer.offerOffsetsToTransaction(offsets, now));
+            producer.commitTransaction();
+
+            assertThrows(Refused.class, () -> producer.sendOffsetsToTransaction(offsets, other));
+            assertThrows(Refused.class, () -> producer.offerOffsetsToTransaction(offsets, now), "it must be aborted");
+        }
+
+        assertEquals(List.of("kept"), committed(name, 0, 1));
         level(2);
     }
 

@@ -93,9 +93,19 @@ public final class TransactionDriver {
     }
 
     public void sendOffsets(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group) {
-        // Sorted, so that the same call sends the same request in every process.
-        Map<TopicPartition, OffsetAndMetadata> kept = new TreeMap<>(Map.copyOf(offsets));
+        Map<TopicPartition, OffsetAndMetadata> kept = sorted(offsets);
         call(() -> machine.sendOffsets(kept, group), blockMs);
+    }
+
+    /// See [TransactionMachine#offerOffsets].
+    public void offerOffsets(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group) {
+        Map<TopicPartition, OffsetAndMetadata> kept = sorted(offsets);
+        call(() -> machine.offerOffsets(kept, group), blockMs);
+    }
+
+    /// The same call must send the same request in every process.
+    private static Map<TopicPartition, OffsetAndMetadata> sorted(Map<TopicPartition, OffsetAndMetadata> offsets) {
+        return new TreeMap<>(Map.copyOf(offsets));
     }
 
     public void commit() {
@@ -143,7 +153,7 @@ public final class TransactionDriver {
             call = event.get();
             if (call == null) return;
             result = resultOf(call);
-            if (call.kind != Call.Kind.OFFSETS) ending++;
+            if (!call.kind.sendsOffsets()) ending++;
             alarm.wake();
         }
         boolean isHeard = false;
@@ -154,7 +164,7 @@ public final class TransactionDriver {
         } finally {
             synchronized (gathered) {
                 if (isHeard) machine.heard(call);
-                if (call.kind != Call.Kind.OFFSETS) ending--;
+                if (!call.kind.sendsOffsets()) ending--;
                 gathered.notifyAll();
             }
         }

@@ -33,6 +33,7 @@ sealed interface TransactionEffect {
         enum Kind {
             INIT("initTransactions()"),
             OFFSETS("sendOffsetsToTransaction()"),
+            OFFER("offerOffsetsToTransaction()"),
             COMMIT("commitTransaction()"),
             ABORT("abortTransaction()");
 
@@ -40,6 +41,10 @@ sealed interface TransactionEffect {
 
             Kind(String method) {
                 this.method = method;
+            }
+
+            boolean sendsOffsets() {
+                return this == OFFSETS || this == OFFER;
             }
 
             @Override

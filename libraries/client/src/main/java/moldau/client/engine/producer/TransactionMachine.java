@@ -162,8 +162,17 @@ final class TransactionMachine {
     }
 
     Call sendOffsets(Map<TopicPartition, OffsetAndMetadata> next, ConsumerGroupMetadata group) {
-        checkOpen(Call.Kind.OFFSETS.toString());
-        var call = new Call(Call.Kind.OFFSETS);
+        return addOffsets(Call.Kind.OFFSETS, next, group);
+    }
+
+    /// As [#sendOffsets], but the transaction stays open if the group's generation has ended.
+    Call offerOffsets(Map<TopicPartition, OffsetAndMetadata> next, ConsumerGroupMetadata group) {
+        return addOffsets(Call.Kind.OFFER, next, group);
+    }
+
+    private Call addOffsets(Call.Kind kind, Map<TopicPartition, OffsetAndMetadata> next, ConsumerGroupMetadata group) {
+        checkOpen(kind.toString());
+        var call = new Call(kind);
         offsets.addLast(new CommitOffsets(call, next, group, ReadingMember.sources(group, next)));
         return call;
     }
@@ -429,6 +438,8 @@ final class TransactionMachine {
                 finish(null);
                 fail(why, true);
             }
+            case CommitOffsets offer when offer.call().kind == Call.Kind.OFFER && error == Errors.ILLEGAL_GENERATION ->
+                    effects.add(new Return(offsets.removeFirst().call(), new TransactionFailure(why, false, false)));
             case End end -> endRefused(end.isCommit(), error, why);
             default -> fail(why, isFenced || endsProducer(error) || error == Errors.INVALID_TXN_STATE);
         }

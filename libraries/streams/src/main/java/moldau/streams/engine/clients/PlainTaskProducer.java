@@ -45,6 +45,18 @@ record PlainTaskProducer(Producer producer, ClientRegistry registry) implements 
     }
 
     @Override
+    public boolean survivesRebalances() {
+        return true;
+    }
+
+    @Override
+    public boolean offerCommit(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata membership) {
+        if (!offsets.isEmpty() && !producer.offerOffsetsToTransaction(offsets, membership)) return false;
+        producer.commitTransaction();
+        return true;
+    }
+
+    @Override
     public Map<MetricName, ? extends Metric> metrics() {
         return registry.view();
     }

@@ -27,6 +27,19 @@ public interface TaskProducer extends AutoCloseable {
     /// Commits the transaction, together with what the group has read for it.
     void commit(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata membership);
 
+    /// Whether [#offerCommit] can leave the transaction open. Kafka's producer must abort it after any refusal.
+    default boolean survivesRebalances() {
+        return false;
+    }
+
+    /// As [#commit], while the group rebalances.
+    ///
+    /// @return false if the generation has ended, and the transaction is still open
+    default boolean offerCommit(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata membership) {
+        commit(offsets, membership);
+        return true;
+    }
+
     /// What the client counts. Callable from any thread.
     Map<MetricName, ? extends Metric> metrics();
 

@@ -331,14 +331,24 @@ final class RecordSender implements AutoCloseable {
     /// Makes all that was sent be read, together with what the group has read for it.
     ///
     /// It throws if the group or the coordinator of transactions has gone on without this thread.
-    void commit(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group) {
+    ///
+    /// @return false if a rebalance has just ended the generation, and the transaction is still open
+    boolean commit(Map<TopicPartition, OffsetAndMetadata> offsets, ConsumerGroupMetadata group,
+            boolean isRebalancing) {
         try {
-            producer.commit(offsets, group);
+            if (!isRebalancing) producer.commit(offsets, group);
+            else if (!producer.offerCommit(offsets, group)) return false;
         } catch (RuntimeException refused) {
             Gap known = gap;
             throw known != null && Refusals.haveOneCause(refused, known.why()) ? known.failure() : refused;
         }
         gap = null;
+        return true;
+    }
+
+    /// As [TaskProducer#survivesRebalances].
+    boolean survivesRebalances() {
+        return producer.survivesRebalances();
     }
 
     /// Has nobody ever read what was sent since the last commit. Without transactions it cannot be taken back, and

@@ -1,11 +1,9 @@
 package moldau.streams.engine.run;
 
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import moldau.base.Clock;
-import moldau.streams.processor.TaskId;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +14,7 @@ final class RestoreProgress {
 
     private final String thread;
     private final Clock clock;
+    private List<Replay> restoringThen = List.of();
     private long toldAtMs;
     private long countThen;
 
@@ -25,28 +24,26 @@ final class RestoreProgress {
     }
 
     void told(Collection<Replay> replays) {
+        List<Replay> restoring = replays.stream().filter(each -> each.held.stage == HeldTask.Stage.RESTORING).toList();
         long nowMs = clock.nowMs();
-        if (toldAtMs == 0) toldAtMs = nowMs;
-        long passedMs = nowMs - toldAtMs;
-        if (passedMs < EVERY_MS) return;
-        long all = 0;
-        long left = 0;
-        long count = 0;
-        Set<TaskId> tasks = new HashSet<>();
-        for (Replay each : replays) {
-            if (each.held.stage != HeldTask.Stage.RESTORING) continue;
-            tasks.add(each.held.id);
-            all += each.end - each.begunAt;
-            left += Math.max(0, each.end - each.next);
-            count += each.count;
-        }
+        boolean isDue = nowMs - toldAtMs >= EVERY_MS;
+        // A rate can be measured only while the same changelogs are read.
+        boolean isSame = restoring.equals(restoringThen);
+        if (isSame && !isDue) return;
+        long count = restoring.stream().mapToLong(each -> each.count).sum();
+        if (isSame) log(restoring, (count - countThen) * 1_000 / (nowMs - toldAtMs));
+        restoringThen = restoring;
         toldAtMs = nowMs;
-        if (left == 0) return;
-        long perSecond = Math.max(1, (count - countThen) * 1_000 / passedMs);
         countThen = count;
+    }
+
+    private void log(List<Replay> restoring, long perSecond) {
+        long all = restoring.stream().mapToLong(each -> each.end - each.begunAt).sum();
+        long left = restoring.stream().mapToLong(each -> Math.max(0, each.end - each.next)).sum();
+        if (left == 0) return;
         LOG.info(String.format(Locale.ROOT,
-                "%s is restoring the stores of %d tasks: %d%%, %,d of %,d offsets are left, %,d records/s, about %d s"
-                        + " to go",
-                thread, tasks.size(), (all - left) * 100 / all, left, all, perSecond, left / perSecond));
+                "%s is restoring the stores of %d tasks: %d%%, %,d of %,d offsets are left, %,d records/s, %s to go",
+                thread, restoring.stream().map(each -> each.held.id).distinct().count(), (all - left) * 100 / all, left,
+                all, perSecond, perSecond > 0 ? "about " + left / perSecond + " s" : "an unknown time"));
     }
 }

@@ -79,11 +79,13 @@ final class TaskCommitter {
         return offsets;
     }
 
-    /// A commit fails if its generation ends while it is on its way, and under exactly-once all tasks then restart. So
-    /// commits wait for the end of a short rebalance. A long one waits for a member that may be gone, and must not
-    /// stop the tasks that stay here, or let their transaction time out.
+    /// A commit fails if its generation ends while it is on its way, and with a transaction of Kafka's producer all
+    /// tasks then restart. So commits wait for the end of a short rebalance, unless results wait for them and a failure
+    /// does no harm. A long rebalance waits for a member that may be gone, and must not stop the tasks that stay here,
+    /// or let their transaction time out.
     private boolean isGroupReady() {
         if (consumer.isSettled()) return true;
+        if (exactlyOnce && sender.survivesRebalances()) return consumer.mayCommit();
         long nowMs = clock.nowMs();
         if (heldSinceMs < 0) heldSinceMs = nowMs;
         if (nowMs - heldSinceMs < REBALANCE_COMMIT_MS || !consumer.mayCommit()) return false;
@@ -133,8 +135,8 @@ final class TaskCommitter {
     private boolean write(Map<TopicPartition, OffsetAndMetadata> offsets) {
         boolean isRebalancing = !consumer.isSettled();
         try {
-            if (exactlyOnce) sender.commit(offsets, consumer.membership());
-            else if (!offsets.isEmpty()) consumer.commit(offsets);
+            if (exactlyOnce) return sender.commit(offsets, consumer.membership(), isRebalancing);
+            if (!offsets.isEmpty()) consumer.commit(offsets);
             return true;
         } catch (StreamsException judged) {
             throw judged;
