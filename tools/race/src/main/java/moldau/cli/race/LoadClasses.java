@@ -20,7 +20,8 @@ final class LoadClasses {
     static final String RABBIT_JAR = "amqp-client-";
 
     private static final List<String> SOURCES = List.of(KAFKA_MAIN, "Load", "LoadRunner", "LoadSetup", "Producing",
-            "Consuming", "PingPong", "Transacting", "ManyPartitions", "Queueing", "Streaming", "EndToEnd");
+            "Consuming", "PingPong", "Transacting", "ManyPartitions", "Queueing", "Streaming", "EndToEnd",
+            "Outage", "Waits", "GroupMember");
 
     private LoadClasses() {}
 

@@ -54,6 +54,11 @@ final class LoadProcess implements AutoCloseable {
         return new Round(used, Double.parseDouble(figure));
     }
 
+    /// Asks a load that runs by itself, without rounds, and returns its answer.
+    String question(int load, String question) throws IOException {
+        return ask("ask\t" + load + "\t" + question, "done").strip();
+    }
+
     void closeLoad(int load) throws IOException {
         ask("close\t" + load, "done");
     }

@@ -80,6 +80,7 @@ final class Race {
     /// @param racesNodes whether starts and memory of the nodes are wanted
     /// @param racesMirror whether the mirror is compared with MirrorMaker 2
     void run(List<Heat> heats, boolean racesNodes, boolean racesMirror) throws IOException, InterruptedException {
+        if (heats.isEmpty() && !racesNodes && !racesMirror) return;
         List<Heat> ofBrokers = of(heats, Rival.BROKER);
         // These starts also warm up this process's producer and the page cache, for the starts that are measured.
         ours.secondsToFirstRecord(true);
@@ -104,6 +105,23 @@ final class Race {
         } catch (IOException e) {
             hasFailures = true;
             leftOut.add(HttpRace.ID + ": " + e.getMessage());
+        }
+    }
+
+    /// Measures how long clients wait when one of three nodes fails.
+    void runFailover(List<NodeFault> faults, FailoverRace.Options options) throws InterruptedException {
+        var race = new FailoverRace(folder, size, options, ourLoads, theirLoads);
+        for (NodeFault each : faults) {
+            if (each.needsNamespaces() && options.hosts().getFirst().isThisHost()) {
+                leftOut.add(each.id + ": only nodes in network namespaces can be cut off; see --namespace");
+                continue;
+            }
+            try {
+                race.run(each, NodeSoftware.apache(peers)).forEach(this::add);
+            } catch (IOException e) {
+                hasFailures = true;
+                leftOut.add(each.id + ": " + e.getMessage());
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -28,7 +29,11 @@ public final class RaceCommand {
         Arguments given = Session.read(terminal, new Grammar("moldau race [--quick] [--only LINE]")
                 .flag("--quick", "run fewer and shorter rounds")
                 .value("--only", "line", "run only benchmarks whose names begin with this, such as node, broker,"
-                        + " client or streams-join; can be repeated")
+                        + " client or streams-join; can be repeated. The failover benchmarks run only when named")
+                .value("--partitions", "count", "failover: the partitions on each broker (default: 6)")
+                .value("--namespace", "name=address", "failover: run a node in this network namespace, at this"
+                        + " address; give three")
+                .flag("--without-peer", "failover: measure only Moldau's nodes")
                 .value("--kafka", "directory", "an installation of Apache Kafka; without it, Maven fetches version "
                         + PeerJars.KAFKA_VERSION)
                 .value("--out", "directory",
@@ -40,9 +45,10 @@ public final class RaceCommand {
         }
         List<Heat> heats = Heat.ALL.stream().filter(each -> isWanted(given, each.id())).toList();
         checkLines(given);
+        FailoverRace.Options failover = failoverOptions(given);
         checkMachine();
         try {
-            return race(terminal, given, heats);
+            return race(terminal, given, heats, failover);
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, CODE, "the benchmark failed: " + e);
         } catch (InterruptedException e) {
@@ -55,9 +61,34 @@ public final class RaceCommand {
         return !given.has("--only") || given.all("--only").stream().anyMatch(id::startsWith);
     }
 
+    /// They take longer than all other benchmarks together.
+    private static List<NodeFault> faults(Arguments given) {
+        return Stream.of(NodeFault.values()).filter(each -> given.has("--only") && isWanted(given, each.id)).toList();
+    }
+
+    private static FailoverRace.Options failoverOptions(Arguments given) {
+        for (String each : List.of("--partitions", "--namespace", "--without-peer")) {
+            if (given.has(each) && faults(given).isEmpty()) {
+                throw given.grammar().misused(each + " needs --only failover");
+            }
+        }
+        String partitions = given.get("--partitions", "6");
+        if (!partitions.matches("\\d{1,5}") || Integer.parseInt(partitions) < RacedCluster.NODES) {
+            throw given.grammar().misused("--partitions takes a number from 3 to 99999, not '" + partitions + "'");
+        }
+        List<NodeHost> hosts = given.all("--namespace").stream().map(each -> NodeHost.parse(each).orElseThrow(
+                () -> given.grammar().misused("--namespace takes a name and an IPv4 address, such as node1=10.0.0.1,"
+                        + " not '" + each + "'"))).toList();
+        if (!hosts.isEmpty() && hosts.size() != RacedCluster.NODES) {
+            throw given.grammar().misused("give --namespace three times, once for each node");
+        }
+        if (hosts.isEmpty()) hosts = Collections.nCopies(RacedCluster.NODES, NodeHost.THIS);
+        return new FailoverRace.Options(hosts, Integer.parseInt(partitions), !given.has("--without-peer"));
+    }
+
     private static void checkLines(Arguments given) {
-        List<String> ids = Stream.concat(Stream.of(NODE_LINES, MirrorRace.ID, HttpRace.ID),
-                Heat.ALL.stream().map(Heat::id)).toList();
+        List<String> ids = Stream.of(Stream.of(NODE_LINES, MirrorRace.ID, HttpRace.ID), Heat.ALL.stream().map(Heat::id),
+                Stream.of(NodeFault.values()).map(each -> each.id)).flatMap(each -> each).toList();
         for (String each : given.all("--only")) {
             if (ids.stream().noneMatch(id -> id.startsWith(each))) {
                 throw given.grammar().misused("no benchmark's name begins with '" + each + "': "
@@ -77,7 +108,7 @@ public final class RaceCommand {
         }
     }
 
-    private static int race(Terminal terminal, Arguments given, List<Heat> heats)
+    private static int race(Terminal terminal, Arguments given, List<Heat> heats, FailoverRace.Options failover)
             throws IOException, InterruptedException {
         Race.Size size = given.has("--quick") ? Race.Size.QUICK : Race.Size.FULL;
         PeerJars installed = given.has("--kafka") ? PeerJars.in(Path.of(given.get("--kafka", ""))) : null;
@@ -97,6 +128,7 @@ public final class RaceCommand {
                     RaceLine.figures(line.ours()), RaceLine.figures(line.theirs()), line.unit())));
             race.run(heats, isWanted(given, NODE_LINES), isWanted(given, MirrorRace.ID));
             if (isWanted(given, HttpRace.ID)) race.runHttp();
+            race.runFailover(faults(given), failover);
             var report = new RaceReport(method(given, peers, size), race.lines(), race.leftOut());
             race.leftOut().forEach(each -> say(terminal, "Not raced: " + each));
             say(terminal, "The table: " + Files.writeString(out.resolve("performance.md"), report.markdown()));
@@ -118,7 +150,9 @@ public final class RaceCommand {
     private static List<String> method(Arguments given, PeerJars peers, Race.Size size) throws IOException {
         var command = new ArrayList<>(List.of("moldau race"));
         if (given.has("--quick")) command.add("--quick");
-        given.all("--only").forEach(each -> command.add("--only " + each));
+        for (String option : List.of("--only", "--partitions", "--namespace")) {
+            given.all(option).forEach(each -> command.add(option + " " + each));
+        }
         return List.of(
                 "Written by `" + String.join(" ", command) + "`: " + Version.text() + " beside Apache Kafka "
                         + peers.version() + ", both with their default settings,",
@@ -129,7 +163,8 @@ public final class RaceCommand {
                 "of which the last " + size.rounds() + " count. The table gives the median, minimum and maximum. CPU"
                         + " is measured for the process under test,",
                 "including kernel time and excluding JIT compilation. Brokers are tested with Apache Kafka's client,"
-                        + " and libraries against Moldau's broker.");
+                        + " and libraries against Moldau's broker." + (faults(given).isEmpty() ? ""
+                        : " Each round of a failover has a new cluster, and all count."));
     }
 
     private static String machine() throws IOException {

@@ -7,6 +7,7 @@ import java.util.Locale;
 
 /// What was measured of one thing on both sides, a figure for each round. Less is better.
 ///
+/// @param theirs empty if the other system did not run
 /// @param profile where our time goes; empty if none was taken
 record RaceLine(String section, String peer, String name, String unit, List<Double> ours, List<Double> theirs,
         String profile) {
@@ -16,7 +17,7 @@ record RaceLine(String section, String peer, String name, String unit, List<Doub
     private static final MathContext DIGITS = new MathContext(3);
 
     RaceLine {
-        assert !ours.isEmpty() && ours.size() == theirs.size() : "each round has two sides";
+        assert !ours.isEmpty() && (theirs.isEmpty() || ours.size() == theirs.size()) : "each round has both sides";
         ours = ours.stream().sorted().toList();
         theirs = theirs.stream().sorted().toList();
     }
@@ -25,8 +26,9 @@ record RaceLine(String section, String peer, String name, String unit, List<Doub
         return new RaceLine(section, peer, name, unit, ours, theirs, text);
     }
 
-    /// NaN if a side used less than the meter can tell.
+    /// NaN if a side did not run, or used less than the meter can tell.
     double ratio() {
+        if (theirs.isEmpty()) return Double.NaN;
         return median(ours) > 0 && median(theirs) > 0 ? median(ours) / median(theirs) : Double.NaN;
     }
 
@@ -40,6 +42,7 @@ record RaceLine(String section, String peer, String name, String unit, List<Doub
 
     /// The median, with the least and the most where there are several.
     static String figures(List<Double> sorted) {
+        if (sorted.isEmpty()) return "not measured";
         if (median(sorted) <= 0) return "too small to measure";
         String spread = " (" + number(sorted.getFirst()) + " to " + number(sorted.getLast()) + ")";
         return number(median(sorted)) + (sorted.size() > 1 ? spread : "");

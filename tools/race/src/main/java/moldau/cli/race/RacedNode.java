@@ -10,41 +10,33 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import moldau.cli.local.Launcher;
 import moldau.client.common.serialization.StringSerializer;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 
-/// A node of Moldau or of Apache Kafka, broker and controller, from the same file of settings. Each has the flags of
-/// the JVM that its own start script gives it.
+/// A node of Moldau or of Apache Kafka, broker and controller, from the same file of settings.
 final class RacedNode {
-    private static final String CLUSTER_ID = "bW9sZGF1LXJhY2UtaWQtMQ";
-    private static final List<String> APACHE_FLAGS = List.of("-Xms1G", "-Xmx1G", "-XX:+UseG1GC",
-            "-XX:MaxGCPauseMillis=20", "-XX:InitiatingHeapOccupancyPercent=35", "-XX:+ExplicitGCInvokesConcurrent");
     private static final long START_NANOS_MAX = 120_000_000_000L;
     private static final int PROBE_MS = 10;
     private static final int RETRY_MS = 10;
 
     private final RaceFolder folder;
     private final String name;
-    private final List<String> format;
-    private final List<String> start;
+    private final NodeSoftware software;
     private final int port = RaceFolder.freePort();
     private final int tlsPort = RaceFolder.freePort();
     private final Path settings;
     private Process process;
 
     /// @param more lines of settings beyond those that both sides have
-    private RacedNode(RaceFolder folder, String name, List<String> format, List<String> start, RaceKeys keys,
-            String... more) throws IOException {
+    private RacedNode(RaceFolder folder, String name, NodeSoftware software, RaceKeys keys, String... more)
+            throws IOException {
         this.folder = folder;
         this.name = name;
-        this.format = format;
-        this.start = start;
+        this.software = software;
         Path home = folder.folder(name);
         settings = Files.writeString(home.resolve("server.properties"), """
                 process.roles=broker,controller
@@ -62,7 +54,7 @@ final class RacedNode {
                 group.initial.rebalance.delay.ms=0
                 log.segment.delete.delay.ms=0
                 """.formatted(port, tlsPort, RaceFolder.freePort(), name)
-                + String.join("\n", joined(keys.ofNode(), more)) + "\n");
+                + String.join("\n", NodeSoftware.joined(keys.ofNode(), more)) + "\n");
     }
 
     static RacedNode moldau(RaceFolder folder, RaceKeys keys) throws IOException {
@@ -80,20 +72,11 @@ final class RacedNode {
     }
 
     private static RacedNode moldau(RaceFolder folder, RaceKeys keys, String name, String... more) throws IOException {
-        return new RacedNode(folder, name, joined(Launcher.command(), "kafka-storage"),
-                joined(Launcher.command(), "server", "start", "-c"), keys, more);
+        return new RacedNode(folder, name, NodeSoftware.moldau(), keys, more);
     }
 
     static RacedNode apache(RaceFolder folder, RaceKeys keys, PeerJars peers) throws IOException {
-        List<String> java = List.of(RaceFolder.tool("java"), LoadProcess.STEADY_COMPILERS, "-cp", peers.classPath());
-        return new RacedNode(folder, "kafka", joined(java, "-Xmx256M", "kafka.tools.StorageTool"),
-                joined(joined(java, APACHE_FLAGS.toArray(String[]::new)), "kafka.Kafka"), keys);
-    }
-
-    private static List<String> joined(List<String> first, String... more) {
-        var all = new ArrayList<>(first);
-        all.addAll(List.of(more));
-        return all;
+        return new RacedNode(folder, "kafka", NodeSoftware.apache(peers), keys);
     }
 
     /// Starts the node, and leaves it running.
@@ -102,8 +85,9 @@ final class RacedNode {
     double secondsToFirstRecord(boolean isNew) throws IOException, InterruptedException {
         if (isNew) RaceFolder.delete(settings.resolveSibling("data"));
         long beganNanos = System.nanoTime();
-        if (isNew) format();
-        start();
+        if (isNew) software.format(folder, name, settings, "--standalone");
+        process = software.start(folder, name, settings, List.of());
+        awaitPort(port);
         try (var producer = new KafkaProducer<>(Map.of("bootstrap.servers", address(false), "linger.ms", 0,
                 "retry.backoff.ms", RETRY_MS, "retry.backoff.max.ms", RETRY_MS),
                 new StringSerializer(), new StringSerializer())) {
@@ -112,21 +96,6 @@ final class RacedNode {
         } catch (ExecutionException e) {
             throw new IOException("the node at " + address(false) + " did not accept a record: " + e.getMessage(), e);
         }
-    }
-
-    private void format() throws IOException, InterruptedException {
-        folder.run(name + "-format",
-                joined(format, "format", "--standalone", "-t", CLUSTER_ID, "-c", settings.toString()));
-    }
-
-    /// Returns when its port takes connections.
-    private void start() throws IOException, InterruptedException {
-        var command = new ProcessBuilder(joined(start, settings.toString()));
-        // Flags that are meant for other nodes on this machine would hold for one side only.
-        command.environment().keySet().removeIf(key -> key.startsWith("KAFKA_") || key.equals("JMX_PORT"));
-        command.environment().put("KAFKA_OPTS", LoadProcess.STEADY_COMPILERS);
-        process = folder.startLogged(name, command);
-        awaitPort(folder, name, process, port);
     }
 
     void awaitPort(int other) throws IOException, InterruptedException {

@@ -12,6 +12,8 @@ final class KafkaLoads {
             case "queue" -> new Queueing(setup);
             case "stream" -> new Streaming(setup);
             case "latency" -> new EndToEnd(setup);
+            case "outage" -> new Outage(setup);
+            case "member" -> new GroupMember(setup);
             default -> throw new IllegalArgumentException("There is no load " + kind);
         });
     }

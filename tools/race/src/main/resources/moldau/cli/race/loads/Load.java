@@ -1,4 +1,4 @@
-/// One kind of work, done round after round in a process that stays warm.
+/// One kind of work in a process that stays warm. It is done round after round, or runs by itself and is asked.
 interface Load {
     /// The part of a round that counts. Both calls return when the race has read its meters.
     interface Marks {
@@ -8,7 +8,13 @@ interface Load {
         void to(double figure);
     }
 
-    void round(int count, Marks marks) throws Exception;
+    default void round(int count, Marks marks) throws Exception {
+        throw new UnsupportedOperationException("This load has no rounds");
+    }
+
+    default String answer(String question) throws Exception {
+        throw new UnsupportedOperationException("This load takes no questions");
+    }
 
     /// Also takes away what the load has made, so that a race needs little disk.
     void close() throws Exception;

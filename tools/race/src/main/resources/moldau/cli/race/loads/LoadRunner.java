@@ -9,7 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 
 /// Does what the race says on its standard input, and answers each line with `done`: `open KIND key=value ...` with
-/// tabs between the words, `round LOAD COUNT`, `close LOAD`. Loads are numbered from 0 as they are opened.
+/// tabs between the words, `round LOAD COUNT`, `close LOAD`, and `ask LOAD QUESTION`, whose answer follows the `done`.
+/// Loads are numbered from 0 as they are opened.
 final class LoadRunner implements Load.Marks {
     interface Opener {
         Load open(String kind, LoadSetup setup) throws Exception;
@@ -39,13 +40,15 @@ final class LoadRunner implements Load.Marks {
     }
 
     private void obey(String[] words) throws Exception {
+        String answer = "";
         switch (words[0]) {
+            case "ask" -> answer = loads.get(Integer.parseInt(words[1])).answer(words[2]);
             case "open" -> loads.add(open(words));
             case "round" -> loads.get(Integer.parseInt(words[1])).round(Integer.parseInt(words[2]), this);
             case "close" -> loads.set(Integer.parseInt(words[1]), null).close();
             default -> throw new IllegalArgumentException("There is no order " + words[0]);
         }
-        answers.println("done");
+        answers.println("done " + answer);
     }
 
     private Load open(String[] words) throws Exception {

@@ -1,0 +1,158 @@
+package moldau.cli.race;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+
+/// Three nodes of Moldau or of Apache Kafka, each broker and controller, with default settings. Their ids are 1 to 3.
+final class RacedCluster implements AutoCloseable {
+    static final int NODES = 3;
+
+    private static final long PATIENCE_NANOS = 180_000_000_000L;
+    private static final int PROBE_MS = 200;
+
+    private record Node(int id, NodeHost host, int port, int replicationPort, int controllerPort) {
+        String at(int number) {
+            return host.address() + ":" + number;
+        }
+    }
+
+    private final RaceFolder folder;
+    private final NodeSoftware software;
+    private final List<Node> nodes = new ArrayList<>();
+    private final List<Process> processes = new ArrayList<>();
+    private final List<FetchRelay> relays = new ArrayList<>();
+
+    RacedCluster(RaceFolder folder, NodeSoftware software, List<NodeHost> hosts) throws IOException {
+        this.folder = folder;
+        this.software = software;
+        int[] ports = RaceFolder.freePorts(3 * NODES);
+        for (int i = 0; i < NODES; i++) {
+            nodes.add(new Node(i + 1, hosts.get(i), ports[3 * i], ports[3 * i + 1], ports[3 * i + 2]));
+        }
+    }
+
+    /// Returns when all brokers serve.
+    ///
+    /// @param hasRelays whether brokers reach each other through relays, which also hide that a process has ended
+    void start(boolean hasRelays) throws IOException, InterruptedException {
+        for (Node each : nodes) {
+            if (hasRelays) {
+                relays.add(new FetchRelay(each.host.addressOfRace(),
+                        new InetSocketAddress(each.host.address(), each.replicationPort)));
+            }
+            writeSettings(each, hasRelays ? relays.getLast().address() : each.at(each.replicationPort));
+            software.format(folder, name(each), settings(each));
+        }
+        for (Node each : nodes) processes.add(software.start(folder, name(each), settings(each), each.host.prefix()));
+        try (Admin admin = admin()) {
+            await("start", () -> admin.describeCluster().brokers().size() == NODES);
+        }
+    }
+
+    private void writeSettings(Node node, String forBrokers) throws IOException {
+        Files.writeString(settings(node), """
+                process.roles=broker,controller
+                node.id=%d
+                listeners=PLAINTEXT://%s,REPLICATION://%s,CONTROLLER://%s
+                advertised.listeners=PLAINTEXT://%2$s,REPLICATION://%s
+                controller.quorum.voters=%s
+                controller.listener.names=CONTROLLER
+                inter.broker.listener.name=REPLICATION
+                listener.security.protocol.map=PLAINTEXT:PLAINTEXT,REPLICATION:PLAINTEXT,CONTROLLER:PLAINTEXT
+                log.dirs=%s/data
+                """.formatted(node.id, node.at(node.port), node.at(node.replicationPort), node.at(node.controllerPort),
+                forBrokers, listed(each -> each.id + "@" + each.at(each.controllerPort)), name(node)));
+    }
+
+    private String name(Node node) {
+        return software.name() + "-node-" + node.id;
+    }
+
+    private Path settings(Node node) throws IOException {
+        return folder.folder(name(node)).resolve("server.properties");
+    }
+
+    private String listed(Function<Node, String> text) {
+        return nodes.stream().map(text).collect(Collectors.joining(","));
+    }
+
+    String bootstrapServers() {
+        return listed(each -> each.at(each.port));
+    }
+
+    private Admin admin() {
+        return Admin.open(Map.of("bootstrap.servers", bootstrapServers()));
+    }
+
+    /// Creates a topic with a replica on each node, of which two must be in sync.
+    void createTopic(String name, int partitions) throws IOException, InterruptedException {
+        try (Admin admin = admin()) {
+            admin.createTopic(new Admin.NewTopic(name, partitions, (short) NODES, Map.of("min.insync.replicas", "2")),
+                    false);
+            await("create a topic", () -> admin.offsets(admin.partitions(name), Admin.LATEST).size() == partitions);
+        }
+    }
+
+    int activeController() {
+        try (Admin admin = admin()) {
+            return admin.quorum().describe().partition().leaderId();
+        }
+    }
+
+    /// Returns when every replica is in sync, so that a fault is the only one.
+    void awaitInSync() throws IOException, InterruptedException {
+        try (Admin admin = admin()) {
+            await("bring all replicas in sync", () -> admin.topics().stream()
+                    .flatMap(topic -> topic.partitions().stream()).allMatch(each -> each.isrNodes().size() == NODES));
+        }
+    }
+
+    private void await(String what, BooleanSupplier condition) throws IOException, InterruptedException {
+        for (long began = System.nanoTime(); System.nanoTime() - began < PATIENCE_NANOS; Thread.sleep(PROBE_MS)) {
+            for (Node each : nodes) {
+                if (!processes.get(each.id - 1).isAlive()) throw folder.failed(name(each), "has exited");
+            }
+            try {
+                if (condition.getAsBoolean()) return;
+            } catch (Refused | Unreachable _) {
+                // Nodes that start refuse connections and know no leaders.
+            }
+        }
+        throw folder.failed(name(nodes.getFirst()), "and its cluster did not " + what + " in time");
+    }
+
+    NodeHost host(int id) {
+        return nodes.get(id - 1).host;
+    }
+
+    List<FetchRelay> relays() {
+        return relays;
+    }
+
+    void kill(int id) {
+        RaceFolder.kill(processes.get(id - 1));
+    }
+
+    /// @param signal `STOP` or `CONT`
+    void signal(int id, String signal) throws IOException, InterruptedException {
+        folder.run("kill", List.of("sh", "-c", "kill -" + signal + " " + processes.get(id - 1).pid()));
+    }
+
+    @Override
+    public void close() throws IOException {
+        processes.forEach(RaceFolder::kill);
+        for (FetchRelay each : relays) each.close();
+        for (Node each : nodes) RaceFolder.delete(folder.folder(name(each)));
+    }
+}
