@@ -23,6 +23,8 @@ import moldau.broker.api.Local;
 import moldau.broker.api.SchemaIds;
 import moldau.broker.api.TopicAutoCreation;
 import moldau.broker.api.WriteTxnMarkers;
+import moldau.broker.audit.OpenChanges;
+import moldau.broker.audit.OwnChanges;
 import moldau.broker.config.BrokerLogSettings;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Configs;
@@ -119,7 +121,7 @@ final class BrokerSide {
     record Needs(
             Network network, String clusterId, ControllerChannel controller, FeatureView features,
             LongSupplier brokerEpoch, BooleanSupplier isInTouch, UnaryOperator<Apis> front,
-            ClientQuotas quotas, NodePlugins plugins, Containment containment) {}
+            ClientQuotas quotas, NodePlugins plugins, Containment containment, OpenChanges changes) {}
 
     BrokerSide(
             World world, NodeSettings node, List<DataDirectory> directories, Needs needs, Failures failures) {
@@ -176,9 +178,10 @@ final class BrokerSide {
         List<BrokerApis.Parts> parts = loops.stream().map(each -> new BrokerApis.Parts(
                 node.nodeId(), needs.clusterId(), settings, this.shards, locals, needs.controller(),
                 needs.features(),
-                new TopicAutoCreation(refusedTopics.watching(needs.controller()), settings, each.loop()),
+                new TopicAutoCreation(OwnChanges.forClients(refusedTopics.watching(needs.controller()), world.audit()),
+                        settings, each.loop()),
                 world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds, firstBatches,
-                mirrors, keptTopics::purgeableBytes, opener.strays()))
+                mirrors, keptTopics::purgeableBytes, opener.strays(), needs.changes()))
                 .toList();
         var shared = BrokerApis.Shared.of(parts.getFirst());
         for (int i = 0; i < shards.length; i++) {

@@ -10,6 +10,7 @@ import moldau.base.settings.Settings;
 import moldau.broker.api.ControllerApis;
 import moldau.broker.api.Dispatch;
 import moldau.broker.api.Handler;
+import moldau.broker.audit.OpenChanges;
 import moldau.broker.config.ConfigLayers;
 import moldau.broker.config.Configs;
 import moldau.broker.config.ConnectionLimits;
@@ -49,7 +50,7 @@ final class ControllerSide {
     /// @param active wherever it is
     record Needs(ReplicaKey self, String clusterId, MetadataLog log, LocalChannel controller,
             ControllerChannel active, ClusterFeed feed, FeatureTable features, ClientQuotas quotas,
-            NodePlugins plugins, Containment containment) {}
+            NodePlugins plugins, Containment containment, OpenChanges changes) {}
 
     ControllerSide(World world, NodeSettings node, Needs needs) {
         this.world = world;
@@ -60,7 +61,8 @@ final class ControllerSide {
                 ? null : Advertised.controller(node).getFirst().endpoint();
         Map<Api, Handler> table = ControllerApis.table(new ControllerApis.Parts(
                 needs.self(), own, needs.clusterId(), needs.log(), needs.controller(),
-                needs.feed()::image, settings, new Configs(node), needs.features(), needs.plugins()));
+                needs.feed()::image, settings, new Configs(node), needs.features(), needs.plugins(),
+                needs.changes()));
         var configs = new Configs(node);
         OpenFiles allowed = world.openFiles();
         int connectionsMax = node.isBroker() ? allowed.controllerConnectionsMax() : allowed.connectionsMax();

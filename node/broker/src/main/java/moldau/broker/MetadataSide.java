@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import moldau.base.Containment;
 import moldau.base.Loop;
 import moldau.base.World;
+import moldau.broker.audit.OwnChanges;
 import moldau.broker.controller.ActiveController;
 import moldau.broker.controller.ClusterFeed;
 import moldau.broker.controller.LocalChannel;
@@ -37,6 +38,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     private final Vettings vettings;
     private final Consumer<ClusterImage> authentications;
     private final Containment containment;
+    private final OwnChanges ownChanges;
     private MetadataLog log;
     private Controller controller;
     private ActiveController active;
@@ -59,6 +61,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
             Consumer<ClusterImage> authentications, Containment containment) {
         this.containment = containment;
         this.world = world;
+        this.ownChanges = new OwnChanges(world.audit());
         this.loop = world.loops().controller();
         this.limits = limits;
         this.rules = rules;
@@ -107,6 +110,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     @Override
     public void committed(long baseOffset, List<MetadataRecord> records) {
         endOffset = baseOffset + records.size();
+        if (active != null) ownChanges.committed(records, feed.image());
         feed.committed(records, endOffset);
     }
 
@@ -120,6 +124,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
         int leader = log.leaderId();
         if (leader >= 0 && leader != limits.nodeId()) formerLeader = leader;
         feed.reached(endOffset);
+        if (!feed.inTransaction()) ownChanges.reached(feed.image());
         authentications.accept(feed.image());
         upToDate = upToDate || log.isUpToDate(endOffset);
         boolean shown = upToDate && feed.publish();

@@ -13,8 +13,12 @@ import moldau.base.Network;
 import moldau.base.Saturating;
 import moldau.base.Task;
 import moldau.base.World;
+import moldau.base.audit.Audit;
 import moldau.base.settings.Settings;
 import moldau.broker.api.SchemaIds;
+import moldau.broker.audit.OpenChanges;
+import moldau.broker.audit.OwnChanges;
+import moldau.broker.config.AuditSettings;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Configs;
 import moldau.broker.config.Listener;
@@ -32,6 +36,7 @@ import moldau.broker.controller.LocalChannel;
 import moldau.broker.controller.Membership;
 import moldau.broker.controller.Vettings;
 import moldau.broker.metadata.MetadataLog;
+import moldau.broker.metrics.AuditFigures;
 import moldau.broker.metrics.MemoryFigures;
 import moldau.broker.mirror.MirrorBoard;
 import moldau.broker.plugin.NodePlugins;
@@ -88,6 +93,7 @@ public final class Node {
     private final ControllerSide controller;
     private final NodeProbes probes;
     private final Containment containment;
+    private final OpenChanges changes;
 
     private Node(
             World world, NodeSettings settings, Guards guards, Home home, NodePlugins plugins,
@@ -101,7 +107,8 @@ public final class Node {
         this.plugins = plugins;
         this.quotas = new ClientQuotas(world.clock(), settings.settings(), plugins.quotas());
         this.listeners = new NodeListeners(guards, plugins, socketBuffers(settings.settings()));
-        this.channel = new LocalChannel(loop);
+        this.channel = new LocalChannel(loop, new OwnChanges(world.audit())::answered);
+        this.changes = new OpenChanges(world.audit(), world.clock());
         this.metadataLog = home.openMetadataLog(world, settings);
         this.elsewhere = new Elsewhere(world, guards.networks().toControllers(), settings, home.clusterId(),
                 metadataLog, channel, containment.ofLinks());
@@ -134,7 +141,7 @@ public final class Node {
         return new BrokerSide(world, settings, home.directories(),
                 new BrokerSide.Needs(guards.networks().toBrokers(), home.clusterId(), elsewhere.controller(), features,
                         this::brokerEpoch, () -> membership != null && membership.isInTouch(), front, quotas, plugins,
-                        containment),
+                        containment, changes),
                 new BrokerSide.Failures() {
                     @Override
                     public void directoryFailed(DataDirectory directory, RuntimeException why) {
@@ -153,7 +160,7 @@ public final class Node {
     private ControllerSide newController(FeatureTable features) {
         return new ControllerSide(world, settings, new ControllerSide.Needs(
                 home.replica(settings), home.clusterId(), metadataLog, channel,
-                elsewhere.controller(), feed, features, quotas, plugins, containment));
+                elsewhere.controller(), feed, features, quotas, plugins, containment, changes));
     }
 
     /// Starts a node and waits until clients can use it.
@@ -207,6 +214,9 @@ public final class Node {
         if (plugins == NodePlugins.NONE && PluginSettings.hasFolder(settings.settings())) {
             throw SettingsRefused.because(
                     "The settings name a plug-in directory, but this node was started without plug-in support.");
+        }
+        if (!world.audit().isOn() && !settings.settings().get(AuditSettings.DIR).isEmpty()) {
+            throw SettingsRefused.because("The settings name an audit log, but an embedded node cannot write one.");
         }
         var guards = Guards.of(world, settings, plugins, new Containment(world.clock(), LOG::error, world::contained));
         Home home = Home.open(world, settings, clusterId);
@@ -388,12 +398,17 @@ public final class Node {
     public Vitals vitals() {
         return new Vitals(loop, broker == null ? null : broker.vitals(), controller, quotas, plugins, new NodeCentre(
                 settings, world.clock(), metadataLog, metadata, feed, () -> membership, ready, guards.networks()),
-                memory(), containment);
+                memory(), containment, new AuditFigures(world.audit()));
     }
 
     /// Where every part of this node, and each of its services, reports a bug that it has contained.
     public Containment containment() {
         return containment;
+    }
+
+    /// Where every part of this node, and each of its services, records who did what.
+    public Audit audit() {
+        return world.audit();
     }
 
     /// What a supervisor asks around a restart of this node.
@@ -485,6 +500,7 @@ public final class Node {
 
     /// Leaves the directories to others, after [#retire]. Blocks.
     public void letGo() {
+        changes.close();
         home.close();
         LOG.info("[KafkaRaftServer nodeId={}] shut down completed", settings.nodeId());
     }

@@ -15,6 +15,7 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.connection.ConnectionFigures;
 import moldau.broker.controller.ElectionMeters;
 import moldau.broker.controller.RefusedTopics;
+import moldau.broker.metrics.AuditFigures;
 import moldau.broker.metrics.ClusterFigures;
 import moldau.broker.metrics.LastingFailure;
 import moldau.broker.metrics.MemoryFigures;
@@ -51,6 +52,7 @@ public final class Vitals {
     private final IgnoredSettingsWarning ignoredSettings;
     private final MemoryFigures memory;
     private final Containment containment;
+    private final AuditFigures audit;
 
     /// What the controller's loop knows. Asked there, but for `elections`.
     interface Centre {
@@ -87,7 +89,8 @@ public final class Vitals {
     /// @param broker null without that role
     /// @param controller null without that role
     Vitals(Loop loop, BrokerVitals broker, ControllerSide controller, ClientQuotas quotas, NodePlugins plugins,
-            Centre centre, MemoryFigures memory, Containment containment) {
+            Centre centre, MemoryFigures memory, Containment containment, AuditFigures audit) {
+        this.audit = audit;
         this.loop = loop;
         this.broker = broker;
         this.controller = controller;
@@ -133,6 +136,7 @@ public final class Vitals {
         plugins.tell(to);
         memory.tell(to);
         containment.tell(to);
+        audit.tell(to);
         if (controller != null) {
             controller.meters().tell(to);
             centre.elections().tell(to);
@@ -205,6 +209,7 @@ public final class Vitals {
             found.add(new LastingFailure(LastingFailure.Kind.TOPIC_NOT_CREATED, each.isInternal() ? each.topic() : "",
                     "Topic " + each.topic() + " cannot be created", each.advice()));
         }
+        found.addAll(audit.failures(node));
         found.addAll(ignoredSettings.under(image.await()));
         if (broker != null) found.addAll(broker.backgroundFailures(node));
         List<String> offline = broker == null || containment.count() == 0 ? List.of() : broker.offlineAfterBugs();

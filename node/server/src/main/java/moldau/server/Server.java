@@ -15,6 +15,7 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.http.ServiceContext;
 import moldau.http.ServiceMemory;
+import moldau.server.audit.AuditedWorld;
 import moldau.server.backup.BackupSchedule;
 import moldau.server.client.NodeConnection;
 import moldau.server.watch.NodeWatch;
@@ -55,7 +56,8 @@ public final class Server implements AutoCloseable {
         this.node = node;
         this.connection = new NodeConnection(() -> new NodeClients(node.settings()).ofOwnWork(node));
         this.services = new ServiceContext(new ServiceMemory(world.memory().serviceBytes()),
-                (subject, bug) -> node.containment().report(Containment.Part.SERVICE, subject, bug));
+                (subject, bug) -> node.containment().report(Containment.Part.SERVICE, subject, bug),
+                world.audit(), "console");
         this.registry = new NodeRegistry(node, connection, services.memory().schemas());
         node.knowSchemasBy(registry);
         node.importSchemasBy(registry::importFrom);
@@ -97,8 +99,9 @@ public final class Server implements AutoCloseable {
         NodeWatch.check(settings);
         if (hasBackups(settings)) BackupSchedule.check(settings.settings());
         var folder = PluginFolder.open(settings);
-        var world = new OsWorld(options(settings));
+        var world = new AuditedWorld(options(settings), settings, Version.text());
         try {
+            world.openAuditLog();
             Node node = Node.launch(world, settings, clusterId, folder.plugins(), UnaryOperator.identity());
             return new Server(world, node, folder);
         } catch (RuntimeException | Error e) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import moldau.base.Printable;
+import moldau.base.audit.Audit;
 import moldau.broker.connection.Request;
 import moldau.broker.plugin.Judge;
 import moldau.state.access.Whom;
@@ -13,30 +13,27 @@ import moldau.state.cluster.TopicImage;
 import moldau.wire.Uuid;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.acl.ResourceType;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// What the asker of one request may do, and the list of what was refused, for the audit.
+/// What the asker of one request may do, and what was decided about it.
 public final class Access {
-    /// Called as in Kafka, so that its levels and files can stay as they are.
-    private static final Logger AUDIT = LoggerFactory.getLogger("kafka.authorizer.logger");
-    private static final int NAMED_MAX = 10;
-
     private final ClusterImage image;
     private final Policy policy;
     private final Judge judge;
     private final Whom whom;
     private final Request request;
-    private List<String> refusals;
-    private int refused;
+    /// A plug-in logs what it allows by itself.
+    private final boolean logsAll;
+    /// Null until there is something to report.
+    private Decisions decisions;
 
-    /// @param decisions of the authorizer plug-in; null without one
-    public Access(ClusterImage image, Policy policy, Request request, PluginDecisions decisions) {
+    /// @param ofPlugin the decisions of the authorizer plug-in; null without one
+    public Access(ClusterImage image, Policy policy, Request request, PluginDecisions ofPlugin) {
         this.image = image;
         this.policy = policy;
         this.whom = new Whom(request.principal().toString(), request.host(), request.principal().groups());
         this.request = request;
-        this.judge = widened(decisions != null ? decisions : policy.judge(image, whom));
+        this.judge = widened(ofPlugin != null ? ofPlugin : policy.judge(image, whom));
+        this.logsAll = ofPlugin == null && Decisions.areAllLogged();
     }
 
     private Judge widened(Judge usual) {
@@ -97,17 +94,19 @@ public final class Access {
     }
 
     boolean may(AclOperation operation, ResourceType type, String name) {
-        if (judge.allows(operation, type, name, true)) return true;
-        if (refused++ < NAMED_MAX) {
-            if (refusals == null) refusals = new ArrayList<>();
-            refusals.add(operation + " " + type + " " + Printable.escape(name));
-        }
+        if (judge.allows(operation, type, name, true)) return logged(true, operation, type, name);
+        decisions().refused(new Decisions.Asked(operation, type, name));
         return false;
     }
 
     /// As [#may]; to be refused this is no event, for nobody asked by name.
     boolean sees(AclOperation operation, ResourceType type, String name) {
-        return judge.allows(operation, type, name, false);
+        return logged(judge.allows(operation, type, name, false), operation, type, name);
+    }
+
+    private boolean logged(boolean isAllowed, AclOperation operation, ResourceType type, String name) {
+        if (logsAll) decisions().decided(new Decisions.Asked(operation, type, name), isAllowed, true);
+        return isAllowed;
     }
 
     boolean may(AclOperation operation) {
@@ -147,7 +146,10 @@ public final class Access {
         int granted = 0;
         for (AclOperation each : AclOperation.values()) {
             int bit = 1 << each.code();
-            if ((operations & bit) != 0 && sees(each, type, name)) granted |= bit;
+            if ((operations & bit) == 0) continue;
+            boolean isAllowed = judge.allows(each, type, name, false);
+            if (logsAll) decisions().decided(new Decisions.Asked(each, type, name), isAllowed, false);
+            if (isAllowed) granted |= bit;
         }
         return granted;
     }
@@ -171,11 +173,25 @@ public final class Access {
         return all;
     }
 
-    /// Writes down what was refused, in one line however much it was.
-    public void audit() {
-        if (refusals == null || !AUDIT.isInfoEnabled()) return;
-        AUDIT.info("{} at {} was refused {}: {}{}", Printable.of(whom.principal()), Printable.of(whom.host()),
-                request.api().apiName(), String.join(", ", refusals),
-                refused > NAMED_MAX ? " and " + (refused - NAMED_MAX) + " more" : "");
+    /// Reports what was refused.
+    public void report(Audit audit) {
+        if (decisions != null) decisions.report(audit);
+    }
+
+    /// As [#readable], and reports the refusal of a topic that the request has not named: one of its session.
+    public Request.Readable readable(Audit audit) {
+        Request.Readable readable = readable();
+        return (now, topic) -> {
+            if (readable.mayRead(now, topic)) return true;
+            var asked = new Decisions.Asked(AclOperation.READ, ResourceType.TOPIC, topic);
+            if (decisions().refused(asked)) decisions().report(asked, audit);
+            return false;
+        };
+    }
+
+    /// Most requests have nothing to report. A fetch may come here on the event loops of its partitions.
+    private synchronized Decisions decisions() {
+        if (decisions == null) decisions = new Decisions(request, asked -> policy.verdict(image, whom, asked));
+        return decisions;
     }
 }

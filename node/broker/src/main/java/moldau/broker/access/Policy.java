@@ -7,6 +7,7 @@ import moldau.broker.config.AccessSettings;
 import moldau.broker.plugin.Judge;
 import moldau.broker.plugin.PluginAuthorizer;
 import moldau.state.access.Authorizer;
+import moldau.state.access.Verdict;
 import moldau.state.access.Whom;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.acl.AclOperation;
@@ -35,6 +36,13 @@ public record Policy(Set<String> superUsers, boolean isOpen, PluginAuthorizer pl
         public boolean allowsAny(AclOperation operation, ResourceType type) {
             return rules.allowsAny(whom, operation, type);
         }
+    }
+
+    /// Returns the rule that decides, or null if a plug-in does.
+    Verdict verdict(ClusterImage image, Whom whom, Decisions.Asked asked) {
+        if (plugin != null) return null;
+        return new Authorizer(image.acls(), superUsers, isOpen)
+                .decide(whom, asked.operation(), asked.type(), asked.name());
     }
 
     /// Returns the judge that decides by the ACLs of this image.

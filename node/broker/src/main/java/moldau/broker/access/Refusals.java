@@ -1,14 +1,13 @@
 package moldau.broker.access;
 
 import java.util.List;
-import java.util.TreeSet;
+import moldau.broker.controller.Unanswered;
 import moldau.wire.Errors;
 import moldau.wire.message.AddRaftVoterRequest;
 import moldau.wire.message.AddRaftVoterResponse;
 import moldau.wire.message.AllocateProducerIdsRequest;
 import moldau.wire.message.AllocateProducerIdsResponse;
 import moldau.wire.message.AlterClientQuotasRequest;
-import moldau.wire.message.AlterClientQuotasResponse;
 import moldau.wire.message.AlterPartitionReassignmentsRequest;
 import moldau.wire.message.AlterPartitionReassignmentsResponse;
 import moldau.wire.message.AlterPartitionRequest;
@@ -16,7 +15,6 @@ import moldau.wire.message.AlterPartitionResponse;
 import moldau.wire.message.AlterReplicaLogDirsRequest;
 import moldau.wire.message.AlterReplicaLogDirsResponse;
 import moldau.wire.message.AlterUserScramCredentialsRequest;
-import moldau.wire.message.AlterUserScramCredentialsResponse;
 import moldau.wire.message.AssignReplicasToDirsRequest;
 import moldau.wire.message.AssignReplicasToDirsResponse;
 import moldau.wire.message.BeginQuorumEpochRequest;
@@ -81,11 +79,8 @@ final class Refusals {
             case ListConfigResourcesRequest _ -> ListConfigResourcesResponse.DEFAULT.withErrorCode(REFUSED);
             case DescribeClientQuotasRequest _ -> DescribeClientQuotasResponse.DEFAULT
                     .withErrorCode(REFUSED).withErrorMessage(text()).withEntries(null);
-            case AlterClientQuotasRequest it -> AlterClientQuotasResponse.DEFAULT.withEntries(it.entries().stream()
-                    .map(entry -> new AlterClientQuotasResponse.Entry(REFUSED, text(), entry.entity().stream()
-                            .map(part -> new AlterClientQuotasResponse.Entity(part.entityType(), part.entityName()))
-                            .toList()))
-                    .toList());
+            case AlterClientQuotasRequest _, AlterUserScramCredentialsRequest _ ->
+                    Unanswered.any(question, REFUSED, text());
             case DescribeAclsRequest _ -> DescribeAclsResponse.DEFAULT
                     .withErrorCode(REFUSED).withErrorMessage(text());
             case CreateAclsRequest it -> CreateAclsResponse.DEFAULT.withResults(it.creations().stream()
@@ -98,7 +93,6 @@ final class Refusals {
             case DescribeQuorumRequest _ -> DescribeQuorumResponse.DEFAULT.withErrorCode(REFUSED);
             case DescribeUserScramCredentialsRequest _ -> DescribeUserScramCredentialsResponse.DEFAULT
                     .withErrorCode(REFUSED).withErrorMessage(text());
-            case AlterUserScramCredentialsRequest it -> alterScram(it);
             case ListPartitionReassignmentsRequest _ -> ListPartitionReassignmentsResponse.DEFAULT
                     .withErrorCode(REFUSED).withErrorMessage(text());
             case AlterPartitionReassignmentsRequest _ -> AlterPartitionReassignmentsResponse.DEFAULT
@@ -143,14 +137,6 @@ final class Refusals {
                 .map(topic -> new AlterReplicaLogDirsResponse.Topic(topic.name(), topic.partitions().stream()
                         .map(index -> new AlterReplicaLogDirsResponse.Partition(index, REFUSED)).toList()))
                 .toList());
-    }
-
-    private static Response alterScram(AlterUserScramCredentialsRequest question) {
-        var users = new TreeSet<String>();
-        for (var each : question.deletions()) users.add(each.name());
-        for (var each : question.upsertions()) users.add(each.name());
-        return AlterUserScramCredentialsResponse.DEFAULT.withResults(users.stream()
-                .map(user -> new AlterUserScramCredentialsResponse.User(user, REFUSED, text())).toList());
     }
 
     private static Response elect(ElectLeadersRequest question, int version) {

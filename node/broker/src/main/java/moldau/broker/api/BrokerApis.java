@@ -11,6 +11,9 @@ import moldau.base.Loop;
 import moldau.base.Random;
 import moldau.base.settings.Settings;
 import moldau.broker.access.Policy;
+import moldau.broker.audit.FirstUses;
+import moldau.broker.audit.OpenChanges;
+import moldau.broker.audit.OwnChanges;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Configs;
 import moldau.broker.config.GroupCoordinatorSettings;
@@ -41,7 +44,7 @@ public final class BrokerApis {
             ControllerChannel controller, FeatureView features, AutoCreation autoCreation, Random random,
             DataDirectories dirs, ReplicaPlaces places, WriteTxnMarkers markers, ClientFigures clients,
             NodePlugins plugins, SchemaIds schemaIds, FirstBatches firstBatches, MirrorBoard mirrors,
-            ToLongFunction<LogDir> keptBytes, StrayLogs strays) {
+            ToLongFunction<LogDir> keptBytes, StrayLogs strays, OpenChanges changes) {
 
         /// @return one part of each shard
         private <T> T[] each(Function<Local, T> part, IntFunction<T[]> array) {
@@ -54,11 +57,12 @@ public final class BrokerApis {
         public static Shared of(Parts parts) {
             var produce = new Produce(
                     parts.shards(), new ProduceAnswers(), parts.each(Local::participation, Participation[]::new),
-                    parts.schemaIds(), parts.firstBatches());
+                    parts.schemaIds(), parts.firstBatches(), parts.changes().audit());
             return new Shared(produce, new Fetch(parts.shards(), parts.random(),
                     parts.settings().get(BrokerSettings.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
                     new Fetch.Choice(parts.nodeId(), parts.settings().get(BrokerSettings.FETCH_MAX_BYTES),
-                            ReplicationSettings.isRackAware(parts.settings()), parts.plugins().replicas())));
+                            ReplicationSettings.isRackAware(parts.settings()), parts.plugins().replicas()),
+                    parts.changes().audit()));
         }
     }
 
@@ -103,7 +107,7 @@ public final class BrokerApis {
         for (Api api : Api.values()) if (api.forwarded() && api.onBroker()) table.putIfAbsent(api, forwarded);
         table.put(Api.API_VERSIONS, new ApiVersions(table.keySet(), parts.features(),
                 (cluster, node) -> cluster.equals(parts.clusterId()) && node == parts.nodeId()));
-        return Guarded.all(table, policy, images);
+        return Audited.all(Guarded.all(table, policy, images, parts.changes().audit()), parts.changes(), images);
     }
 
     static void sasl(Map<Api, Handler> table) {
@@ -119,7 +123,10 @@ public final class BrokerApis {
         table.put(Api.ADD_PARTITIONS_TO_TXN, transactions::addPartitions);
         table.put(Api.ADD_OFFSETS_TO_TXN, transactions::addOffsets);
         table.put(Api.END_TXN, transactions::end);
-        table.put(Api.WRITE_TXN_MARKERS, parts.markers());
+        table.put(Api.WRITE_TXN_MARKERS, (request, responder) -> {
+            FirstUses.of(request, parts.changes().audit()).marks(request);
+            parts.markers().handle(request, responder);
+        });
         table.put(Api.DESCRIBE_TRANSACTIONS, transactions::describe);
         table.put(Api.LIST_TRANSACTIONS, transactions::list);
     }
@@ -134,7 +141,8 @@ public final class BrokerApis {
         table.put(Api.WRITE_SHARE_GROUP_STATE, groups::state);
         table.put(Api.DELETE_SHARE_GROUP_STATE, groups::state);
         table.put(Api.READ_SHARE_GROUP_STATE_SUMMARY, groups::state);
-        var fetches = new ShareFetches(parts.shards(), loops, parts.settings().get(BrokerSettings.FETCH_MAX_BYTES));
+        var fetches = new ShareFetches(parts.shards(), loops, parts.settings().get(BrokerSettings.FETCH_MAX_BYTES),
+                parts.changes().audit());
         table.put(Api.SHARE_FETCH, fetches::fetch);
         table.put(Api.SHARE_ACKNOWLEDGE, fetches::acknowledge);
         var offsets = new ShareGroupOffsets(groups, routing, parts.shards(), loops);
@@ -166,7 +174,8 @@ public final class BrokerApis {
         table.put(Api.CONSUMER_GROUP_HEARTBEAT, consumers::heartbeat);
         table.put(Api.CONSUMER_GROUP_DESCRIBE, consumers::describe);
         var streams = new StreamsGroupApis(
-                routing, parts.shards(), parts.locals().size(), parts.controller(), protocols.contains("streams"));
+                routing, parts.shards(), parts.locals().size(),
+                OwnChanges.forClients(parts.controller(), parts.changes().audit()), protocols.contains("streams"));
         table.put(Api.STREAMS_GROUP_HEARTBEAT, streams::heartbeat);
         table.put(Api.STREAMS_GROUP_DESCRIBE, streams::describe);
         table.put(Api.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE, StreamsGroupApis::describeTopology);

@@ -8,9 +8,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
+import moldau.base.audit.Audit;
 import moldau.base.settings.Settings;
 import moldau.broker.access.Policy;
+import moldau.broker.audit.OpenChanges;
 import moldau.broker.config.Configs;
+import moldau.broker.connection.Asker;
 import moldau.broker.controller.LocalChannel;
 import moldau.broker.metadata.MetadataLog;
 import moldau.broker.plugin.NodePlugins;
@@ -30,7 +33,7 @@ public final class ControllerApis {
     public record Parts(
             ReplicaKey self, Endpoint own, String clusterId, MetadataLog log, LocalChannel controller,
             Supplier<ClusterImage> image, Settings settings, Configs configs, FeatureView features,
-            NodePlugins plugins) {}
+            NodePlugins plugins, OpenChanges changes) {}
 
     public static Map<Api, Handler> table(Parts parts) {
         var table = new EnumMap<Api, Handler>(Api.class);
@@ -58,11 +61,19 @@ public final class ControllerApis {
         Policy policy = Policy.of(parts.settings(), parts.plugins().authorizer());
         AclsOff.into(table, policy, images, here);
         for (Api api : Api.values()) if (api.forwarded() && api.onController()) table.putIfAbsent(api, asked);
-        table.put(Api.ENVELOPE, new Enclosed(
-                Guarded.all(table, policy, images), parts.controller()::isActive));
+        // A Moldau broker has recorded what it forwards. An Apache Kafka broker has no audit log.
+        var ofMoldau = new Enclosed(Guarded.all(table, policy, images, Audit.OFF), parts.controller()::isActive);
+        var ofOthers = new Enclosed(audited(table, policy, images, parts), parts.controller()::isActive);
+        table.put(Api.ENVELOPE, (request, responder) ->
+                (request.clientId().startsWith(Asker.NODE) ? ofMoldau : ofOthers).handle(request, responder));
         table.put(Api.API_VERSIONS, new ApiVersions(
                 table.keySet(), parts.features(), (_, _) -> true));
-        return Guarded.all(table, policy, images);
+        return audited(table, policy, images, parts);
+    }
+
+    private static Map<Api, Handler> audited(
+            Map<Api, Handler> table, Policy policy, Function<Loop, ClusterImage> images, Parts parts) {
+        return Audited.all(Guarded.all(table, policy, images, parts.changes().audit()), parts.changes(), images);
     }
 
     /// What other nodes ask of the active controller.

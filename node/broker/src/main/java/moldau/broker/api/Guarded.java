@@ -8,7 +8,9 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import moldau.base.Loop;
 import moldau.base.Task;
+import moldau.base.audit.Audit;
 import moldau.broker.access.Access;
+import moldau.broker.access.Decisions;
 import moldau.broker.access.NodePass;
 import moldau.broker.access.PluginConnection;
 import moldau.broker.access.PluginDecisions;
@@ -32,8 +34,10 @@ final class Guarded implements Handler {
     private final Policy policy;
     private final Function<Loop, ClusterImage> images;
     private final Rights.Right right;
+    private final Audit audit;
 
-    private Guarded(Api api, Handler handler, Policy policy, Function<Loop, ClusterImage> images) {
+    private Guarded(Api api, Handler handler, Policy policy, Function<Loop, ClusterImage> images, Audit audit) {
+        this.audit = audit;
         this.api = api;
         this.handler = handler;
         this.policy = policy;
@@ -45,11 +49,13 @@ final class Guarded implements Handler {
     ///
     /// @param policy null without one
     /// @param images as of now, on a loop
-    static Map<Api, Handler> all(Map<Api, Handler> table, Policy policy, Function<Loop, ClusterImage> images) {
+    /// @param audit is told of refusals
+    static Map<Api, Handler> all(
+            Map<Api, Handler> table, Policy policy, Function<Loop, ClusterImage> images, Audit audit) {
         if (policy == null) return table;
         var guarded = new EnumMap<Api, Handler>(Api.class);
         table.forEach((api, handler) -> guarded.put(api, Rights.of(api) instanceof Rights.Right.None
-                ? handler : new Guarded(api, handler, policy, images)));
+                ? handler : new Guarded(api, handler, policy, images, audit)));
         guarded.computeIfPresent(Api.API_VERSIONS, (_, versions) -> (request, responder) -> {
             String pass = request.nodePass();
             if (pass != null) NodePass.apply(pass, images.apply(request.loop()), request.client());
@@ -66,8 +72,13 @@ final class Guarded implements Handler {
             return;
         }
         var access = new Access(image, policy, request, null);
-        if (access.isUnbounded()) handler.handle(request, responder);
-        else proceed(screen(access, read(request)), request, responder, null);
+        if (!access.isUnbounded()) {
+            proceed(screen(access, read(request)), request, responder, null);
+            return;
+        }
+        // A super user's request is screened only for the lines that this logs.
+        if (Decisions.areAllLogged()) Rights.screen(right, access, read(request));
+        handler.handle(request, responder);
     }
 
     /// The request is postponed and screened again until the plug-in has made all decisions that it needs.
@@ -80,8 +91,12 @@ final class Guarded implements Handler {
             if (result.screened.refusal() == null) connection.foresee(result.access, question);
             return result;
         });
-        if (verdict == null) decisions.obtain(responder, request.client().postpone());
-        else proceed(verdict, request, responder, decisions);
+        if (verdict != null) {
+            proceed(verdict, request, responder, decisions);
+            return;
+        }
+        Audited.postponed(responder);
+        decisions.obtain(responder, request.client().postpone());
     }
 
     /// @param asksAsNode whether the node creates a topic for itself
@@ -96,7 +111,7 @@ final class Guarded implements Handler {
     /// @param decisions null without a plug-in
     private void proceed(Verdict verdict, Request request, Responder responder, PluginDecisions decisions) {
         Screened screened = verdict.screened;
-        verdict.access.audit();
+        verdict.access.report(Audited.watches(responder) ? Audit.OFF : audit);
         if (verdict.asksAsNode) request.askAsNode();
         if (screened.refusal() != null) {
             refuse(verdict.question, screened.refusal(), responder);
@@ -114,7 +129,7 @@ final class Guarded implements Handler {
     /// @param connection null without a plug-in
     private void limit(Request request, Access access, PluginConnection connection) {
         if (api == Api.FETCH || api == Api.SHARE_FETCH || api == Api.SHARE_ACKNOWLEDGE) {
-            Request.Readable readable = access.readable();
+            Request.Readable readable = access.readable(audit);
             request.readingOnly(connection == null ? readable : connection.remembering(api, readable));
         } else if (api == Api.STREAMS_GROUP_HEARTBEAT) {
             Predicate<String> creatable = access::mayCreate;

@@ -22,6 +22,7 @@ import moldau.base.settings.SettingTable;
 public final class BrokerSettings {
     public static final SettingTable TABLE = new SettingTable()
             .include(AccessSettings.TABLE)
+            .include(AuditSettings.TABLE)
             .include(BalanceSettings.TABLE)
             .include(GroupCoordinatorSettings.TABLE)
             .include(BrokerLogSettings.TABLE)

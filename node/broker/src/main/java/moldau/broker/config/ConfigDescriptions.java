@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import moldau.base.settings.Setting;
+import moldau.base.settings.SettingTable;
 import moldau.base.settings.Settings;
 import moldau.base.settings.UpdateMode;
 import moldau.broker.config.ConfigEntry.Synonym;
@@ -110,6 +111,22 @@ public final class ConfigDescriptions {
             entries.add(entry(setting, effective.text(setting).orElse(null), false, synonyms));
         }
         return entries;
+    }
+
+    /// Whether the value of a setting is known to be no secret.
+    public static boolean isShown(byte resourceType, String key) {
+        Setting<?> setting = switch (resourceType) {
+            case ConfigResource.BROKER -> ConfigLayers.settingOf(key);
+            case ConfigResource.TOPIC -> find(TopicSettings.TABLE, key);
+            case ConfigResource.GROUP -> find(GroupSettings.TABLE, key);
+            case ConfigResource.CLIENT_METRICS -> find(ClientMetricsSettings.TABLE, key);
+            default -> null;
+        };
+        return resourceType == ConfigResource.BROKER_LOGGER || setting != null && !setting.isSensitive();
+    }
+
+    private static Setting<?> find(SettingTable table, String key) {
+        return table.has(key) ? table.get(key) : null;
     }
 
     /// The settings of a resource in the order in which Apache Kafka 4.4 lists them.

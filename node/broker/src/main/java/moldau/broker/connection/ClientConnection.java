@@ -77,7 +77,7 @@ public final class ClientConnection implements Connection.Events, Guard {
     /// The request at the head of the kept bytes, which will be handled again; usually null.
     private Postponed postponed;
     private boolean isPostponing;
-    private Object attachment;
+    private final Map<Class<?>, Object> attachments = new LinkedHashMap<>(2);
     private final Affinity affinity = new Affinity();
     private long openedNanos;
     private long staysUntilNanos;
@@ -147,10 +147,10 @@ public final class ClientConnection implements Connection.Events, Guard {
         return requestNumber;
     }
 
-    /// Returns the one object that another package keeps for the life of this connection.
+    /// Returns the one object of this type that another package keeps for the life of this connection.
     public <T> T attachment(Class<T> type, Supplier<T> first) {
-        if (attachment == null) attachment = first.get();
-        return type.cast(attachment);
+        Object known = attachments.get(type);
+        return type.cast(known != null ? known : attachments.computeIfAbsent(type, _ -> first.get()));
     }
 
     /// Leaves the request that is being handled in the read buffer, and starts no later request. The handler must not

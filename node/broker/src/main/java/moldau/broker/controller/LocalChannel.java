@@ -1,5 +1,6 @@
 package moldau.broker.controller;
 
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import moldau.base.Loop;
 import moldau.broker.connection.Asker;
@@ -11,10 +12,13 @@ import moldau.wire.message.Response;
 /// The way to a controller in the same process, while it is the active one.
 public final class LocalChannel implements ControllerChannel {
     private final Loop controllerLoop;
+    private final BiConsumer<Request, Response> ownAnswers;
     private ClusterFeed feed;
     private ActiveController active;
 
-    public LocalChannel(Loop controllerLoop) {
+    /// @param ownAnswers hears what this controller answers to the requests that this node makes in its own name
+    public LocalChannel(Loop controllerLoop, BiConsumer<Request, Response> ownAnswers) {
+        this.ownAnswers = ownAnswers;
         this.controllerLoop = controllerLoop;
     }
 
@@ -29,6 +33,7 @@ public final class LocalChannel implements ControllerChannel {
     public void ask(Asker asker, Request question, int version, Loop answerOn, Consumer<Response> reply) {
         assert controllerLoop.isCurrent() && answerOn == controllerLoop : "asked off the loop";
         askHere(asker, question, version, answer -> {
+            if (asker == Asker.SELF) ownAnswers.accept(question, answer);
             if (question instanceof BrokerHeartbeatRequest) reply.accept(answer);
             else feed.whenApplied(() -> reply.accept(answer));
         });

@@ -7,6 +7,7 @@ package moldau.broker.metrics;
 /// @param detail sentences that give the cause, and what to do
 public record LastingFailure(Kind kind, String subject, String title, String detail) {
     public enum Kind {
-        NODE_UNHEALTHY, TOPIC_NOT_CREATED, UPLOADS_FAIL, COMPACTION_STOPPED, INTERNAL_ERROR, SETTING_IGNORED, STRAY_LOGS
+        NODE_UNHEALTHY, TOPIC_NOT_CREATED, UPLOADS_FAIL, COMPACTION_STOPPED, INTERNAL_ERROR, SETTING_IGNORED,
+        STRAY_LOGS, AUDIT_LOG_FAILS
     }
 }

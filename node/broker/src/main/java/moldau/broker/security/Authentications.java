@@ -13,9 +13,12 @@ import moldau.base.Kerberos;
 import moldau.base.Network.Connection;
 import moldau.base.Work;
 import moldau.base.World;
+import moldau.base.audit.AuditEntry;
+import moldau.base.audit.Outcome;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.Secret;
 import moldau.base.settings.Settings;
+import moldau.broker.audit.Actors;
 import moldau.broker.config.AccessSettings;
 import moldau.broker.config.Listener;
 import moldau.broker.config.ListenerSettings;
@@ -79,11 +82,30 @@ public final class Authentications {
     /// @param mechanisms empty where nobody has to log in
     /// @param maker has the last word on who a client is; null without such a plug-in
     private record Guarded(
-            SecurityProtocol protocol, CertificateNames names, Map<String, Supplier<Exchange>> mechanisms,
+            String listener, SecurityProtocol protocol, CertificateNames names,
+            Map<String, Supplier<Exchange>> mechanisms,
             PrincipalMaker maker, SuperUserNames superUsers, int frameBytesMax, SaslLogin.Terms terms, Work work)
             implements ListenerAuthentication {
         @Override
         public Principal recognized(Connection it) {
+            // Where SASL follows, that is the login.
+            boolean logsIn = mechanisms.isEmpty() && !it.certifiedName().isEmpty();
+            try {
+                Principal principal = named(it);
+                if (logsIn) record(it, principal.toString(), Outcome.SUCCESS);
+                return principal;
+            } catch (Malformed nameless) {
+                record(it, "", Outcome.denied(nameless.getMessage()));
+                throw nameless;
+            }
+        }
+
+        private void record(Connection it, String principal, Outcome outcome) {
+            terms.audit().record(
+                    AuditEntry.login(Actors.at(it.peer().host(), listener).withPrincipal(principal), "TLS", outcome));
+        }
+
+        private Principal named(Connection it) {
             if (maker != null) return mechanisms.isEmpty() ? made(it) : Principal.ANONYMOUS;
             if (it.certifiedName().isEmpty()) return Principal.ANONYMOUS;
             String name = names.of(it.certifiedName());
@@ -127,11 +149,12 @@ public final class Authentications {
         Settings own = ListenerSettings.of(all, listener.name());
         boolean isSasl = protocol == SecurityProtocol.SASL_PLAINTEXT || protocol == SecurityProtocol.SASL_SSL;
         try {
-            return new Guarded(protocol, new CertificateNames(own.get(AccessSettings.SSL_PRINCIPAL_MAPPING_RULES)),
+            return new Guarded(listener.name(), protocol,
+                    new CertificateNames(own.get(AccessSettings.SSL_PRINCIPAL_MAPPING_RULES)),
                     isSasl ? mechanisms(world, own, listener) : Map.of(), maker, superUsers,
                     own.get(AccessSettings.SASL_SERVER_MAX_RECEIVE_SIZE),
                     new SaslLogin.Terms(own.get(AccessSettings.CONNECTION_FAILED_AUTHENTICATION_DELAY_MS),
-                            Math.max(0, own.get(AccessSettings.CONNECTIONS_MAX_REAUTH_MS))),
+                            Math.max(0, own.get(AccessSettings.CONNECTIONS_MAX_REAUTH_MS)), world.audit()),
                     world.work());
         } catch (IllegalArgumentException e) {
             throw SettingsRefused.because("Listener " + listener.name() + ": " + e.getMessage());

@@ -22,6 +22,16 @@ interface Exchange {
         return null;
     }
 
+    /// The user that the client has claimed to be; empty if it has named none.
+    default String user() {
+        return "";
+    }
+
+    /// Why the client will be refused whatever it says next; empty if that is open.
+    default String trouble() {
+        return "";
+    }
+
     /// What follows from a message.
     sealed interface Said {
         /// The client has more to say.
@@ -41,15 +51,27 @@ interface Exchange {
     }
 
     /// PLAIN (RFC 4616): `authzid NUL user NUL password`.
-    ///
-    /// @param passwords by user
-    record Plain(Map<String, Secret> passwords) implements Exchange {
+    final class Plain implements Exchange {
         private static final Secret NOBODY = new Secret("");
+
+        private final Map<String, Secret> passwords;
+        private String user = "";
+
+        /// @param passwords by user
+        Plain(Map<String, Secret> passwords) {
+            this.passwords = passwords;
+        }
+
+        @Override
+        public String user() {
+            return user;
+        }
 
         @Override
         public Said next(byte[] message) {
             String[] parts = ScramText.text(message).split("\0", -1);
             if (parts.length != 3) throw new Malformed("a PLAIN message has " + parts.length + " parts: expected 3");
+            user = parts[1];
             if (parts[1].isEmpty() || parts[2].isEmpty()) {
                 return new Said.Refused("Authentication failed: the username or the password is empty");
             }
@@ -76,6 +98,11 @@ interface Exchange {
 
         ByToken(BearerTokens tokens) {
             this.tokens = tokens;
+        }
+
+        @Override
+        public String trouble() {
+            return trouble;
         }
 
         @Override
@@ -154,7 +181,7 @@ interface Exchange {
     final class ByScram implements Exchange {
         private final ScramMechanism mechanism;
         private final Users users;
-        private String user;
+        private String user = "";
         private Scram known;
         /// Null for who logs in by a password.
         private ByTheirToken token;
@@ -166,6 +193,11 @@ interface Exchange {
         ByScram(ScramMechanism mechanism, Users users) {
             this.mechanism = mechanism;
             this.users = users;
+        }
+
+        @Override
+        public String user() {
+            return user;
         }
 
         @Override

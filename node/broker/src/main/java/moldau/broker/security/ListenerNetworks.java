@@ -9,9 +9,13 @@ import moldau.base.Endpoint;
 import moldau.base.Network;
 import moldau.base.Printable;
 import moldau.base.World;
+import moldau.base.audit.Audit;
+import moldau.base.audit.AuditEntry;
+import moldau.base.audit.Outcome;
 import moldau.base.settings.Settings;
 import moldau.base.tls.TlsIdentity;
 import moldau.base.tls.TlsNetwork;
+import moldau.broker.audit.Actors;
 import moldau.broker.config.AccessSettings;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Listener;
@@ -127,7 +131,7 @@ public final class ListenerNetworks {
         identity.warn(world.clock().wallMs());
         keys.put(listener, identity);
         return new TlsNetwork(world.network(), world.clock(), world.work(), identity,
-                new Failures(listener, containment));
+                new Failures(listener, containment, world.audit()));
     }
 
     /// Whether there is something to [#look] at.
@@ -165,10 +169,11 @@ public final class ListenerNetworks {
         keys.look(own);
     }
 
-    private record Failures(String listener, Containment containment) implements TlsNetwork.Failed {
+    private record Failures(String listener, Containment containment, Audit audit) implements TlsNetwork.Failed {
         @Override
         public void handshakeFailed(Endpoint peer, String why) {
             LOG.info("The TLS handshake with {} on listener {} failed: {}", peer, listener, Printable.of(why));
+            audit.record(AuditEntry.login(Actors.at(peer.host(), listener), "TLS", Outcome.denied(why)));
         }
 
         @Override

@@ -9,7 +9,12 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import moldau.base.Printable;
 import moldau.base.Work;
+import moldau.base.audit.Actor;
+import moldau.base.audit.Audit;
+import moldau.base.audit.AuditEntry;
+import moldau.base.audit.Outcome;
 import moldau.base.fault.Malformed;
+import moldau.broker.audit.Actors;
 import moldau.broker.connection.ClientConnection;
 import moldau.broker.connection.ListenerAuthentication;
 import moldau.broker.connection.Principal;
@@ -36,6 +41,7 @@ import org.slf4j.LoggerFactory;
 /// Who chooses by version 0 of SaslHandshake proves itself in frames that hold nothing but the proof.
 final class SaslLogin implements ListenerAuthentication.Login {
     private static final long CENTURY_MS = TimeUnit.DAYS.toMillis(36_500);
+    private static final String NO_MECHANISM = "SASL";
     static final String NAMELESS =
             "the principal.builder.class plug-in could not build a principal for this connection";
 
@@ -46,13 +52,15 @@ final class SaslLogin implements ListenerAuthentication.Login {
     private final Terms terms;
     private final Work work;
     private final BiFunction<String, Principal, Principal> naming;
-    private String mechanism;
+    private String mechanism = NO_MECHANISM;
     private Exchange exchange;
     private boolean isBare;
+    /// Who began the latest attempt; null once its outcome is in the audit log.
+    private Actor attempt;
 
     /// @param delayMs how long who fails waits for it
     /// @param lifetimeMs after which a log-in has to be repeated; 0 for never
-    record Terms(int delayMs, long lifetimeMs) {}
+    record Terms(int delayMs, long lifetimeMs, Audit audit) {}
 
     /// @param mechanisms that are offered, by their names
     /// @param work for those that take long
@@ -82,7 +90,10 @@ final class SaslLogin implements ListenerAuthentication.Login {
                     ApiVersionsResponse.DEFAULT.withErrorCode(Errors.ILLEGAL_SASL_STATE)::write, terms.delayMs(),
                     "the client sent ApiVersions between SaslHandshake and SaslAuthenticate");
         } else {
-            responder.close("the client sent a " + request.api().apiName() + " request before authenticating");
+            String why = "the client sent a " + request.api().apiName() + " request before authenticating";
+            attempt = Actors.of(request);
+            failed(why);
+            responder.close(why);
         }
     }
 
@@ -94,7 +105,10 @@ final class SaslLogin implements ListenerAuthentication.Login {
     private void choose(SaslHandshakeRequest asked, Request request, Responder responder) {
         List<String> offered = new ArrayList<>(mechanisms.keySet());
         Supplier<Exchange> chosen = mechanisms.get(asked.mechanism());
+        attempt = Actors.of(request);
+        mechanism = chosen == null ? NO_MECHANISM : asked.mechanism();
         if (chosen == null) {
+            failed("the client requested a mechanism that is not enabled");
             client.turnAway(responder,
                     new SaslHandshakeResponse(Errors.UNSUPPORTED_SASL_MECHANISM, offered)::write, terms.delayMs(),
                     "the client requested the SASL mechanism " + Printable.escape(asked.mechanism()) + ", which is not"
@@ -105,7 +119,6 @@ final class SaslLogin implements ListenerAuthentication.Login {
                             + " support that");
         } else {
             exchange = chosen.get();
-            mechanism = asked.mechanism();
             isBare = request.version() == 0;
             if (isBare && exchange.lane() != null) {
                 client.turnAway(responder, new SaslHandshakeResponse(Errors.UNSUPPORTED_VERSION, offered)::write,
@@ -125,14 +138,18 @@ final class SaslLogin implements ListenerAuthentication.Login {
     @Override
     public void handleBare(byte[] proof) {
         switch (named(said(exchange, proof))) {
-            case Exchange.Said.Challenge(byte[] bytes) -> client.sendBare(bytes);
+            case Exchange.Said.Challenge(byte[] bytes) -> client.sendBare(challenge(bytes));
             case Exchange.Said.Proved proved -> {
                 exchange = null;
                 isBare = false;
+                ended(proved.principal().toString(), Outcome.SUCCESS);
                 client.letIn(proved.principal(), lifetimeMs(proved));
                 client.sendBare(proved.bytes());
             }
-            case Exchange.Said.Refused(String why) -> client.turnAway(terms.delayMs(), why);
+            case Exchange.Said.Refused(String why) -> {
+                failed(why);
+                client.turnAway(terms.delayMs(), why);
+            }
         }
     }
 
@@ -173,7 +190,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
     private void answer(Exchange.Said said, Responder responder) {
         switch (named(said)) {
             case Exchange.Said.Challenge(byte[] bytes) ->
-                    responder.send(SaslAuthenticateResponse.DEFAULT.withAuthBytes(bytes)::write);
+                    responder.send(SaslAuthenticateResponse.DEFAULT.withAuthBytes(challenge(bytes))::write);
             case Exchange.Said.Proved proved -> letIn(proved, responder);
             case Exchange.Said.Refused(String why) -> refuse(responder, why);
         }
@@ -187,6 +204,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
             return;
         }
         long lifetimeMs = lifetimeMs(proved);
+        ended(proved.principal().toString(), Outcome.SUCCESS);
         client.letIn(proved.principal(), lifetimeMs);
         responder.send(SaslAuthenticateResponse.DEFAULT.withAuthBytes(proved.bytes())
                 .withSessionLifetimeMs(lifetimeMs)::write);
@@ -200,7 +218,24 @@ final class SaslLogin implements ListenerAuthentication.Login {
         return ms > CENTURY_MS ? 0 : ms;
     }
 
+    /// A client that is told of a bad token may hang up before it is refused, so the failure is recorded now.
+    private byte[] challenge(byte[] bytes) {
+        if (!exchange.trouble().isEmpty()) failed(exchange.trouble());
+        return bytes;
+    }
+
+    private void failed(String why) {
+        ended(exchange == null || exchange.user().isEmpty() ? "" : "User:" + exchange.user(), Outcome.denied(why));
+    }
+
+    private void ended(String principal, Outcome outcome) {
+        if (attempt == null) return;
+        terms.audit().record(AuditEntry.login(attempt.withPrincipal(principal), mechanism, outcome));
+        attempt = null;
+    }
+
     private void refuse(Responder responder, String why) {
+        failed(why);
         client.turnAway(responder, SaslAuthenticateResponse.DEFAULT
                 .withErrorCode(Errors.SASL_AUTHENTICATION_FAILED).withErrorMessage(why)::write, terms.delayMs(), why);
     }

@@ -85,7 +85,7 @@ final class Findings {
             case DISK_FILLS -> unmeasured.contains(each.id());
             case BALANCER_STALLED, BALANCE_ADVISED, STRAY_LOGS -> false;
             case BACKUP_FAILS, CERTIFICATE_ENDS, QUEUE_AT_LIMIT, SETTING_IGNORED -> false;
-            case MIRROR_STOPPED, MIRROR_BEHIND -> false;
+            case MIRROR_STOPPED, MIRROR_BEHIND, AUDIT_LOG_FAILS -> false;
             case NODE_UNHEALTHY, TOPIC_NOT_CREATED, UPLOADS_FAIL, COMPACTION_STOPPED, INTERNAL_ERROR -> false;
         });
     }

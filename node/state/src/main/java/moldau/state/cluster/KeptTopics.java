@@ -57,6 +57,14 @@ public final class KeptTopics {
         return text == null ? null : KeptTopic.decode(id, text);
     }
 
+    /// @param before the image without the record
+    /// @return the kept topic that the record purges or undeletes; null if it does neither
+    public static KeptTopic endedBy(MetadataRecord record, ClusterImage before) {
+        boolean ends = record instanceof ConfigRecord it && it.value() == null && it.name().startsWith(TOPIC)
+                && RESOURCE.equals(new ConfigResource(it.resourceType(), it.resourceName()));
+        return ends ? get(before, topicOfKey(((ConfigRecord) record).name())) : null;
+    }
+
     public static boolean has(ClusterImage image, Uuid id) {
         return image.config(RESOURCE).has(TOPIC + id);
     }

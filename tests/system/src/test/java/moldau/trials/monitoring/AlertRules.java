@@ -34,6 +34,8 @@ final class AlertRules {
                     "A partition is no longer compacted. The node's log says why."),
             warning("InternalError", 0, warned("internal-error"),
                     "A bug has ended a part of the node. The node's log has the stack trace."),
+            warning("AuditLogFails", 0, warned("audit-log-fails"),
+                    "The audit log cannot be written, or has lost entries. The node's log says why."),
             warning("SettingIgnored", 0, warned("setting-ignored"),
                     "A stored setting has a value that the node cannot use. The node's log says which."),
             warning("CertificateEnds", 0, warned("certificate-ends"),

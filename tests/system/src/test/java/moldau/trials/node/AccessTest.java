@@ -170,8 +170,9 @@ class AccessTest {
                     rule(ResourceType.TOPIC, "secret", PatternType.LITERAL, AclOperation.ALL))).all());
         }
         String log = Files.readString(node.log());
-        assertTrue(log.contains("User:ANONYMOUS at 127.0.0.1 was refused CreateTopics: CREATE TOPIC new"),
-                log);
+        assertTrue(log.contains("Principal = User:ANONYMOUS is Denied operation = CREATE from host = 127.0.0.1 on"
+                + " resource = Topic:LITERAL:new for request = CreateTopics with resourceRefCount = 1 based on rule"
+                + " DefaultDeny"), log);
     }
 
     private static List<ApiVersion> offered() throws IOException {

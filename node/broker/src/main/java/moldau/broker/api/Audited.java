@@ -1,0 +1,130 @@
+package moldau.broker.api;
+
+import java.nio.ByteBuffer;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Function;
+import moldau.base.Loop;
+import moldau.base.Task;
+import moldau.broker.audit.Actors;
+import moldau.broker.audit.Changes;
+import moldau.broker.audit.FailedChanges;
+import moldau.broker.audit.FirstUses;
+import moldau.broker.audit.OpenChanges;
+import moldau.broker.connection.Asker;
+import moldau.broker.connection.Request;
+import moldau.broker.connection.Responder;
+import moldau.state.cluster.ClusterImage;
+import moldau.wire.WireReader;
+import moldau.wire.WireWriter;
+import moldau.wire.message.Api;
+import moldau.wire.message.Response;
+import moldau.wire.message.WriteTxnMarkersRequest;
+import moldau.wire.message.WriteTxnMarkersResponse;
+
+/// Stands before the handlers of changes on a node with an audit log, and before [Guarded], so that it sees the whole
+/// request and the whole response. A change is thus recorded by the node that its client talks to.
+final class Audited implements Handler {
+    private final Handler handler;
+    private final OpenChanges changes;
+    private final Function<Loop, ClusterImage> images;
+
+    private Audited(Handler handler, OpenChanges changes, Function<Loop, ClusterImage> images) {
+        this.handler = handler;
+        this.changes = changes;
+        this.images = images;
+    }
+
+    /// The same table, audited if there is an audit log.
+    static Map<Api, Handler> all(Map<Api, Handler> table, OpenChanges changes, Function<Loop, ClusterImage> images) {
+        if (!changes.audit().isOn()) return table;
+        var audited = new EnumMap<>(table);
+        audited.replaceAll((api, handler) -> Changes.mayBeOf(api) ? new Audited(handler, changes, images) : handler);
+        return audited;
+    }
+
+    @Override
+    public void handle(Request request, Responder responder) {
+        moldau.wire.message.Request question = Bodies.read(request, request.api()::readRequest);
+        boolean isRoutine = question instanceof WriteTxnMarkersRequest it && it.restores().isEmpty()
+                && FirstUses.isCoordinator(request);
+        if (!isRoutine && Changes.isOne(question)) change(request, question, responder);
+        else handler.handle(request, responder);
+    }
+
+    /// Whether the request of this responder gets its entries here, also if it is refused.
+    static boolean watches(Responder responder) {
+        return responder instanceof Watched;
+    }
+
+    /// The request of this responder will be handled again from its beginning.
+    static void postponed(Responder responder) {
+        if (responder instanceof Watched it) it.open.withdraw();
+    }
+
+    private void change(Request request, moldau.wire.message.Request question, Responder responder) {
+        ClusterImage image = images.apply(request.loop());
+        var watched = new Watched(request, question, responder, changes.begin(Actors.of(request), question, image));
+        responder.whenGone(watched::abandoned);
+        Response refusal = changes.audit().refusesChanges() ? FailedChanges.refusal(question) : null;
+        if (refusal != null) {
+            watched.send(refusal::write);
+            return;
+        }
+        handler.handle(request, watched);
+        // The controller records what a node asks for itself.
+        if (request.asker() == Asker.SELF) watched.open.withdraw();
+    }
+
+    /// Reads the outcome from the response on its way out.
+    private final class Watched implements Responder {
+        private final Request request;
+        private final moldau.wire.message.Request question;
+        private final Responder outer;
+        private final OpenChanges.Open open;
+
+        Watched(Request request, moldau.wire.message.Request question, Responder outer, OpenChanges.Open open) {
+            this.request = request;
+            this.question = question;
+            this.outer = outer;
+            this.open = open;
+        }
+
+        void abandoned() {
+            open.abandoned(request.loop());
+        }
+
+        @Override
+        public void send(Body body) {
+            var out = new WireWriter().begin();
+            body.write(out, request.version());
+            Response answer =
+                    request.api().readResponse(new WireReader(ByteBuffer.wrap(out.toBytes())), request.version());
+            if (answer instanceof WriteTxnMarkersResponse it) {
+                FirstUses.of(request, changes.audit())
+                        .restores(request, (WriteTxnMarkersRequest) question, it, images.apply(request.loop()));
+            }
+            open.ended(answer);
+            outer.send(answer::write);
+        }
+
+        @Override
+        public void nothing() {
+            throw new AssertionError("every change has a response");
+        }
+
+        @Override
+        public void close(String why) {
+            open.ended(null);
+            outer.close(why);
+        }
+
+        @Override
+        public void whenGone(Task task) {
+            outer.whenGone(() -> {
+                abandoned();
+                task.run();
+            });
+        }
+    }
+}

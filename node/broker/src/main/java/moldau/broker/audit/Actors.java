@@ -1,0 +1,27 @@
+package moldau.broker.audit;
+
+import moldau.base.audit.Actor;
+import moldau.broker.connection.Asker;
+import moldau.broker.connection.Request;
+
+/// Who the audit log says is behind a Kafka request.
+public final class Actors {
+    private static final String KAFKA = "kafka";
+
+    private Actors() {}
+
+    public static Actor of(Request request) {
+        // The listener of a forwarded request is that of the broker which forwarded it, and is not known here.
+        return new Actor(request.principal().toString(), request.host(), request.isOfNode() ? "node" : KAFKA,
+                request.isEnclosed() ? "" : request.listener().name(), request.clientId());
+    }
+
+    /// A client that has not yet said who it is.
+    public static Actor at(String address, String listener) {
+        return new Actor("", address, KAFKA, listener, "");
+    }
+
+    static Actor of(Asker asker) {
+        return new Actor(asker.principal().toString(), asker.host(), KAFKA, "", asker.clientId());
+    }
+}

@@ -1,0 +1,108 @@
+package moldau.broker.audit;
+
+import java.util.List;
+import moldau.base.audit.Actor;
+import moldau.base.audit.AuditEntry;
+import moldau.base.audit.Outcome;
+import moldau.state.cluster.ClusterImage;
+import moldau.wire.message.*;
+
+/// Which requests are changes for the audit log, and what their entries say.
+public final class Changes {
+    private Changes() {}
+
+    /// Whether a request of this API can be a change. The compiler asks for a decision when there is a new API.
+    public static boolean mayBeOf(Api api) {
+        return switch (api) {
+            case CREATE_TOPICS, DELETE_TOPICS, CREATE_PARTITIONS, DELETE_RECORDS, ALTER_CONFIGS,
+                    INCREMENTAL_ALTER_CONFIGS, CREATE_ACLS, DELETE_ACLS, ALTER_USER_SCRAM_CREDENTIALS,
+                    ALTER_CLIENT_QUOTAS, CREATE_DELEGATION_TOKEN, RENEW_DELEGATION_TOKEN, EXPIRE_DELEGATION_TOKEN,
+                    OFFSET_COMMIT, OFFSET_DELETE, DELETE_GROUPS, LEAVE_GROUP, ALTER_SHARE_GROUP_OFFSETS,
+                    DELETE_SHARE_GROUP_OFFSETS, ALTER_PARTITION_REASSIGNMENTS, ALTER_REPLICA_LOG_DIRS, ELECT_LEADERS,
+                    WRITE_TXN_MARKERS, UPDATE_FEATURES, ADD_RAFT_VOTER, REMOVE_RAFT_VOTER, BROKER_REGISTRATION,
+                    CONTROLLER_REGISTRATION, UNREGISTER_BROKER, UNREGISTER_CONTROLLER -> true;
+
+            // It reads secrets if it asks for the keys, as a backup does.
+            case DESCRIBE_USER_SCRAM_CREDENTIALS -> true;
+
+            // What producers and consumers do all day. Their first use of a topic is recorded instead.
+            case PRODUCE, FETCH, SHARE_FETCH, SHARE_ACKNOWLEDGE, INIT_PRODUCER_ID, ADD_PARTITIONS_TO_TXN,
+                    ADD_OFFSETS_TO_TXN, END_TXN, TXN_OFFSET_COMMIT, JOIN_GROUP, SYNC_GROUP, HEARTBEAT,
+                    CONSUMER_GROUP_HEARTBEAT, SHARE_GROUP_HEARTBEAT, STREAMS_GROUP_HEARTBEAT,
+                    STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE, GET_TELEMETRY_SUBSCRIPTIONS, PUSH_TELEMETRY -> false;
+
+            // What nodes do all day. The request inside an Envelope is looked at by itself.
+            case ENVELOPE, FETCH_SNAPSHOT, VOTE, BEGIN_QUORUM_EPOCH, END_QUORUM_EPOCH, UPDATE_RAFT_VOTER,
+                    BROKER_HEARTBEAT, ALLOCATE_PRODUCER_IDS, ALTER_PARTITION, ASSIGN_REPLICAS_TO_DIRS,
+                    INITIALIZE_SHARE_GROUP_STATE, READ_SHARE_GROUP_STATE, WRITE_SHARE_GROUP_STATE,
+                    DELETE_SHARE_GROUP_STATE, READ_SHARE_GROUP_STATE_SUMMARY -> false;
+
+            // These only look. A topic that one of them has created is recorded by OwnChanges.
+            case API_VERSIONS, SASL_HANDSHAKE, SASL_AUTHENTICATE, METADATA, FIND_COORDINATOR, LIST_OFFSETS,
+                    OFFSET_FOR_LEADER_EPOCH, OFFSET_FETCH, LIST_GROUPS, LIST_TRANSACTIONS, LIST_CONFIG_RESOURCES,
+                    LIST_PARTITION_REASSIGNMENTS, DESCRIBE_PRODUCERS, DESCRIBE_TRANSACTIONS, DESCRIBE_TOPIC_PARTITIONS,
+                    DESCRIBE_GROUPS, CONSUMER_GROUP_DESCRIBE, STREAMS_GROUP_DESCRIBE, SHARE_GROUP_DESCRIBE,
+                    DESCRIBE_SHARE_GROUP_OFFSETS, DESCRIBE_CONFIGS, DESCRIBE_CLIENT_QUOTAS, DESCRIBE_CLUSTER,
+                    DESCRIBE_ACLS, DESCRIBE_LOG_DIRS, DESCRIBE_QUORUM, DESCRIBE_DELEGATION_TOKEN -> false;
+        };
+    }
+
+    /// Whether this request gets entries with its outcome. A dry run does not, nor does a member of a group that
+    /// commits or leaves.
+    public static boolean isOne(Request question) {
+        return switch (question) {
+            case CreateTopicsRequest it -> !it.validateOnly();
+            case CreatePartitionsRequest it -> !it.validateOnly();
+            case AlterConfigsRequest it -> !it.validateOnly();
+            case IncrementalAlterConfigsRequest it -> !it.validateOnly();
+            case AlterClientQuotasRequest it -> !it.validateOnly();
+            case UpdateFeaturesRequest it -> !it.validateOnly();
+            case OffsetCommitRequest it -> it.generationIdOrMemberEpoch() < 0;
+            case LeaveGroupRequest it -> GroupChanges.isRemoval(it);
+            case DescribeUserScramCredentialsRequest it -> it.includeKeys();
+            default -> mayBeOf(question.api());
+        };
+    }
+
+    /// Returns the entries of a request that [#isOne].
+    ///
+    /// @param answer null if there will be none
+    /// @param image from before the request, for the names of topics that it gives by id
+    public static List<AuditEntry> entries(Actor actor, Request question, Response answer, ClusterImage image) {
+        boolean isRestore = question instanceof WriteTxnMarkersRequest it && !it.restores().isEmpty();
+        String operation = isRestore ? TopicChanges.RESTORE : question.api().apiName();
+        return changes(question, answer != null ? answer : FailedChanges.of(question, Change.UNANSWERED, null), image)
+                .stream().map(each -> new AuditEntry(actor, each.activity(), operation, each.resource(),
+                        answer != null ? each.outcome() : Outcome.unknown("the request was never answered")))
+                .toList();
+    }
+
+    private static List<Change> changes(Request question, Response answer, ClusterImage image) {
+        return switch (question) {
+            case CreateTopicsRequest it -> TopicChanges.of(it, (CreateTopicsResponse) answer);
+            case DeleteTopicsRequest it -> TopicChanges.of(it, (DeleteTopicsResponse) answer, image);
+            case CreatePartitionsRequest it -> TopicChanges.of(it, (CreatePartitionsResponse) answer);
+            case DeleteRecordsRequest it -> TopicChanges.of(it, (DeleteRecordsResponse) answer);
+            case WriteTxnMarkersRequest it -> TopicChanges.of(it, (WriteTxnMarkersResponse) answer, image);
+            case AlterConfigsRequest it -> ConfigChanges.of(it, (AlterConfigsResponse) answer);
+            case IncrementalAlterConfigsRequest it -> ConfigChanges.of(it, (IncrementalAlterConfigsResponse) answer);
+            case AlterClientQuotasRequest it -> ConfigChanges.of(it, (AlterClientQuotasResponse) answer);
+            case CreateAclsRequest it -> AccessChanges.of(it, (CreateAclsResponse) answer);
+            case DeleteAclsRequest it -> AccessChanges.of(it, (DeleteAclsResponse) answer);
+            case AlterUserScramCredentialsRequest it ->
+                    AccessChanges.of(it, (AlterUserScramCredentialsResponse) answer);
+            case DescribeUserScramCredentialsRequest it ->
+                    AccessChanges.of(it, (DescribeUserScramCredentialsResponse) answer);
+            case CreateDelegationTokenRequest it -> AccessChanges.of(it, (CreateDelegationTokenResponse) answer);
+            case RenewDelegationTokenRequest _ -> AccessChanges.of((RenewDelegationTokenResponse) answer);
+            case ExpireDelegationTokenRequest _ -> AccessChanges.of((ExpireDelegationTokenResponse) answer);
+            case OffsetCommitRequest it -> GroupChanges.of(it, (OffsetCommitResponse) answer, image);
+            case OffsetDeleteRequest it -> GroupChanges.of(it, (OffsetDeleteResponse) answer);
+            case DeleteGroupsRequest it -> GroupChanges.of(it, (DeleteGroupsResponse) answer);
+            case LeaveGroupRequest it -> GroupChanges.of(it, (LeaveGroupResponse) answer);
+            case AlterShareGroupOffsetsRequest it -> GroupChanges.of(it, (AlterShareGroupOffsetsResponse) answer);
+            case DeleteShareGroupOffsetsRequest it -> GroupChanges.of(it, (DeleteShareGroupOffsetsResponse) answer);
+            default -> ClusterChanges.of(question, answer);
+        };
+    }
+}

@@ -1,0 +1,178 @@
+package moldau.server.audit;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The files of one node's audit log. Several nodes can share a directory. On one thread at a time.
+///
+/// ```text
+///   audit-1.jsonl            node 1 appends here
+///   audit-1.000007.jsonl     a rotated file; the highest number is the newest
+/// ```
+///
+/// Logback's rolling appender is not used, because it does not say which lines it has failed to write.
+public final class AuditFiles implements AuditLog.Sink {
+    private static final Logger LOG = LoggerFactory.getLogger(AuditFiles.class);
+    private static final Pattern NAME = Pattern.compile("audit-(\\d{1,10})(?:\\.(\\d{1,18}))?\\.jsonl");
+
+    /// @param number `Long.MAX_VALUE` for the file that is being written
+    public record AuditFile(Path path, long node, long number) {}
+
+    private final Path dir;
+    private final int node;
+    private final Path current;
+    private final int bytesMax;
+    private final int kept;
+    /// Null after a failure.
+    private FileChannel file;
+    private Object identity;
+
+    /// @param kept how many rotated files stay; 0 for all
+    AuditFiles(Path dir, int node, int bytesMax, int kept) throws IOException {
+        this.dir = dir;
+        this.node = node;
+        this.current = dir.resolve("audit-" + node + ".jsonl");
+        this.bytesMax = bytesMax;
+        this.kept = kept;
+        open();
+    }
+
+    /// Lists the audit logs in a directory by their nodes, each with its oldest file first.
+    public static List<AuditFile> list(Path dir) throws IOException {
+        try (Stream<Path> paths = Files.list(dir)) {
+            return paths.map(AuditFiles::of).filter(Objects::nonNull)
+                    .sorted(Comparator.comparingLong(AuditFile::node).thenComparingLong(AuditFile::number)).toList();
+        }
+    }
+
+    private static AuditFile of(Path path) {
+        Matcher name = NAME.matcher(path.getFileName().toString());
+        if (!name.matches()) return null;
+        return new AuditFile(path, Long.parseLong(name.group(1)),
+                name.group(2) == null ? Long.MAX_VALUE : Long.parseLong(name.group(2)));
+    }
+
+    /// The messages of some of the JDK's exceptions are only the name of a file.
+    public static String why(Exception e) {
+        return switch (e) {
+            case AccessDeniedException _ -> "no permission for " + e.getMessage();
+            case FileAlreadyExistsException _ -> e.getMessage() + " is in the way";
+            case NoSuchFileException _ -> e.getMessage() + " does not exist";
+            default -> Objects.requireNonNullElse(e.getMessage(), e.toString());
+        };
+    }
+
+    private void open() throws IOException {
+        if (!Files.isDirectory(dir)) Files.createDirectories(dir, permissions("rwxr-x---"));
+        file = FileChannel.open(current,
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
+                permissions("rw-r-----"));
+        try {
+            if (file.tryLock() == null) throw new OverlappingFileLockException();
+            identity = Files.readAttributes(current, BasicFileAttributes.class).fileKey();
+        } catch (IOException | OverlappingFileLockException e) {
+            close();
+            throw e instanceof IOException io ? io : new IOException("another node is writing " + current);
+        }
+    }
+
+    private FileAttribute<?>[] permissions(String text) {
+        if (!dir.getFileSystem().supportedFileAttributeViews().contains("posix")) return new FileAttribute<?>[0];
+        return new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(text))};
+    }
+
+    @Override
+    public int batchBytesMax() {
+        return bytesMax / 8;
+    }
+
+    @Override
+    public void append(byte[] lines) throws IOException {
+        try {
+            if (file != null && !isInPlace()) close();
+            if (file == null) open();
+            if (file.size() > 0 && file.size() + lines.length > bytesMax) rotate();
+            write(lines);
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /// Lines must not go on into a file that somebody has deleted or moved.
+    private boolean isInPlace() throws IOException {
+        try {
+            return Objects.equals(identity, Files.readAttributes(current, BasicFileAttributes.class).fileKey());
+        } catch (NoSuchFileException _) {
+            return false;
+        }
+    }
+
+    private void write(byte[] lines) throws IOException {
+        long size = file.size();
+        try {
+            ByteBuffer bytes = ByteBuffer.allocate(lines.length + 1);
+            // A crash may have left half a line, which must not spoil the next one.
+            ByteBuffer last = ByteBuffer.allocate(1);
+            if (size > 0 && file.read(last, size - 1) == 1 && last.get(0) != '\n') bytes.put((byte) '\n');
+            bytes.put(lines).flip();
+            while (bytes.hasRemaining()) file.write(bytes, size + bytes.position());
+            file.force(false);
+        } catch (IOException e) {
+            // The lines will be written again, and must then be there only once.
+            try {
+                file.truncate(size);
+            } catch (IOException also) {
+                e.addSuppressed(also);
+            }
+            throw e;
+        }
+    }
+
+    private void rotate() throws IOException {
+        List<AuditFile> older =
+                list(dir).stream().filter(each -> each.node == node && each.number != Long.MAX_VALUE).toList();
+        long number = older.isEmpty() ? 1 : older.getLast().number + 1;
+        close();
+        Files.move(current, dir.resolve(String.format(Locale.ROOT, "audit-%d.%06d.jsonl", node, number)));
+        open();
+        for (int i = 0; kept > 0 && i <= older.size() - kept; i++) {
+            try {
+                Files.deleteIfExists(older.get(i).path);
+            } catch (IOException e) {
+                LOG.warn("An old file of the audit log cannot be deleted: {}", why(e));
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (file != null) file.close();
+        } catch (IOException e) {
+            LOG.warn("The audit log could not be closed: {}", why(e));
+        }
+        file = null;
+    }
+}
