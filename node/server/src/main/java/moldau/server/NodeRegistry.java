@@ -16,6 +16,7 @@ import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.rest.SchemaImport;
 import moldau.registry.rule.SchemaCache;
 import moldau.registry.store.SchemaStore;
+import moldau.server.audit.SchemaChanges;
 import moldau.server.client.NodeConnection;
 import moldau.server.client.NodeConnection.Job;
 
@@ -36,7 +37,9 @@ final class NodeRegistry implements SchemaIds.Source {
     }
 
     private synchronized SchemaStore store() {
-        if (store == null) store = new SchemaStore(() -> cluster.admin(Job.REGISTRY));
+        if (store == null) {
+            store = new SchemaStore(() -> cluster.admin(Job.REGISTRY), new SchemaChanges(node.audit()));
+        }
         return store;
     }
 

@@ -79,7 +79,7 @@ final class RestProxyEndpoint {
     /// @param parts gets the proxy, to be closed before the other parts
     void start(Node node, Callers callers, NodeRegistry registry, ServiceContext services, List<AutoCloseable> parts) {
         try {
-            RestProxy proxy = listen(node, callers, registry, services);
+            RestProxy proxy = listen(node, callers, registry, services.named("rest-proxy"));
             parts.addFirst(proxy);
             LOG.info("The REST proxy is at {}", proxy.address());
         } catch (IOException e) {

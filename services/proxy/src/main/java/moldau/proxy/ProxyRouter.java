@@ -2,6 +2,7 @@ package moldau.proxy;
 
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
+import java.util.regex.Pattern;
 import moldau.http.Answerer;
 import moldau.http.Call;
 import moldau.http.Logins;
@@ -12,6 +13,8 @@ import moldau.registry.json.PlainJson;
 final class ProxyRouter {
     /// This is below the listener's number of threads, so that one is left to refuse.
     private static final int REQUESTS_MAX = 768;
+    private static final Pattern READS_RECORDS =
+            Pattern.compile("GET .*/(records|events|messages)|GET /consumers/.*/topics/.*|POST .*/take");
 
     interface Responder {
         void respond(ProxyCall call) throws IOException, InterruptedException;
@@ -40,6 +43,8 @@ final class ProxyRouter {
         Answerer answerer = call -> {
             // The listener answers HEAD like GET, which would take records and send none.
             if (!call.method().equals(method)) throw new ProxyError(405, "use the method " + method);
+            if (READS_RECORDS.matcher(method + " " + path).matches()) call.audit().reads();
+            else if (!method.equals("GET")) call.audit().writes();
             if (!requests.tryAcquire()) {
                 throw new ProxyError(ProxyError.UNAVAILABLE, REQUESTS_MAX + " requests are in progress, which is"
                         + " this node's limit; try again");

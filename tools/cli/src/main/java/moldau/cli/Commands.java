@@ -29,6 +29,7 @@ import moldau.cli.quorum.QuorumCommand;
 import moldau.cli.quota.QuotaCommand;
 import moldau.cli.race.RaceCommand;
 import moldau.cli.schema.SchemaCommand;
+import moldau.cli.server.AuditCommand;
 import moldau.cli.server.HistoryCommand;
 import moldau.cli.server.ServerInvite;
 import moldau.cli.server.ServerRenew;
@@ -78,6 +79,7 @@ final class Commands {
             "restore",
             "top",
             "history",
+            "audit",
             "doctor",
             "user add ls rm",
             "analytics",
@@ -138,6 +140,7 @@ final class Commands {
             case "restore" -> RestoreCommand.run(terminal, rest);
             case "top" -> Top.run(terminal, rest);
             case "history" -> HistoryCommand.run(terminal, rest);
+            case "audit" -> AuditCommand.run(terminal, rest);
             case "doctor" -> DoctorCommand.run(terminal, rest);
             case "acl" -> AclCommand.run(terminal, rest);
             case "quota" -> QuotaCommand.run(terminal, rest);

@@ -17,6 +17,10 @@ import moldau.backup.BackupFailure;
 import moldau.backup.BackupStore;
 import moldau.backup.Manifest;
 import moldau.base.World;
+import moldau.base.audit.Actor;
+import moldau.base.audit.AuditEntry;
+import moldau.base.audit.Outcome;
+import moldau.base.audit.Resource;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.base.metrics.Metric;
@@ -137,6 +141,12 @@ public final class BackupSchedule implements AutoCloseable {
         if (!why.equals(failure)) LOG.error("The backup to {} failed and will be retried: {}", location, why);
         failure = why;
         failureCount++;
+        audit(new Resource("backup", ""), Outcome.failure("the node's log says why"));
+    }
+
+    private void audit(Resource backup, Outcome outcome) {
+        world.audit().record(new AuditEntry(Actor.node("backup"), AuditEntry.Activity.CREATE, "Backup",
+                backup.with("location", location), outcome));
     }
 
     /// The file of settings is read at each look, so that an operator can replace the keys in it. A directory is opened
@@ -164,6 +174,7 @@ public final class BackupSchedule implements AutoCloseable {
             Manifest.Summary done = backup.run().summary();
             LOG.info("Wrote backup {} to {}: {} topics, {} bytes, {} of them new", done.id(), location,
                     done.topicCount(), done.bytes(), done.newBytes());
+            audit(new Resource("backup", done.id()).with("topics", done.topicCount()), Outcome.SUCCESS);
         } catch (BackupFailure e) {
             if (e.kind() != BackupFailure.Kind.BUSY) throw e;
         } finally {

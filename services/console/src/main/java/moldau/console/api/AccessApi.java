@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import moldau.base.audit.AuditEntry.Activity;
+import moldau.base.audit.Resource;
 import moldau.base.settings.Secret;
 import moldau.client.Refused;
 import moldau.client.Users;
@@ -79,6 +81,7 @@ final class AccessApi {
     private void setUser(Call call) throws IOException {
         Given given = Given.of(call.body());
         String name = given.text("name");
+        call.audit().changes(Activity.UPDATE, new Resource("user", name));
         var password = new Secret(given.text("password"));
         Users users = cluster.admin().users();
         Map<ScramMechanism, Integer> known = users.describe(List.of(name)).get(name);
@@ -90,6 +93,7 @@ final class AccessApi {
 
     private void removeUser(Call call) throws IOException {
         String name = Given.of(call.body()).text("name");
+        call.audit().changes(Activity.DELETE, new Resource("user", name));
         Users users = cluster.admin().users();
         Map<ScramMechanism, Integer> known = users.describe(List.of(name)).get(name);
         if (known == null) throw new Refusal(404, "user " + name + " does not exist");
@@ -99,13 +103,14 @@ final class AccessApi {
 
     private void grant(Call call) throws IOException {
         var answer = cluster.admin().links().askAny(
-                CreateAclsRequest.DEFAULT.withCreations(rules(call)), CreateAclsResponse.class);
+                CreateAclsRequest.DEFAULT.withCreations(rules(call, Activity.CREATE)), CreateAclsResponse.class);
         for (var each : answer.results()) check(each.errorCode(), each.errorMessage());
         SmallAnswer.send(call, Map.of());
     }
 
     private void revoke(Call call) throws IOException {
-        var answer = cluster.admin().links().askAny(DeleteAclsRequest.DEFAULT.withFilters(rules(call).stream()
+        List<CreateAclsRequest.Creation> rules = rules(call, Activity.DELETE);
+        var answer = cluster.admin().links().askAny(DeleteAclsRequest.DEFAULT.withFilters(rules.stream()
                 .map(each -> new DeleteAclsRequest.Filter(each.resourceType(), each.resourceName(),
                         each.resourcePatternType(), each.principal(), each.host(), each.operation(),
                         each.permissionType())).toList()), DeleteAclsResponse.class);
@@ -113,9 +118,10 @@ final class AccessApi {
         SmallAnswer.send(call, Map.of());
     }
 
-    private static List<CreateAclsRequest.Creation> rules(Call call) throws IOException {
+    private static List<CreateAclsRequest.Creation> rules(Call call, Activity activity) throws IOException {
         List<Given> rules = Given.of(call.body()).objects("rules");
         if (rules.isEmpty()) throw new Refusal(400, "'rules' must contain at least one ACL");
+        call.audit().changes(activity, new Resource("acl", rules.getFirst().text("name")).with("acls", rules.size()));
         return rules.stream().map(each -> new CreateAclsRequest.Creation(
                 named(ResourceType.values(), each, "resource").code(), each.text("name"),
                 named(PatternType.values(), each, "pattern").code(), each.text("principal"), each.text("host", "*"),

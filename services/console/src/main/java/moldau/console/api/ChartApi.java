@@ -41,6 +41,7 @@ final class ChartApi {
     }
 
     private Feed chart(Call call) {
+        call.audit().reads();
         ChartTally tally = tally(call);
         List<TopicPartition> partitions = cluster.admin().partitions(call.part("topic"));
         RecordSearch.Terms terms = RecordSearch.Terms.of(call);

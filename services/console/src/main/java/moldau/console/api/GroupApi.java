@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import moldau.base.audit.AuditEntry.Activity;
+import moldau.base.audit.Resource;
 import moldau.client.Admin;
 import moldau.client.GroupDescription;
 import moldau.client.Groups;
@@ -178,6 +180,7 @@ final class GroupApi {
     private void reset(Call call) throws IOException {
         String name = call.part("group");
         Given given = Given.of(call.body());
+        if (given.flag("dry")) call.audit().changesNothing();
         OffsetPlan plan = OffsetPlan.of(cluster.admin(), name);
         Map<TopicPartition, Long> now = plan.current();
         if (now.isEmpty()) throw new Refusal(409, "group " + name + " has no committed offsets");
@@ -216,6 +219,7 @@ final class GroupApi {
     }
 
     private void delete(Call call) throws IOException {
+        call.audit().changes(Activity.DELETE, Resource.group(call.part("group")));
         cluster.admin().groups().delete(call.part("group"));
         views.forget();
         call.json(json -> {

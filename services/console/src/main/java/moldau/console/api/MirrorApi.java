@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.base.audit.Resource;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.Given;
@@ -60,6 +61,7 @@ final class MirrorApi {
 
     private void change(Call call) throws IOException {
         Given given = Given.of(call.body());
+        call.audit().about(new Resource("mirror", given.text("name")).with("action", given.text("action")));
         MirrorPhase wanted = ACTIONS.get(given.text("action"));
         if (wanted == null) throw new Refusal(400, "the action must be pause, resume, promote or failover");
         MirrorDefinition mirror = MirrorDefinition.all(MirrorStatus.settings(cluster.admin())).get(given.text("name"));

@@ -117,6 +117,7 @@ final class MoveApi {
     /// replicas are still where they were then.
     private synchronized void move(Call call) throws IOException {
         Given given = Given.of(call.body());
+        if (given.flag("dry")) call.audit().changesNothing();
         var moves = new CommandedMoves(cluster.admin(), warning -> LOG.warn("A reassignment from the console {}",
                 warning));
         String what = given.text("what");

@@ -60,6 +60,7 @@ final class QuotaApi {
     /// `{"entity": {...}, "set": {"producer_byte_rate": "1000000"}, "dry": true}`. A limit of null is removed.
     private void change(Call call) throws IOException {
         Given given = Given.of(call.body());
+        if (given.flag("dry")) call.audit().changesNothing();
         List<AlterClientQuotasRequest.Entity> entity = given.texts("entity").entrySet().stream()
                 .map(each -> new AlterClientQuotasRequest.Entity(each.getKey(), each.getValue())).toList();
         List<AlterClientQuotasRequest.Operation> changes = given.texts("set").entrySet().stream()

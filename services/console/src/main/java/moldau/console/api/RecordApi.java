@@ -90,6 +90,7 @@ final class RecordApi {
     }
 
     private void read(Call call) throws IOException {
+        call.audit().reads();
         int count = (int) call.number("count", 100, 1, COUNT_MAX);
         try (Charge charge = call.memory().open(Use.PAGES)) {
             Backwards.Found found;
@@ -140,6 +141,7 @@ final class RecordApi {
     /// What a search has found between the place `from`, or else the topic's start, and the place where it began. With
     /// `dry=true`, the answer only says what the file would lack.
     private void export(Call call) throws IOException {
+        call.audit().reads();
         Map<TopicPartition, Long> to = before(call);
         Map<TopicPartition, Long> from = Positions.byPartition(call.part("topic"), call.query("from", ""));
         if (from.isEmpty()) from = cluster.admin().offsets(to.keySet(), Admin.EARLIEST);
@@ -172,6 +174,7 @@ final class RecordApi {
 
     /// New records about once a second: those from the offsets in `from`, and in other partitions those from now on.
     private Feed news(Call call) {
+        call.audit().reads();
         List<TopicPartition> partitions = partitions(call);
         Map<TopicPartition, Long> from = Positions.byPartition(call.part("topic"), call.query("from", ""));
         RecordSearch.Terms terms = RecordSearch.Terms.of(call);

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import moldau.base.audit.AuditEntry.Activity;
+import moldau.base.audit.Resource;
 import moldau.client.TopicTrash;
 import moldau.http.Call;
 import moldau.http.CallerClients;
@@ -54,6 +56,7 @@ public final class RecoveryApi {
         var trash = new TopicTrash(cluster.admin());
         DeletedTopic topic = trash.list().stream().filter(each -> each.topicId().toString().equals(id)).findFirst()
                 .orElseThrow(() -> new Refusal(404, "this deleted topic is no longer kept"));
+        call.audit().changes(isUndelete ? Activity.CREATE : Activity.DELETE, Resource.topic(topic.name()));
         if (isUndelete) trash.undelete(topic.name(), topic.topicId());
         else trash.purge(topic.name(), topic.topicId());
         topicsChanged.run();

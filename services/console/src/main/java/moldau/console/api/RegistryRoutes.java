@@ -1,6 +1,7 @@
 package moldau.console.api;
 
 import java.io.IOException;
+import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +9,10 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import moldau.base.audit.AuditEntry.Activity;
+import moldau.base.audit.Resource;
 import moldau.http.Call;
 import moldau.http.Refusal;
 import moldau.http.Routes;
@@ -25,6 +30,9 @@ public final class RegistryRoutes {
     /// but fail on the console's redirect to its login page.
     private static final List<String> ROOTS = List.of("/subjects", "/schemas", "/config", "/mode", "/compatibility",
             "/contexts", "/apis", "/v1", "/associations", "/dek-registry", "/exporters", "/catalog");
+    private static final Pattern OF_SUBJECT = Pattern.compile("/(?:subjects|config|mode|artifacts)/([^/]+)");
+    private static final Pattern REGISTERS =
+            Pattern.compile("(?<!/compatibility)/subjects/[^/]+/versions/?$|/artifacts/?$");
     /// These limits bound the heap that requests take together. Reads have their own, so that they go on while
     /// changes wait for the leader of the topic.
     private static final int READS_AT_ONCE = 32;
@@ -78,6 +86,7 @@ public final class RegistryRoutes {
     }
 
     private void answer(Call call) throws IOException, InterruptedException {
+        audit(call);
         try {
             // Only a caller who is let in can hold memory, however slowly the request is sent.
             Registry registry = door.enter(call);
@@ -102,6 +111,20 @@ public final class RegistryRoutes {
                 default -> e.status();
             };
             send(call, RestResponse.of(new RegistryError(code, e.getMessage())));
+        }
+    }
+
+    /// The store records the changes that succeed. What is left for the request's own entry is an attempt that fails.
+    private static void audit(Call call) {
+        call.audit().through("registry");
+        Matcher path = OF_SUBJECT.matcher(call.path());
+        String name = path.find() ? URLDecoder.decode(path.group(1).replace("+", "%2B"), StandardCharsets.UTF_8) : "";
+        var subject = new Resource("subject", name);
+        call.audit().about(subject);
+        if (call.method().equals("DELETE")) call.audit().attempts(Activity.DELETE, subject);
+        else if (call.method().equals("PUT")) call.audit().attempts(Activity.UPDATE, subject);
+        else if (call.method().equals("POST") && REGISTERS.matcher(call.path()).find()) {
+            call.audit().attempts(Activity.CREATE, subject);
         }
     }
 

@@ -46,6 +46,7 @@ final class SettingApi {
     private void changeTopic(Call call) throws IOException {
         String topic = call.part("topic");
         Given given = Given.of(call.body());
+        if (given.flag("dry")) call.audit().changesNothing();
         Admin admin = cluster.admin();
         Settings.change(admin, Admin.TOPIC, topic, given);
         var cut = new RetentionCut(admin);
@@ -67,6 +68,7 @@ final class SettingApi {
     /// For all brokers, unless one is named.
     private void changeBrokers(Call call) throws IOException {
         Given given = Given.of(call.body());
+        if (given.flag("dry")) call.audit().changesNothing();
         String broker = given.text("broker", "");
         Admin admin = cluster.admin();
         Settings.change(admin, Admin.BROKER, broker, given);
@@ -126,7 +128,9 @@ final class SettingApi {
     }
 
     private void changeGroup(Call call) throws IOException {
-        Settings.change(cluster.admin(), Admin.GROUP, call.part("group"), Given.of(call.body()));
+        Given given = Given.of(call.body());
+        if (given.flag("dry")) call.audit().changesNothing();
+        Settings.change(cluster.admin(), Admin.GROUP, call.part("group"), given);
         SmallAnswer.send(call, Map.of());
     }
 }

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import moldau.base.audit.AuditEntry.Activity;
+import moldau.base.audit.Resource;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -231,6 +233,7 @@ final class TopicApi {
 
     private void create(Call call) throws IOException {
         Given given = Given.of(call.body());
+        call.audit().changes(Activity.CREATE, Resource.topic(given.text("name")));
         var topic = new Admin.NewTopic(given.text("name"), given.number("partitions", -1, -1, Integer.MAX_VALUE),
                 (short) given.number("copies", -1, -1, Short.MAX_VALUE), given.texts("settings"));
         cluster.admin().createTopic(topic, false);
@@ -238,6 +241,7 @@ final class TopicApi {
     }
 
     private void delete(Call call) throws IOException {
+        call.audit().changes(Activity.DELETE, Resource.topic(call.part("topic")));
         cluster.admin().deleteTopic(call.part("topic"));
         done(call);
     }
@@ -245,6 +249,7 @@ final class TopicApi {
     /// `count` is how many it has afterwards; with `"dry": true` the cluster only judges that.
     private void grow(Call call) throws IOException {
         Given given = Given.of(call.body());
+        if (given.flag("dry")) call.audit().changesNothing();
         cluster.admin().createPartitions(call.part("topic"), given.count("count"), null, given.flag("dry"));
         if (!given.flag("dry")) forget();
         SmallAnswer.send(call, Map.of());

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.base.audit.Resource;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.http.Call;
@@ -74,6 +75,7 @@ final class TransactionApi {
     private void abort(Call call) throws IOException {
         Given given = Given.of(call.body());
         var partition = new TopicPartition(given.text("topic"), given.count("partition"));
+        call.audit().about(Resource.topic(partition.topic()));
         long offset = given.number("offset", -1);
         Admin admin = cluster.admin();
         if (!admin.partitions(partition.topic()).contains(partition)) {

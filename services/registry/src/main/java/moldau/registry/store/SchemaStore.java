@@ -36,7 +36,17 @@ public final class SchemaStore {
     /// Records that were sent, and may have arrived.
     private record Attempt<T>(long offset, Ruling<T> ruling) {}
 
+    /// Is told of changes, on the thread that makes them.
+    public interface Watcher {
+        /// Throws if nothing may be stored now.
+        default void check() {}
+
+        /// @param isCommitted false if it is not known whether the records have arrived
+        void sent(List<SchemaRecord> records, boolean isCommitted);
+    }
+
     private final SchemaLog log;
+    private final Watcher watcher;
     private final ReentrantLock reading = new ReentrantLock();
     private final ReentrantLock writing = new ReentrantLock(true);
     private volatile Read read = Read.NOTHING;
@@ -48,7 +58,12 @@ public final class SchemaStore {
 
     /// @param admin asked whenever the cluster is
     public SchemaStore(Supplier<Admin> admin) {
+        this(admin, (_, _) -> { });
+    }
+
+    public SchemaStore(Supplier<Admin> admin, Watcher watcher) {
         this.log = new SchemaLog(admin);
+        this.watcher = watcher;
     }
 
     /// As they were last read. Does not block.
@@ -123,12 +138,18 @@ public final class SchemaStore {
     public <T> T change(Function<Subjects, Ruling<T>> decide) {
         long deadline = System.nanoTime() + WRITE_PATIENCE.toNanos();
         var attempts = new ArrayList<Attempt<T>>();
+        Ruling<T> ruling;
         writing.lock();
         try {
-            return patiently(deadline, () -> attempt(decide, attempts)).answer();
+            ruling = patiently(deadline, () -> attempt(decide, attempts));
+        } catch (RuntimeException e) {
+            if (!attempts.isEmpty()) watcher.sent(attempts.getLast().ruling.records(), false);
+            throw e;
         } finally {
             writing.unlock();
         }
+        watcher.sent(ruling.records(), true);
+        return ruling.answer();
     }
 
     /// @param unanswered earlier attempts of whose fate nothing is known
@@ -138,6 +159,7 @@ public final class SchemaStore {
         unanswered.removeIf(each -> each.offset < now.end);
         Ruling<T> ruling = decide.apply(now.subjects);
         if (ruling.records().isEmpty()) return ruling;
+        watcher.check();
         if (now.place == null) {
             log.create();
             throw new Unreachable("the topic " + TOPIC + " is being created");

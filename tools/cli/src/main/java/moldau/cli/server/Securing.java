@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import moldau.base.tls.Authority;
 import moldau.base.tls.Authority.Issued;
 import moldau.base.tls.Authority.Wish;
+import moldau.broker.config.AuditSettings;
 import moldau.cli.local.NewNode;
 import moldau.cli.local.NewUser;
 import moldau.cli.local.NodeFolders;
@@ -32,6 +33,7 @@ import moldau.cli.terminal.Terminal;
 ///   node.pem             key and certificate of this node
 ///   server.properties    its settings
 ///   client.properties    the first user, for our commands beside it and any Kafka client elsewhere
+///   audit/               its audit log
 /// ```
 final class Securing {
     static final String USER = "admin";
@@ -173,6 +175,7 @@ final class Securing {
         settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         settings.put("super.users", "User:" + USER + ";User:CN=" + NODES);
         settings.put("moldau.durability", "fsync");
+        settings.put(AuditSettings.DIR.key(), folder.resolve("audit").toAbsolutePath().toString());
         return settings;
     }
 }
