@@ -14,7 +14,18 @@ import moldau.wire.acl.AclOperation;
 import moldau.wire.acl.AclPermission;
 import moldau.wire.acl.PatternType;
 import moldau.wire.acl.ResourceType;
-import moldau.wire.message.*;
+import moldau.wire.message.AlterUserScramCredentialsRequest;
+import moldau.wire.message.AlterUserScramCredentialsResponse;
+import moldau.wire.message.CreateAclsRequest;
+import moldau.wire.message.CreateAclsResponse;
+import moldau.wire.message.CreateDelegationTokenRequest;
+import moldau.wire.message.CreateDelegationTokenResponse;
+import moldau.wire.message.DeleteAclsRequest;
+import moldau.wire.message.DeleteAclsResponse;
+import moldau.wire.message.DescribeUserScramCredentialsRequest;
+import moldau.wire.message.DescribeUserScramCredentialsResponse;
+import moldau.wire.message.ExpireDelegationTokenResponse;
+import moldau.wire.message.RenewDelegationTokenResponse;
 
 /// Describes the changes of ACLs, users and delegation tokens, without their keys.
 final class AccessChanges {

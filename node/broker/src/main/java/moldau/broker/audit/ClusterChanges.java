@@ -5,7 +5,28 @@ import moldau.base.audit.AuditEntry.Activity;
 import moldau.base.audit.Resource;
 import moldau.broker.audit.Change.Results;
 import moldau.wire.Errors;
-import moldau.wire.message.*;
+import moldau.wire.message.AddRaftVoterRequest;
+import moldau.wire.message.AddRaftVoterResponse;
+import moldau.wire.message.AlterPartitionReassignmentsRequest;
+import moldau.wire.message.AlterPartitionReassignmentsResponse;
+import moldau.wire.message.AlterReplicaLogDirsRequest;
+import moldau.wire.message.AlterReplicaLogDirsResponse;
+import moldau.wire.message.BrokerRegistrationRequest;
+import moldau.wire.message.BrokerRegistrationResponse;
+import moldau.wire.message.ControllerRegistrationRequest;
+import moldau.wire.message.ControllerRegistrationResponse;
+import moldau.wire.message.ElectLeadersRequest;
+import moldau.wire.message.ElectLeadersResponse;
+import moldau.wire.message.RemoveRaftVoterRequest;
+import moldau.wire.message.RemoveRaftVoterResponse;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+import moldau.wire.message.UnregisterBrokerRequest;
+import moldau.wire.message.UnregisterBrokerResponse;
+import moldau.wire.message.UnregisterControllerRequest;
+import moldau.wire.message.UnregisterControllerResponse;
+import moldau.wire.message.UpdateFeaturesRequest;
+import moldau.wire.message.UpdateFeaturesResponse;
 
 /// Describes the changes of a cluster's nodes and features, and of where replicas and leaders are.
 final class ClusterChanges {

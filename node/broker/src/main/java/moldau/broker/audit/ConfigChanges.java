@@ -12,7 +12,12 @@ import moldau.base.audit.Resource;
 import moldau.broker.audit.Change.Results;
 import moldau.broker.config.ConfigDescriptions;
 import moldau.state.cluster.ConfigResource;
-import moldau.wire.message.*;
+import moldau.wire.message.AlterClientQuotasRequest;
+import moldau.wire.message.AlterClientQuotasResponse;
+import moldau.wire.message.AlterConfigsRequest;
+import moldau.wire.message.AlterConfigsResponse;
+import moldau.wire.message.IncrementalAlterConfigsRequest;
+import moldau.wire.message.IncrementalAlterConfigsResponse;
 import moldau.wire.mirror.MirrorDefinition;
 
 /// Describes the changes of settings, of the mirrors that are stored as settings, and of quotas.

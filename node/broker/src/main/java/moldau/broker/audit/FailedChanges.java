@@ -3,7 +3,30 @@ package moldau.broker.audit;
 import moldau.base.audit.Audit;
 import moldau.broker.controller.Unanswered;
 import moldau.wire.Errors;
-import moldau.wire.message.*;
+import moldau.wire.message.AlterReplicaLogDirsRequest;
+import moldau.wire.message.AlterReplicaLogDirsResponse;
+import moldau.wire.message.AlterShareGroupOffsetsRequest;
+import moldau.wire.message.AlterShareGroupOffsetsResponse;
+import moldau.wire.message.BrokerRegistrationRequest;
+import moldau.wire.message.ControllerRegistrationRequest;
+import moldau.wire.message.DeleteGroupsRequest;
+import moldau.wire.message.DeleteGroupsResponse;
+import moldau.wire.message.DeleteRecordsRequest;
+import moldau.wire.message.DeleteRecordsResponse;
+import moldau.wire.message.DeleteShareGroupOffsetsRequest;
+import moldau.wire.message.DeleteShareGroupOffsetsResponse;
+import moldau.wire.message.DescribeUserScramCredentialsRequest;
+import moldau.wire.message.DescribeUserScramCredentialsResponse;
+import moldau.wire.message.LeaveGroupRequest;
+import moldau.wire.message.LeaveGroupResponse;
+import moldau.wire.message.OffsetCommitRequest;
+import moldau.wire.message.OffsetCommitResponse;
+import moldau.wire.message.OffsetDeleteRequest;
+import moldau.wire.message.OffsetDeleteResponse;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+import moldau.wire.message.WriteTxnMarkersRequest;
+import moldau.wire.message.WriteTxnMarkersResponse;
 
 /// The response to a change that has failed as a whole.
 public final class FailedChanges {

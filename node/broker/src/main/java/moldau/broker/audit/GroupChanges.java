@@ -7,7 +7,18 @@ import moldau.broker.audit.Change.Results;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
-import moldau.wire.message.*;
+import moldau.wire.message.AlterShareGroupOffsetsRequest;
+import moldau.wire.message.AlterShareGroupOffsetsResponse;
+import moldau.wire.message.DeleteGroupsRequest;
+import moldau.wire.message.DeleteGroupsResponse;
+import moldau.wire.message.DeleteShareGroupOffsetsRequest;
+import moldau.wire.message.DeleteShareGroupOffsetsResponse;
+import moldau.wire.message.LeaveGroupRequest;
+import moldau.wire.message.LeaveGroupResponse;
+import moldau.wire.message.OffsetCommitRequest;
+import moldau.wire.message.OffsetCommitResponse;
+import moldau.wire.message.OffsetDeleteRequest;
+import moldau.wire.message.OffsetDeleteResponse;
 
 /// Describes what others than its members do to a group.
 final class GroupChanges {

@@ -13,7 +13,16 @@ import moldau.state.cluster.KeptTopics;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
-import moldau.wire.message.*;
+import moldau.wire.message.CreatePartitionsRequest;
+import moldau.wire.message.CreatePartitionsResponse;
+import moldau.wire.message.CreateTopicsRequest;
+import moldau.wire.message.CreateTopicsResponse;
+import moldau.wire.message.DeleteRecordsRequest;
+import moldau.wire.message.DeleteRecordsResponse;
+import moldau.wire.message.DeleteTopicsRequest;
+import moldau.wire.message.DeleteTopicsResponse;
+import moldau.wire.message.WriteTxnMarkersRequest;
+import moldau.wire.message.WriteTxnMarkersResponse;
 
 /// Describes the changes of topics and of their records.
 final class TopicChanges {
