@@ -67,6 +67,11 @@ groups:
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "A bug has ended a part of the node. The node's log has the stack trace."}
+      - alert: AuditLogFails
+        expr: max by (job, subject) (moldau_warning{rule="audit-log-fails"})
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "The audit log cannot be written, or has lost entries. The node's log says why."}
       - alert: SettingIgnored
         expr: max by (job, subject) (moldau_warning{rule="setting-ignored"})
         for: 0m
