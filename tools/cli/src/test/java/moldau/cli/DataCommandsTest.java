@@ -14,10 +14,8 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.cli.terminal.Exit;
@@ -27,19 +25,13 @@ import moldau.client.TopicPartition;
 import moldau.client.common.serialization.StringSerializer;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
-import moldau.server.Server;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Files into topics and out of them, and SQL on topics, against a node in this process.
-@Timeout(180)
-class DataCommandsTest {
+class DataCommandsTest extends CommandsOnNode {
     private static final String ORDERS = """
             id,country,total,at
             1,DE,120.5,2026-03-01T12:00:00Z
@@ -47,56 +39,9 @@ class DataCommandsTest {
             3,DE,-7,2026-03-03T12:00:00Z
             """;
 
-    @TempDir
-    static Path directory;
-
-    private static Server server;
-
     @BeforeAll
-    static void start() {
-        server = Server.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
-                "log.dirs", directory.resolve("data").toString(), "moldau.http.listeners", "",
-                "moldau.durability", "replicated", "transaction.state.log.num.partitions", "1",
-                "log.retention.ms", "-1"));
+    static void fillOrders() {
         fill("orders", ORDERS, "--csv", "--key-column", "ID", "--time-column", "at");
-    }
-
-    @AfterAll
-    static void stop() {
-        server.close();
-    }
-
-    private static Said say(String input, String... words) {
-        var all = new ArrayList<>(List.of(words));
-        all.addAll(List.of("-b", server.bootstrapServers()));
-        return Said.of(input, all, Map.of("XDG_STATE_HOME", directory.resolve("state").toString()));
-    }
-
-    private static String ok(String input, String... words) {
-        Said said = say(input, words);
-        assertEquals(Exit.OK, said.exit(), said.toString());
-        return said.out();
-    }
-
-    private static void fill(String topic, String input, String... options) {
-        ok("", "topic", "create", topic, "-p", "1");
-        var words = new ArrayList<>(List.of("produce", topic));
-        words.addAll(List.of(options));
-        ok(input, words.toArray(String[]::new));
-    }
-
-    private static String read(String topic, String... options) {
-        var words = new ArrayList<>(List.of("consume", topic, "--from-beginning", "--exit"));
-        words.addAll(List.of(options));
-        return ok("", words.toArray(String[]::new));
-    }
-
-    private static String sql(String query) {
-        return ok("", "sql", query, "-o", "csv");
-    }
-
-    private static void register(String subject, String file, String schema) throws IOException {
-        ok("", "schema", "add", subject, Files.writeString(directory.resolve(file), schema).toString());
     }
 
     @Test
@@ -215,17 +160,6 @@ class DataCommandsTest {
     }
 
     @Test
-    void anImportThatBrokersRefuseSaysHowFarItCame() {
-        ok("", "topic", "create", "tiny", "-p", "1", "-c", "max.message.bytes=70");
-
-        // Only the brokers know the size of compressed records.
-        Said said = say("id,n\n,1\n,2\n", "produce", "tiny", "--csv", "-z", "gzip");
-
-        assertEquals(Exit.FAILED, said.exit());
-        assertTrue(said.err().contains("the import stopped after 0 of 2 records"), said.err());
-    }
-
-    @Test
     void anExportKeepsBytesNullsReturnsAndHeaders() {
         fill("exact", """
                 {"keyBase64":"/w==","value":{"a":"x\\r\\ny","b":null},"headers":[{"key":"h","valueBase64":"AP8="}]}
@@ -239,68 +173,6 @@ class DataCommandsTest {
         fill("exact-again", read("exact", "-o", "csv"), "--csv");
 
         assertEquals(read("exact", "-o", "json"), read("exact-again", "-o", "json").replace("exact-again", "exact"));
-    }
-
-    @Test
-    @Tag("long")
-    @Tag("services")
-    void anImportThatStoppedGoesOnWithoutDoubles() {
-        ok("", "topic", "create", "resumed", "-p", "2", "-c", "max.message.bytes=100000");
-        var random = new Random(1);
-        String noise = random.ints(400_000, 'a', 'z').mapToObj(Character::toString).collect(Collectors.joining());
-        int count = 101_000;
-        String rows = IntStream.range(0, count).mapToObj(i -> i / 2 + "," + (i == count - 500 ? noise : "x") + "\n")
-                .collect(Collectors.joining("", "id,note\n", ""));
-        String[] command = {"produce", "resumed", "--csv", "-z", "lz4", "--key-column", "id"};
-
-        // Only the brokers know the size of compressed records.
-        Said stopped = say(rows, command);
-        Said changed = say(rows.replace(noise, "x").replace("\n7,x", "\n7,y"), command);
-        Said resumed = say(rows.replace(noise, "x"), command);
-
-        assertTrue(stopped.exit() == Exit.FAILED && stopped.err().contains("run it again"), stopped.err());
-        assertTrue(changed.exit() == Exit.FAILED && changed.err().contains("have changed"), changed.err());
-        assertTrue(resumed.exit() == Exit.OK && resumed.err().contains("resumed an import"), resumed.err());
-        assertEquals("n,least,most\n" + count / 2 + ",2,2\n",
-                sql("select count(*) n, min(c) least, max(c) most from (select count(*) c from resumed group by id)"));
-        // A finished import is forgotten, so an input that begins alike is no continuation of it.
-        assertEquals(Exit.OK, say("id,note\n0,x\n", command).exit());
-        assertEquals("n\n3\n", sql("select count(*) n from resumed where _key = '0'"));
-    }
-
-    @Test
-    void anImportDoesNotGoOnIfARowThatItHasWrittenHasChanged() {
-        ok("", "topic", "create", "edited", "-p", "1", "-c", "max.message.bytes=1000");
-        String noise = new Random(1).ints(9_000, 'a', 'z').mapToObj(Character::toString).collect(Collectors.joining());
-        String rows = "id,note\n1,a\n2,b\n3,c\n";
-        String[] command = {"produce", "edited", "--csv", "-z", "gzip", "-X", "batch.size=1"};
-        assertEquals(Exit.FAILED, say(rows + "4," + noise + "\n", command).exit());
-        ok("another producer\n", "produce", "edited");
-
-        for (String cell : List.of(",a", ",b", ",c")) {
-            Said changed = say(rows.replace(cell, ",z") + "4,d\n", command);
-            assertTrue(changed.exit() == Exit.FAILED && changed.err().contains("have changed"), cell + changed);
-        }
-        ok(rows + "4,d\n", command);
-
-        assertEquals(List.of("another producer", "{\"id\":1,\"note\":\"a\"}", "{\"id\":2,\"note\":\"b\"}",
-                "{\"id\":3,\"note\":\"c\"}", "{\"id\":4,\"note\":\"d\"}"), read("edited").lines().sorted().toList());
-    }
-
-    @Test
-    void anImportDoesNotGoOnIfCompactionMayHaveRemovedItsRecords() {
-        ok("", "topic", "create", "thinned", "-p", "1", "-c", "max.message.bytes=1000", "-c",
-                "cleanup.policy=compact,delete");
-        String noise = new Random(1).ints(9_000, 'a', 'z').mapToObj(Character::toString).collect(Collectors.joining());
-        String rows = "id,note\n1,old\n1,new\n";
-        String[] command = {"produce", "thinned", "--csv", "--key-column", "id", "-z", "gzip", "-X", "batch.size=1"};
-        assertEquals(Exit.FAILED, say(rows + "2," + noise + "\n", command).exit());
-        ok("", "topic", "trim", "thinned", "--before", "1", "--yes");
-
-        Said resumed = say(rows + "2,short\n", command);
-
-        assertTrue(resumed.exit() == Exit.FAILED && resumed.err().contains("compaction may have"), resumed.err());
-        assertEquals("{\"id\":1,\"note\":\"new\"}\n", read("thinned"));
     }
 
     @Test
@@ -527,23 +399,6 @@ class DataCommandsTest {
 
         assertEquals("e,t,h\n0.30,1.000000000000000003,\"" + huge + "\"\n",
                 sql("select sum(euros) e, sum(tokens) t, max(huge) h from ledger"));
-    }
-
-    @Test
-    void olderRecordsGetTheAliasesAndDefaultsOfTheLatestSchema() throws IOException {
-        register("carts-value", "cart.avsc", """
-                {"type":"record","name":"Cart","fields":[{"name":"price","type":"long"},{"name":"gone","type":"int"},
-                 {"name":"items","type":{"type":"array","items":
-                  {"type":"record","name":"Item","fields":[{"name":"id","type":"int"}]}}}]}""");
-        fill("carts", "{\"price\":10,\"gone\":1,\"items\":[{\"id\":7}]}\n", "--encode");
-        register("carts-value", "cart.avsc", """
-                {"type":"record","name":"Cart","fields":[{"name":"amount","aliases":["price"],"type":"long"},
-                 {"name":"due","type":{"type":"int","logicalType":"date"},"default":1},
-                 {"name":"items","type":{"type":"array","items":{"type":"record","name":"Item","fields":[
-                  {"name":"sku","aliases":["id"],"type":"int"},{"name":"n","type":"int","default":1}]}}}]}""");
-
-        assertEquals("amount,due,gone,sku,n\n10,1970-01-02,1,7,1\n", sql(
-                "select amount, due, gone, (items->0->>'sku')::int sku, (items->0->>'n')::int n from carts"));
     }
 
     @Test

@@ -30,7 +30,7 @@ record ImportJournal(Path file) {
     /// @param next the hashes of the records that may be sent before the next checkpoint, as far as they are known
     record Checkpoint(long records, long digest, Map<Integer, Long> offsets, long[] next) {}
 
-    /// @param first the hash of the first record; so is `second`, if the input has only one
+    /// @param first the hash of the first record's key and value; so is `second`, if the input has only one
     static ImportJournal of(Terminal terminal, String topicId, long first, long second) {
         String usual = Path.of(System.getProperty("user.home"), ".local", "state").toString();
         String state = terminal.environment().getOrDefault("XDG_STATE_HOME", "");

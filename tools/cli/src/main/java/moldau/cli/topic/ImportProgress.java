@@ -1,7 +1,6 @@
 package moldau.cli.topic;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Arrays;
@@ -9,9 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.zip.CRC32;
-import java.util.zip.CRC32C;
-import java.util.zip.Checksum;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
@@ -40,6 +36,9 @@ final class ImportProgress {
     private final Terminal terminal;
     private final ClusterClients cluster;
     private final String topic;
+    private final TopicRules rules;
+    /// Of the input's first two records. They name the journal, so they leave out what an option changes in all rows.
+    private final long[] identity = new long[2];
     /// By their hashes, how many of the records behind the checkpoint the input has.
     private final Map<Long, Integer> doubtful = new HashMap<>();
     /// Those of them that the topic has, and that are not passed over yet.
@@ -55,15 +54,17 @@ final class ImportProgress {
     private long digest;
     private long passedOver;
 
-    ImportProgress(Terminal terminal, ClusterClients cluster, String topic) {
+    ImportProgress(Terminal terminal, ClusterClients cluster, String topic, TopicRules rules) {
         this.terminal = terminal;
         this.cluster = cluster;
         this.topic = topic;
+        this.rules = rules;
     }
 
     /// Is shown each record of the input, before any is sent.
     void see(Event event) {
-        long hash = hash(event.key(), event.value());
+        long hash = hash(event);
+        if (hashCount < identity.length) identity[hashCount] = RecordHash.ofKeyAndValue(event);
         if (hashCount < HASHES_MAX) {
             if (hashCount == hashes.length) hashes = Arrays.copyOf(hashes, 2 * hashCount);
             hashes[hashCount++] = hash;
@@ -73,27 +74,27 @@ final class ImportProgress {
     }
 
     private void openJournal() {
-        journal = ImportJournal.of(terminal, cluster.topic(topic).topicId().toString(), hashes[0],
-                hashes[hashCount - 1]);
+        journal = ImportJournal.of(terminal, cluster.topic(topic).topicId().toString(), identity[0],
+                identity[hashCount - 1]);
         earlier = journal.read();
         for (int i = 0; i < hashCount; i++) compare(hashes[i]);
     }
 
     private void compare(long hash) {
         if (earlier == null) return;
-        if (records < earlier.records()) digest = with(digest, hash);
+        if (records < earlier.records()) digest = RecordHash.with(digest, hash);
         else if (records < earlier.records() + DOUBTFUL_RECORDS) doubtful.merge(hash, 1, Integer::sum);
         records++;
     }
 
     /// Comes between the last [#see] and the first [#isWritten].
-    void begin(boolean mayBeCompacted) {
+    void begin() {
         if (hashCount == 1) openJournal();
         if (earlier != null) {
             if (records < earlier.records() || digest != earlier.digest()) {
                 throw changed("its first " + earlier.records() + " records are written, and have changed");
             }
-            findWritten(mayBeCompacted);
+            findWritten();
         }
         records = 0;
         digest = 0;
@@ -105,7 +106,7 @@ final class ImportProgress {
         return journal.obstacle(cause).hint("to resume", "undo the changes to written rows, and send them afterwards");
     }
 
-    private void findWritten(boolean mayBeCompacted) {
+    private void findWritten() {
         var planned = new HashMap<Long, Integer>();
         for (long each : earlier.next()) planned.merge(each, 1, Integer::sum);
         List<TopicPartition> partitions = cluster.admin().partitions(topic);
@@ -121,18 +122,11 @@ final class ImportProgress {
             while (partitions.stream().anyMatch(each -> consumer.position(each) < ends.get(each))) {
                 for (Received each : consumer.poll(POLL)) {
                     // A row that compaction has removed would be written again, and replace the later one of its key.
-                    if (expected.put(each.partition(), each.offset() + 1) < each.offset() && mayBeCompacted) {
+                    if (expected.put(each.partition(), each.offset() + 1) < each.offset() && rules.mayBeCompacted()) {
                         throw journal.obstacle("compaction may have removed some of its records, before offset "
                                 + each.offset() + " of partition " + each.partition());
                     }
-                    long hash = hash(each.key(), each.value());
-                    boolean wasPlanned = takeOne(planned, hash);
-                    if (takeOne(doubtful, hash)) {
-                        found.merge(hash, 1, Integer::sum);
-                    } else if (wasPlanned) {
-                        throw changed("records that it has written have changed, such as the one at offset "
-                                + each.offset() + " of partition " + each.partition());
-                    }
+                    recognize(each, planned);
                 }
             }
         } catch (Refused e) {
@@ -140,10 +134,30 @@ final class ImportProgress {
         }
     }
 
+    /// Notes a record of the topic as found, if the input has it.
+    ///
+    /// @param planned by their hashes, the records that the earlier import may have sent and that are not seen yet
+    private void recognize(Received record, Map<Long, Integer> planned) {
+        List<Long> possible = RecordHash.possibleFor(record);
+        Long sent = possible.stream().filter(planned::containsKey).findFirst().orElse(null);
+        Long hash = sent != null ? sent : possible.stream().filter(doubtful::containsKey).findFirst().orElse(null);
+        if (hash == null) return;
+        takeOne(planned, hash);
+        if (!takeOne(doubtful, hash)) {
+            throw changed("records that it has written have changed, such as the one at offset " + record.offset()
+                    + " of partition " + record.partition());
+        }
+        found.merge(hash, 1, Integer::sum);
+    }
+
+    private long hash(Event event) {
+        return RecordHash.of(event, rules.isKnownToKeepTimestamps());
+    }
+
     /// Is asked about each record of the input, in the same order.
     boolean isWritten(Event event) {
-        long hash = hash(event.key(), event.value());
-        digest = with(digest, hash);
+        long hash = hash(event);
+        digest = RecordHash.with(digest, hash);
         records++;
         boolean isWritten = earlier != null && (records <= earlier.records() || takeOne(found, hash));
         if (isWritten) passedOver++;
@@ -195,22 +209,5 @@ final class ImportProgress {
         if (!counts.containsKey(hash)) return false;
         counts.compute(hash, (_, count) -> count == 1 ? null : count - 1);
         return true;
-    }
-
-    private static long with(long digest, long hash) {
-        return Long.rotateLeft(digest * 0x9e3779b97f4a7c15L, Integer.SIZE - 1) + hash;
-    }
-
-    /// Two checksums with different polynomials make 64 bits, at the speed of the processor's own instructions.
-    private static long hash(byte[] key, byte[] value) {
-        return checksum(new CRC32(), key, value) << Integer.SIZE | checksum(new CRC32C(), key, value);
-    }
-
-    private static long checksum(Checksum sum, byte[] key, byte[] value) {
-        for (byte[] each : new byte[][] {key, value}) {
-            sum.update(ByteBuffer.allocate(Integer.BYTES).putInt(each == null ? -1 : each.length).array());
-            if (each != null) sum.update(each);
-        }
-        return sum.getValue();
     }
 }

@@ -83,7 +83,8 @@ public final class Produce {
             boolean areJsonFiles = (events.isJson || encodings.value() != null) && !files.isEmpty()
                     && files.stream().allMatch(each -> Files.isRegularFile(Path.of(each)));
             if (csv != null || areJsonFiles) {
-                var all = new RecordImport(terminal, topic, rules.get(), new ImportProgress(terminal, cluster, topic));
+                TopicRules known = rules.get();
+                var all = new RecordImport(terminal, topic, known, new ImportProgress(terminal, cluster, topic, known));
                 try (var tables = new CsvInputs(terminal, csv, encodings, topic, events::completed)) {
                     if (files.isEmpty()) tables.open(null).ifPresent(all::check);
                     for (String file : files) {

@@ -64,7 +64,7 @@ final class RecordImport {
     ///
     /// @return the number of records
     long send(Producer producer) {
-        progress.begin(rules.mayBeCompacted());
+        progress.begin();
         var deliveries = new Deliveries();
         try {
             for (Checked each : inputs) send(each.input, producer, deliveries);

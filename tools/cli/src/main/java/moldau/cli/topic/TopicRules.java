@@ -95,6 +95,10 @@ final class TopicRules {
         return !"LogAppendTime".equals(settings.get(TIMESTAMP_TYPE));
     }
 
+    boolean isKnownToKeepTimestamps() {
+        return settings.containsKey(TIMESTAMP_TYPE) && keepsTimestamps();
+    }
+
     /// A limit that is unknown or negative is none.
     private boolean exceeds(long amount, String setting) {
         String text = settings.get(setting);

@@ -1,0 +1,70 @@
+package moldau.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import moldau.cli.terminal.Exit;
+import moldau.server.Server;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Gives a test class a node in this process, and the commands that write and read its topics.
+@Timeout(180)
+abstract class CommandsOnNode {
+    static Path directory;
+    static Server server;
+
+    @BeforeAll
+    static void start(@TempDir Path home) {
+        directory = home;
+        server = Server.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+                "log.dirs", directory.resolve("data").toString(), "moldau.http.listeners", "",
+                "moldau.durability", "replicated", "transaction.state.log.num.partitions", "1",
+                "log.retention.ms", "-1"));
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    static Said say(String input, String... words) {
+        var all = new ArrayList<>(List.of(words));
+        all.addAll(List.of("-b", server.bootstrapServers()));
+        return Said.of(input, all, Map.of("XDG_STATE_HOME", directory.resolve("state").toString()));
+    }
+
+    static String ok(String input, String... words) {
+        Said said = say(input, words);
+        assertEquals(Exit.OK, said.exit(), said.toString());
+        return said.out();
+    }
+
+    static void fill(String topic, String input, String... options) {
+        ok("", "topic", "create", topic, "-p", "1");
+        var words = new ArrayList<>(List.of("produce", topic));
+        words.addAll(List.of(options));
+        ok(input, words.toArray(String[]::new));
+    }
+
+    static String read(String topic, String... options) {
+        var words = new ArrayList<>(List.of("consume", topic, "--from-beginning", "--exit"));
+        words.addAll(List.of(options));
+        return ok("", words.toArray(String[]::new));
+    }
+
+    static String sql(String query) {
+        return ok("", "sql", query, "-o", "csv");
+    }
+
+    static void register(String subject, String file, String schema) throws IOException {
+        ok("", "schema", "add", subject, Files.writeString(directory.resolve(file), schema).toString());
+    }
+}
