@@ -11,6 +11,7 @@ import moldau.registry.format.JsonSpelling;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.Decoded;
+import moldau.registry.record.LatestSchemas;
 import moldau.registry.record.RecordDecoder;
 import moldau.registry.record.RecordFields;
 import moldau.registry.rule.RegistryError;
@@ -28,6 +29,7 @@ final class RecordJson {
     private final EmbeddedFormat format;
     private final MemoryMeter meter;
     private final RecordDecoder decoder;
+    private final LatestSchemas latest;
 
     /// @param format null to choose the best form for each key and value, and to name it if it is not JSON
     /// @param meter pays for what is made of a record
@@ -35,6 +37,7 @@ final class RecordJson {
         this.format = format;
         this.meter = meter;
         this.decoder = new RecordDecoder(call.caller().schemas(), spelling, meter);
+        this.latest = LatestSchemas.current(call.caller().schemas());
     }
 
     /// The format that the query of a plain read asks for; null for none.
@@ -46,7 +49,7 @@ final class RecordJson {
     /// The record as a condition should see it.
     RecordFields searchable(Received record) {
         Decoded key = answered(decoder.key(record));
-        return new RecordFields(RecordDecoder.searchable(record, key, answered(decoder.value(record))), meter);
+        return RecordFields.of(record, key, answered(decoder.valueBy(latest, record)), meter);
     }
 
     /// Stands for a record whose content cannot be sent. It has neither key nor value, so nobody takes it for a

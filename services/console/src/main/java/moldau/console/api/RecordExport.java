@@ -82,6 +82,7 @@ final class RecordExport {
             columns.widen(record);
             call.charge().add((columns.nameChars() - before) * NAME_CHAR_BYTES);
         }, FIRST_READ_MAX);
+        if (search.unevolved() != null) gaps.add("Older records lack the defaults and aliases of the latest schema.");
         if (!gaps.isEmpty()) call.with("Moldau-Partial", String.join(" ", gaps));
         call.download("text/csv; charset=utf-8", topic + (gaps.isEmpty() ? ".csv" : ".partial.csv"), out -> {
             Writer text = new OutputStreamWriter(out, StandardCharsets.UTF_8);

@@ -8,6 +8,7 @@ import moldau.http.RecordReader.Read;
 import moldau.http.RecordTooLarge;
 import moldau.registry.format.JsonSpelling;
 import moldau.registry.record.Decoded;
+import moldau.registry.record.LatestSchemas;
 import moldau.registry.record.ReadAs;
 import moldau.registry.record.RecordDecoder;
 import moldau.registry.record.RecordFields;
@@ -27,6 +28,7 @@ final class RecordSearch {
 
     private final RecordReader reader;
     private final RecordDecoder decoder;
+    private final LatestSchemas latest;
     private final Where wanted;
     /// Whether all are wanted, so that none has to be decoded to know it.
     private final boolean wantsAll;
@@ -43,6 +45,7 @@ final class RecordSearch {
         wanted = Where.parse(terms.where);
         wantsAll = terms.where.isBlank();
         decoder = new RecordDecoder(schemas, JsonSpelling.PLAIN, reader::need).readAs(terms.keyAs, terms.valueAs);
+        latest = LatestSchemas.current(schemas);
     }
 
     /// A record whose schema cannot be had is searched as it is stored, and [#remarks] says so. One that is too large
@@ -74,7 +77,7 @@ final class RecordSearch {
     /// The record, decoded as far as that is possible now.
     RecordFields fields(Received record) {
         Decoded key = decoder.key(record);
-        Decoded value = decoder.value(record);
+        Decoded value = decoder.valueBy(latest, record);
         // A binary number as a key looks as if it named a schema, so a missing permission for keys is ignored.
         if (key instanceof Decoded.Unanswered it && it.why().status() >= 500) unanswered = it.why();
         if (value instanceof Decoded.Unanswered it) unanswered = it.why();
@@ -105,10 +108,16 @@ final class RecordSearch {
 
     /// A sentence about the records whose fields a search could not see; null if there were none.
     String undecoded() {
-        if (undecodedCount == 0) return null;
+        if (undecodedCount == 0) return unevolved();
         String sentence = undecodedCount == 1 ? "%,d record could not be decoded and was taken as it is stored (%s)."
                 : "%,d records could not be decoded and were taken as they are stored (such as %s).";
         return String.format(Locale.ROOT, sentence, undecodedCount, firstUndecoded);
+    }
+
+    /// A sentence about a latest schema that the registry has refused; null if it has refused none.
+    String unevolved() {
+        String remark = latest.remark();
+        return remark == null ? null : Character.toUpperCase(remark.charAt(0)) + remark.substring(1) + ".";
     }
 
     /// As JSON.

@@ -1,37 +1,55 @@
 package moldau.registry.format;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import moldau.registry.json.MemoryMeter;
+import moldau.registry.json.PlainJson;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 
 /// Gives a decoded value the field names and the defaults of the reader's schema, at every level. Unlike Avro's own
 /// readers, it keeps the fields that the reader's schema lacks, so that they can still be queried. For one thread.
 final class AvroEvolution implements UnaryOperator<Object> {
+    /// @param field a record of only the field with its default; empty if it has none
+    /// @param chars its length as JSON
+    /// @param treeBytes what a copy of it takes
+    private record Default(Map<?, ?> field, int chars, long treeBytes) {}
+
     private final Schema reader;
     private final Schema writer;
-    private final Map<Schema.Field, Map<?, ?>> defaults = new IdentityHashMap<>();
+    private final MemoryMeter meter;
+    private final Map<Schema.Field, Default> defaults = new IdentityHashMap<>();
+    /// Of the names and defaults that the current value has got, which take no room in the record.
+    private long chars;
 
-    AvroEvolution(Schema reader, Schema writer) {
+    AvroEvolution(Schema reader, Schema writer, MemoryMeter meter) {
         this.reader = reader;
         this.writer = writer;
+        this.meter = meter;
     }
 
     @Override
     public Object apply(Object value) {
+        chars = 0;
         return evolved(reader, writer, value);
     }
 
     private Object evolved(Schema wanted, Schema written, Object value) {
         Schema from = branchOf(written, value);
-        Schema to = from == null ? null
-                : branches(wanted).stream().filter(each -> reads(each, from)).findFirst().orElse(null);
+        Schema to = from == null ? null : readerOf(wanted, from);
         if (to == null) return value;
+        if (!(value instanceof NamedBranch branch)) return inBranch(to, from, value);
+        Object inner = inBranch(to, from, branch.value());
+        return wanted.isUnion() ? new NamedBranch(to.getFullName(), inner) : inner;
+    }
+
+    private Object inBranch(Schema to, Schema from, Object value) {
+        if (!(value instanceof List || value instanceof Map)) return value;
         if (value instanceof List<?> list) {
             return list.stream().map(each -> evolved(to.getElementType(), from.getElementType(), each)).toList();
         }
@@ -41,21 +59,29 @@ final class AvroEvolution implements UnaryOperator<Object> {
         return map;
     }
 
-    /// The type of a list, a map or a record; null for other values, and if it could be one of several types.
+    /// The type of a named branch, a list, a map or a record; null for other values.
     private static Schema branchOf(Schema schema, Object value) {
+        if (value instanceof NamedBranch branch) return schema.getTypes().get(schema.getIndexNamed(branch.name()));
         if (!(value instanceof List || value instanceof Map)) return null;
-        List<Schema> fitting = branches(schema).stream().filter(each -> switch (each.getType()) {
+        // A value has no name only if it fits no earlier branch.
+        return branches(schema).stream().filter(each -> switch (each.getType()) {
             case ARRAY -> value instanceof List;
             case MAP -> value instanceof Map;
             case RECORD -> value instanceof Map<?, ?> map && map.size() == each.getFields().size()
                     && each.getFields().stream().allMatch(field -> map.containsKey(field.name()));
             default -> false;
-        }).toList();
-        return fitting.size() == 1 ? fitting.getFirst() : null;
+        }).findFirst().orElse(null);
     }
 
     private static List<Schema> branches(Schema schema) {
         return schema.isUnion() ? schema.getTypes() : List.of(schema);
+    }
+
+    /// Records of several namespaces may have the same short name, so the full name comes first.
+    private static Schema readerOf(Schema wanted, Schema from) {
+        Integer index = wanted.isUnion() ? wanted.getIndexNamed(from.getFullName()) : null;
+        List<Schema> candidates = index == null ? branches(wanted) : List.of(wanted.getTypes().get(index));
+        return candidates.stream().filter(each -> reads(each, from)).findFirst().orElse(null);
     }
 
     private static boolean reads(Schema to, Schema from) {
@@ -70,14 +96,29 @@ final class AvroEvolution implements UnaryOperator<Object> {
             String name = written.containsKey(each.name()) ? each.name()
                     : each.aliases().stream().filter(written::containsKey).findFirst().orElse(null);
             if (name == null) {
-                fields.putAll(defaults.computeIfAbsent(each, AvroEvolution::withDefault));
+                Default added = defaults.computeIfAbsent(each, AvroEvolution::defaultOf);
+                count(added.chars, added.treeBytes);
+                fields.putAll(added.field);
             } else {
+                if (!name.equals(each.name())) count(each.name().length(), 0);
                 fields.put(each.name(), evolved(each.schema(), from.getField(name).schema(), written.get(name)));
                 rest.remove(name);
             }
         }
         fields.putAll(rest);
         return fields;
+    }
+
+    private void count(int moreChars, long treeBytes) {
+        chars += moreChars;
+        DecodingLimits.check(0, chars);
+        meter.need((long) moreChars * DecodingLimits.CHAR_BYTES + treeBytes);
+    }
+
+    private static Default defaultOf(Schema.Field field) {
+        Map<?, ?> alone = withDefault(field);
+        byte[] json = PlainJson.write(alone).getBytes(StandardCharsets.UTF_8);
+        return new Default(alone, json.length, PlainJson.treeBytes(json));
     }
 
     /// A record of only this field, with its default. It is written and read, so that dates and decimals look as they
@@ -88,8 +129,7 @@ final class AvroEvolution implements UnaryOperator<Object> {
             Schema alone =
                     Schema.createRecord("Default", null, null, false, List.of(new Schema.Field(field, field.schema())));
             var bytes = ByteBuffer.wrap(AvroWriting.write(alone, Map.of(), JsonSpelling.PLAIN));
-            return (Map<?, ?>) NamedBranch.unnamed(
-                    AvroReading.read(alone, bytes, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED));
+            return (Map<?, ?>) AvroReading.read(alone, bytes, JsonSpelling.PLAIN, MemoryMeter.UNLIMITED);
         } catch (AvroRuntimeException | IllegalArgumentException e) {
             return Map.of();
         }

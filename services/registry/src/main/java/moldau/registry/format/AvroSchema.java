@@ -150,9 +150,9 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public UnaryOperator<Object> evolutionFrom(ParsedSchema writer) {
+    public UnaryOperator<Object> evolutionFrom(ParsedSchema writer, MemoryMeter meter) {
         return writer instanceof AvroSchema other && !other.whole.equals(whole)
-                ? new AvroEvolution(schema, other.schema) : null;
+                ? new AvroEvolution(schema, other.schema, meter) : null;
     }
 
     private static FieldType.Kind kind(Schema type) {

@@ -17,6 +17,14 @@ public final class NamedBranch extends AbstractMap<String, Object> {
         this.value = value;
     }
 
+    String name() {
+        return name;
+    }
+
+    Object value() {
+        return value;
+    }
+
     @Override
     public Set<Entry<String, Object>> entrySet() {
         return Collections.singletonMap(name, value).entrySet();

@@ -76,10 +76,11 @@ public interface ParsedSchema {
     }
 
     /// Gives the values of another schema the field names and defaults of this one. The result is for one thread,
-    /// and takes values without the names of their branches.
+    /// and takes what [#decode] gives in the plain spelling.
     ///
+    /// @param meter is told what the added names and defaults take
     /// @return null if the values stay as they are
-    default UnaryOperator<Object> evolutionFrom(ParsedSchema writer) {
+    default UnaryOperator<Object> evolutionFrom(ParsedSchema writer, MemoryMeter meter) {
         return null;
     }
 

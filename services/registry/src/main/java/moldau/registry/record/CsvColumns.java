@@ -77,7 +77,7 @@ public final class CsvColumns {
             if (!nulls.isEmpty()) cells.put(NULLS, nulls);
         } else {
             // An empty cell in this column shows that a row without fields is a tombstone.
-            cells.put(VALUE, ExportedBytes.of(record.exactValue()));
+            cells.put(VALUE, ExportedBytes.of(record.evolvedValue()));
         }
         List<?> headers = ExportedBytes.ofHeaders(record.record().headers());
         if (headers != null) cells.put(HEADERS, headers);
@@ -101,7 +101,7 @@ public final class CsvColumns {
     private Map<String, Object> cells(RecordFields record) {
         Map<String, Object> cells = additions(record);
         if (!additions.contains(NULLS) && cells.remove(NULLS) != null) {
-            cells.put(VALUE, ExportedBytes.of(record.exactValue()));
+            cells.put(VALUE, ExportedBytes.of(record.evolvedValue()));
         }
         return cells;
     }
@@ -116,7 +116,7 @@ public final class CsvColumns {
         boolean isForImport = columns.containsKey(OFFSET);
         columns.forEach((name, path) -> {
             Object cell = name.equals(HEADERS) ? ExportedBytes.ofHeaders(record.record().headers())
-                    : path.exportedIn(record);
+                    : isChosen || RESERVED.contains(name) ? path.exportedIn(record) : record.object().get(name);
             row.add(isForImport && !RESERVED.contains(name) ? ExportedCell.of(cell) : cell);
         });
         // Quotes around the partition keep an import from taking a value that has no column for a tombstone.

@@ -9,9 +9,16 @@ public sealed interface Decoded {
     /// @param id of its schema; 0 for none, and if the record names a GUID
     /// @param isStructure whether it is an object or a list
     /// @param searched what conditions look at: the text without the names of the branches of Avro's unions
-    record Text(String text, String format, int id, boolean isStructure, String searched) implements Decoded {
+    /// @param evolved the same value by the reader's schema; null if that was not asked for, or is the writer's
+    record Text(String text, String format, int id, boolean isStructure, String searched, Text evolved)
+            implements Decoded {
         public Text(String text, String format, int id, boolean isStructure) {
-            this(text, format, id, isStructure, text);
+            this(text, format, id, isStructure, text, null);
+        }
+
+        /// The value in which fields are looked up.
+        public Text forFields() {
+            return evolved == null ? this : evolved;
         }
     }
 

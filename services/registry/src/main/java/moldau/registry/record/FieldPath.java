@@ -58,8 +58,14 @@ public final class FieldPath {
             case TIMESTAMP -> record.timestampMs() < 0 ? null : Instant.ofEpochMilli(record.timestampMs()).toString();
             case HEADER -> header(record);
             case KEY -> inner == null ? RecordFields.text(record.key()) : within(fields.key(), inner);
-            case VALUE -> inner == null ? RecordFields.text(record.value()) : within(fields.value(), inner);
+            case VALUE -> inner == null ? RecordFields.text(record.value()) : inValue(fields);
         };
+    }
+
+    /// A renamed field is also found by the name that it was written with, because a whole value shows that name.
+    private Object inValue(RecordFields fields) {
+        Object field = within(fields.value(), inner);
+        return field != null ? field : within(fields.writtenValue(), inner);
     }
 
     /// As [#in], but a whole key, value or header is written so that no byte of it is lost.

@@ -5,12 +5,14 @@ import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import moldau.client.Received;
 import moldau.registry.format.JsonSpelling;
 import moldau.registry.format.NamedBranch;
@@ -28,6 +30,7 @@ import moldau.wire.batch.SchemaMark;
 /// For one thread.
 public final class RecordDecoder {
     private static final int SCHEMAS_MAX = 200;
+    private static final String AVRO = "AVRO";
     /// What was not to be had is asked for again after this.
     private static final Duration DOUBT = Duration.ofSeconds(10);
 
@@ -46,13 +49,18 @@ public final class RecordDecoder {
         }
     }
 
+    /// How the values of one writer's schema are read by the latest one. Both are null if they stay as they are.
+    private record Evolution(ParsedSchema reader, UnaryOperator<Object> ofValue) {}
+
     private final RegistryClient registry;
     private final JsonSpelling spelling;
     private final MemoryMeter meter;
     private final SequencedMap<Named, Found> schemas = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Named, Reference<Evolution>> evolutions = new HashMap<>();
     /// Of a registry that is away: it is not waited for once for each id. Null if it answered.
     private Found silence;
     private ParsedSchema lastSchema;
+    private ParsedSchema lastReaderSchema;
     private ReadAs keyAs = ReadAs.AUTO;
     private ReadAs valueAs = ReadAs.AUTO;
 
@@ -85,22 +93,28 @@ public final class RecordDecoder {
 
     /// @return null if there is nothing to decode
     public Decoded key(Received record) {
-        return decode(record, record.key(), SchemaMark.KEY, keyAs);
+        return decode(record, record.key(), SchemaMark.KEY, keyAs, null);
     }
 
     /// @return null if there is nothing to decode
     public Decoded value(Received record) {
-        return decode(record, record.value(), SchemaMark.VALUE, valueAs);
+        return decode(record, record.value(), SchemaMark.VALUE, valueAs, null);
     }
 
-    /// The decoded record, for reading its fields.
-    public RecordFields fields(Received record) {
-        return RecordFields.of(record, key(record), value(record), meter);
+    /// As [#value], for a reader of its fields: an Avro value comes also as [Decoded.Text#evolved].
+    public Decoded valueBy(LatestSchemas latest, Received record) {
+        assert spelling == JsonSpelling.PLAIN : spelling;
+        return decode(record, record.value(), SchemaMark.VALUE, valueAs, latest);
     }
 
     /// The schema of the key or value that was decoded last; null if there is none.
     public ParsedSchema lastSchema() {
         return lastSchema;
+    }
+
+    /// The schema by which the last value has evolved; null if it has not.
+    public ParsedSchema lastReaderSchema() {
+        return lastReaderSchema;
     }
 
     /// The record with text in the place of what was decoded.
@@ -109,7 +123,7 @@ public final class RecordDecoder {
     }
 
     /// The record as [Where] should see it.
-    public static Received searchable(Received record, Decoded key, Decoded value) {
+    static Received searchable(Received record, Decoded key, Decoded value) {
         return with(record, key, value, Decoded.Text::searched);
     }
 
@@ -123,8 +137,10 @@ public final class RecordDecoder {
         return decoded instanceof Decoded.Text it ? text.apply(it).getBytes(StandardCharsets.UTF_8) : otherwise;
     }
 
-    private Decoded decode(Received record, byte[] bytes, SchemaMark part, ReadAs choice) {
+    /// @param latest null to read only by the writer's schema
+    private Decoded decode(Received record, byte[] bytes, SchemaMark part, ReadAs choice, LatestSchemas latest) {
         lastSchema = null;
+        lastReaderSchema = null;
         if (bytes == null) return null;
         if (!choice.followsSchemas()) return choice.read(bytes, meter);
         ByteBuffer payload = ByteBuffer.wrap(bytes);
@@ -139,14 +155,45 @@ public final class RecordDecoder {
         var named = new Named(part.subject(record.topic()), id, guid);
         Found found = find(named);
         if (lastSchema == null) return found.failure;
+        Evolution evolution = null;
+        if (latest != null && found.type.equals(AVRO)) {
+            evolution = evolution(named, latest, record.topic());
+            if (evolution == null) return silence.failure;
+        }
         try {
             Object value = lastSchema.decode(payload, spelling, meter);
-            String text = lastSchema.isString() ? (String) value : PlainJson.write(value);
-            return new Decoded.Text(text, found.type, id, value instanceof Map || value instanceof List,
-                    NamedBranch.occursIn(value) ? PlainJson.write(NamedBranch.unnamed(value)) : text);
+            Decoded.Text written = text(value, found.type, id);
+            if (evolution == null || evolution.ofValue == null || !written.isStructure()) return written;
+            // The evolved value is a second tree and a second text.
+            meter.need(2 * PlainJson.treeBytes(written.text().getBytes(StandardCharsets.UTF_8)));
+            lastReaderSchema = evolution.reader;
+            return new Decoded.Text(written.text(), AVRO, id, true, written.searched(),
+                    text(evolution.ofValue.apply(value), AVRO, id));
         } catch (IllegalArgumentException e) {
             return new Decoded.Undecodable("the data does not match schema " + named + ": " + e.getMessage());
         }
+    }
+
+    private Decoded.Text text(Object value, String format, int id) {
+        String text = lastSchema.isString() ? (String) value : PlainJson.write(value);
+        return new Decoded.Text(text, format, id, value instanceof Map || value instanceof List,
+                NamedBranch.occursIn(value) ? PlainJson.write(NamedBranch.unnamed(value)) : text, null);
+    }
+
+    /// Of the values of [#lastSchema]; null if the registry is away, as `silence` then says.
+    private Evolution evolution(Named named, LatestSchemas latest, String topic) {
+        Reference<Evolution> kept = evolutions.get(named);
+        Evolution evolution = kept == null ? null : kept.get();
+        if (evolution != null || silence != null && silence.isFailing()) return evolution;
+        try {
+            ParsedSchema reader = latest.of(topic);
+            UnaryOperator<Object> ofValue = reader == null ? null : reader.evolutionFrom(lastSchema, meter);
+            evolution = new Evolution(ofValue == null ? null : reader, ofValue);
+            evolutions.put(named, new SoftReference<>(evolution));
+        } catch (RegistryError e) {
+            silence = new Found(null, null, new Decoded.Unanswered(e), System.nanoTime());
+        }
+        return evolution;
     }
 
     /// Also sets [#lastSchema].
@@ -167,7 +214,7 @@ public final class RecordDecoder {
             if (e.status() >= 500) silence = found;
         }
         schemas.put(named, found);
-        if (schemas.size() > SCHEMAS_MAX) schemas.pollFirstEntry();
+        if (schemas.size() > SCHEMAS_MAX) evolutions.remove(schemas.pollFirstEntry().getKey());
         return found;
     }
 }

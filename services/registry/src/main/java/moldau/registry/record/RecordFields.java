@@ -18,6 +18,7 @@ public final class RecordFields {
     private final MemoryMeter meter;
     private Object key = UNPARSED;
     private Object value = UNPARSED;
+    private Object writtenValue = UNPARSED;
     /// Null unless it was decoded; so is `decodedValue`.
     private Decoded.Text decodedKey;
     private Decoded.Text decodedValue;
@@ -51,10 +52,20 @@ public final class RecordFields {
         return decodedValue == null ? record.value() : decodedValue.text().getBytes(StandardCharsets.UTF_8);
     }
 
+    /// As [#exactValue], by the reader's schema, with which an import encodes it.
+    byte[] evolvedValue() {
+        return hasEvolved() ? decodedValue.evolved().text().getBytes(StandardCharsets.UTF_8) : exactValue();
+    }
+
+    private boolean hasEvolved() {
+        return decodedValue != null && decodedValue.evolved() != null;
+    }
+
     /// Whether the value's fields would be encoded to another value than this one.
     boolean isMoreThanItsFields() {
-        return decodedValue != null
-                && (!decodedValue.isStructure() || !decodedValue.text().equals(decodedValue.searched()));
+        if (decodedValue == null) return false;
+        Decoded.Text read = decodedValue.forFields();
+        return !read.isStructure() || !read.text().equals(read.searched());
     }
 
     public Received record() {
@@ -67,10 +78,19 @@ public final class RecordFields {
         return key;
     }
 
-    /// The value as an object or a list; null if it is neither.
+    /// The value as an object or a list, by the reader's schema; null if it is neither.
     Object value() {
-        if (value == UNPARSED) value = structure(record.value());
+        if (value == UNPARSED) {
+            value = structure(hasEvolved() ? decodedValue.evolved().searched().getBytes(StandardCharsets.UTF_8)
+                    : record.value());
+        }
         return value;
+    }
+
+    /// As [#value], by the writer's schema; null if that is the reader's.
+    Object writtenValue() {
+        if (writtenValue == UNPARSED) writtenValue = hasEvolved() ? structure(record.value()) : null;
+        return writtenValue;
     }
 
     /// The value's outermost fields in their order; empty if the value is not a JSON object.

@@ -5,8 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.cli.sql.TopicColumns.Own;
 import moldau.client.Received;
@@ -16,6 +14,7 @@ import moldau.registry.format.ParsedSchema;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.ByteText;
 import moldau.registry.record.Decoded;
+import moldau.registry.record.LatestSchemas;
 import moldau.registry.record.ReadAs;
 import moldau.registry.record.RecordDecoder;
 import moldau.wire.batch.Batch;
@@ -31,18 +30,15 @@ final class RowMaker {
     private final FieldReader fields;
     private final ScanBounds.Range timesMs;
     private final RecordDecoder decoder;
-    private final Supplier<ParsedSchema> latest;
+    private final LatestSchemas latest;
     private long unstructured;
     private long misfits;
     private boolean isDeniedSchemas;
     private ParsedSchema lastSchema;
     private DeclaredNumbers numbersOfLastSchema;
-    /// Null if the values of the last schema stay as they are.
-    private UnaryOperator<Object> evolutionOfLastSchema;
 
-    /// @param latest gives the schema whose field names and defaults Avro values get, or null
     RowMaker(List<Column> wanted, FieldReader fields, ScanBounds.Range timesMs, RecordDecoder decoder,
-            Supplier<ParsedSchema> latest) {
+            LatestSchemas latest) {
         this.latest = latest;
         this.own = wanted.stream().map(Column::own).toArray(Own[]::new);
         ReadAs valueAs = decoder.valueAs();
@@ -127,7 +123,7 @@ final class RowMaker {
         boolean mayBeEncoded = length == 0 || bytes[from] != '{' || at.headerCount() > 0;
         if (decoder.valueAs() == ReadAs.SCHEMA || decoder.valueAs() == ReadAs.AUTO && mayBeEncoded) {
             Received record = Shape.RECEIVED.of(partition, batch, at);
-            if (answered(decoder.value(record), length) instanceof Decoded.Text decoded) {
+            if (answered(decoder.valueBy(latest, record), length) instanceof Decoded.Text decoded) {
                 return readDecoded(decoded, cells);
             }
             if (decoder.valueAs() == ReadAs.SCHEMA) return false;
@@ -138,17 +134,12 @@ final class RowMaker {
     private boolean readDecoded(Decoded.Text decoded, Object[] cells) {
         boolean hasSchema = decoder.lastSchema() != null;
         if (hasSchema && decoder.lastSchema() != lastSchema) {
-            ParsedSchema reader = decoded.format().equals("AVRO") ? latest.get() : null;
+            ParsedSchema reader = decoder.lastReaderSchema();
             lastSchema = decoder.lastSchema();
-            evolutionOfLastSchema = reader == null ? null : reader.evolutionFrom(lastSchema);
-            numbersOfLastSchema = DeclaredNumbers.of(
-                    evolutionOfLastSchema == null ? List.of(lastSchema) : List.of(lastSchema, reader));
+            numbersOfLastSchema =
+                    DeclaredNumbers.of(reader == null ? List.of(lastSchema) : List.of(lastSchema, reader));
         }
-        String text = decoded.searched();
-        if (hasSchema && evolutionOfLastSchema != null && decoded.isStructure()) {
-            text = PlainJson.write(evolutionOfLastSchema.apply(PlainJson.read(text)));
-        }
-        byte[] json = utf8(text);
+        byte[] json = utf8(decoded.forFields().searched());
         return fields.read(json, 0, json.length, hasSchema ? numbersOfLastSchema : DeclaredNumbers.NONE, cells);
     }
 

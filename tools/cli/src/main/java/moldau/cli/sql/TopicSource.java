@@ -11,6 +11,7 @@ import moldau.client.Admin;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
 import moldau.client.WholeBatches;
+import moldau.registry.record.LatestSchemas;
 import moldau.registry.record.RecordDecoder;
 import moldau.registry.rest.RegistryClient;
 import moldau.wire.message.MetadataResponse;
@@ -89,8 +90,8 @@ final class TopicSource {
                 "enable.auto.commit", "false", "max.poll.records", Integer.toString(batchesMax)), shape);
     }
 
-    LatestSchema latestSchema(String topic) {
-        return new LatestSchema(this::registry, topic);
+    LatestSchemas latestSchemas() {
+        return LatestSchemas.fixed(this::registry);
     }
 
     private synchronized RegistryClient registry() {

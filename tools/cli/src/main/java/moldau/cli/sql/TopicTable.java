@@ -15,6 +15,7 @@ import moldau.base.Printable;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.cli.sql.TopicColumns.Own;
 import moldau.cli.sql.TopicSource.Slice;
+import moldau.registry.record.LatestSchemas;
 import org.duckdb.DuckDBFunctions;
 
 /// One topic as a view in DuckDB, with the records that were committed when the query began.
@@ -29,7 +30,7 @@ final class TopicTable {
     private final ScanBounds bounds;
     private final List<Slice> slices;
     private final List<Slice> undecided;
-    private final LatestSchema latest;
+    private final LatestSchemas latest;
     /// The name in SQL of each column that was declared last.
     private final Map<Column, String> names = new LinkedHashMap<>();
 
@@ -38,7 +39,7 @@ final class TopicTable {
         this.topic = topic;
         this.bounds = bounds;
         this.columns = source.columns(topic, query);
-        this.latest = source.latestSchema(topic);
+        this.latest = source.latestSchemas();
         TopicSource.Extent whole = source.whole(topic);
         this.slices = source.within(whole.decided(), bounds);
         this.undecided = whole.undecided().stream().filter(each ->
@@ -118,10 +119,7 @@ final class TopicTable {
             remarks.add("SQL cannot tell " + quoted(alike.getFirst().name()) + " from the field "
                     + quoted(column.name()) + ", so that field is the column " + quoted(name));
         });
-        if (latest.refusal() != null) {
-            remarks.add("older records lack the defaults and aliases of the latest schema, which cannot be read: "
-                    + Printable.escape(latest.refusal()));
-        }
+        if (latest.remark() != null) remarks.add(latest.remark());
         if (scan.isDeniedSchemas()) {
             remarks.add("keys or values of 8 or 16 bytes are not decoded, because you may not read schemas");
         }

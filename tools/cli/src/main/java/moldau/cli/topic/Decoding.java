@@ -11,10 +11,12 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Received;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.record.Decoded;
+import moldau.registry.record.LatestSchemas;
 import moldau.registry.record.ReadAs;
 import moldau.registry.record.RecordDecoder;
 import moldau.registry.record.RecordFields;
 import moldau.registry.record.Where;
+import moldau.registry.rest.RegistryClient;
 
 /// `--decode`, `--key-as`, `--value-as` and `--where` of `moldau consume`. A search sees records decoded; they are
 /// printed so only if asked.
@@ -31,18 +33,24 @@ final class Decoding {
     private final boolean isSearch;
     /// Null where nothing is asked for.
     private final RecordDecoder decoder;
+    /// Null unless fields are read, by a condition or for a table.
+    private final LatestSchemas latest;
     private final Where wanted;
     private final ReadAsOptions choices;
     private int warnings;
     private boolean hasExplained;
+    private boolean hasExplainedSchema;
 
     Decoding(Terminal terminal, Arguments given, ClusterClients cluster) {
         err = terminal.err();
-        decodes = given.has("--decode") || given.all("--output").contains("csv");
+        boolean isTable = given.all("--output").contains("csv");
+        decodes = given.has("--decode") || isTable;
         choices = ReadAsOptions.of(given);
         isSearch = given.has("--where");
         boolean isAsked = decodes || isSearch || !choices.equals(ReadAsOptions.NONE);
-        decoder = isAsked ? new RecordDecoder(RegistryOption.open(terminal, given, cluster)) : null;
+        RegistryClient registry = isAsked ? RegistryOption.open(terminal, given, cluster) : null;
+        decoder = isAsked ? new RecordDecoder(registry) : null;
+        latest = isTable || isSearch ? LatestSchemas.current(registry) : null;
         try {
             wanted = isAsked ? Where.parse(given.get("--where", "")) : null;
         } catch (IllegalArgumentException e) {
@@ -75,12 +83,22 @@ final class Decoding {
         boolean printsKey = decodes || keyAs != null;
         boolean printsValue = decodes || valueAs != null;
         Decoded key = printsKey || isSearch ? checked(decoder.key(record), record, "key") : null;
-        Decoded value = printsValue || isSearch ? checked(decoder.value(record), record, "value") : null;
+        Decoded value = printsValue || isSearch ? checked(value(record), record, "value") : null;
         RecordFields fields = RecordFields.of(record, key, value, MemoryMeter.UNLIMITED);
         if (!wanted.matches(fields)) return null;
         if (!printsKey) key = null;
         if (!printsValue) value = null;
         return new Printed(RecordDecoder.readable(record, key, value), isJson(key), isJson(value), fields);
+    }
+
+    private Decoded value(Received record) {
+        if (latest == null) return decoder.value(record);
+        Decoded value = decoder.valueBy(latest, record);
+        if (!hasExplainedSchema && latest.remark() != null) {
+            hasExplainedSchema = true;
+            err.println("% " + latest.remark());
+        }
+        return value;
     }
 
     /// Says once why a comparison could not be made with any record so far, if that is so.

@@ -1,0 +1,133 @@
+package moldau.cli.values;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A topic has records of two versions of an Avro schema. Whatever names fields reads both by the later version, and
+/// whatever shows a whole value shows it as it was written.
+@Timeout(180)
+class SchemaVersionsTest {
+    private static final String OLD = "{\"price\":10,\"gone\":1,\"items\":[{\"id\":7}]}";
+    private static final String NEW = "{\"amount\":20,\"due\":\"2026-03-01\",\"items\":[]}";
+
+    @TempDir
+    static Path directory;
+
+    private static Ways ways;
+
+    @BeforeAll
+    static void start() throws IOException {
+        ways = new Ways(directory);
+        ways.command("", "topic", "create", "carts", "-p", "1");
+        write("carts", OLD, """
+                {"type":"record","name":"Cart","fields":[{"name":"price","type":"long"},{"name":"gone","type":"int"},
+                 {"name":"items","type":{"type":"array","items":
+                  {"type":"record","name":"Item","fields":[{"name":"id","type":"int"}]}}}]}""");
+        write("carts", NEW, """
+                {"type":"record","name":"Cart","fields":[{"name":"amount","aliases":["price"],"type":"long"},
+                 {"name":"due","type":{"type":"int","logicalType":"date"},"default":1},
+                 {"name":"items","type":{"type":"array","items":{"type":"record","name":"Item","fields":[
+                  {"name":"sku","aliases":["id"],"type":"int"},{"name":"n","type":"int","default":1}]}}}]}""");
+    }
+
+    @AfterAll
+    static void stop() {
+        ways.close();
+    }
+
+    private static void write(String topic, String value, String schema) throws IOException {
+        ways.command("", "schema", "add", topic + "-value",
+                Files.writeString(directory.resolve("schema.avsc"), schema).toString());
+        ways.command(value, "produce", topic, "--encode");
+    }
+
+    private static String consume(String topic, String... options) {
+        var words = new ArrayList<>(List.of("consume", topic, "--from-beginning", "--exit"));
+        words.addAll(List.of(options));
+        return ways.command("", words.toArray(String[]::new)).out();
+    }
+
+    private static String withoutRecordParts(String export) {
+        return export.lines().map(each -> each.split(",", 5)[4]).collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    @Test
+    void sqlHasOneColumnForARenamedField() {
+        String query = "select amount, due, gone, (items->0->>'sku')::int sku, (items->0->>'n')::int n from carts";
+
+        assertEquals("amount,due,gone,sku,n\n10,1970-01-02,1,7,1\n20,2026-03-01,,,\n",
+                ways.command("", "sql", query, "-o", "csv").out());
+    }
+
+    @Test
+    void exportsHaveOneColumnForARenamedField() throws Exception {
+        String expected = """
+                amount,due,items,gone
+                10,1970-01-02,"[{""sku"":7,""n"":1}]",1
+                20,2026-03-01,[],
+                """;
+
+        assertEquals(expected, withoutRecordParts(consume("carts", "-o", "csv")));
+        assertEquals(expected, withoutRecordParts(ways.getPage("/api/topics/carts/export")));
+        assertEquals("amount,price,items.0.n\n10,10,1\n20,,\n",
+                consume("carts", "-o", "csv", "--columns", "amount,price,items.0.n"));
+    }
+
+    @Test
+    void conditionsFindAnOlderRecordByBothNamesAndShowItAsItWasWritten() throws Exception {
+        for (String condition : List.of("amount = 10", "price = 10", "due < 2000-01-01", "items.0.sku = 7")) {
+            String where = "where=" + URLEncoder.encode(condition, StandardCharsets.UTF_8);
+            String inConsole = ways.getPage("/api/topics/carts/records?" + where);
+            String byProxy = ways.get("/topics/carts/records?" + where, "application/json");
+
+            assertEquals(OLD + "\n", consume("carts", "--decode", "--where", condition));
+            assertTrue(inConsole.contains(OLD.replace("\"", "\\\"")), inConsole);
+            assertTrue(byProxy.contains(OLD), byProxy);
+            for (String each : List.of(inConsole, byProxy)) assertFalse(each.contains("amount"), each);
+        }
+    }
+
+    @Test
+    void wholeValuesStayAsTheyWereWritten() throws Exception {
+        String byConfluentsRoute =
+                ways.get("/topics/carts/partitions/0/messages?offset=0", "application/vnd.kafka.avro.v2+json");
+
+        assertEquals(OLD + "\n" + NEW + "\n", consume("carts", "--decode"));
+        assertTrue(byConfluentsRoute.contains(OLD), byConfluentsRoute);
+        assertEquals("p\n10\n", ways.command("", "sql",
+                "select (_value->>'price')::int p from carts where amount = 10", "-o", "csv").out());
+    }
+
+    @Test
+    void anExportOfOlderRecordsIsImportedByTheLatestSchemaWithTheBranchesOfItsUnions() throws IOException {
+        String schema = """
+                {"type":"record","name":"Event","fields":[{"name":"what","type":[
+                 {"type":"record","name":"Paid","fields":[{"name":"id","type":"int"}]},%s]}]}""";
+        ways.command("", "topic", "create", "events", "-p", "1");
+        write("events", "{\"what\":{\"Undone\":{\"id\":1}}}", schema.formatted("""
+                {"type":"record","name":"Undone","fields":[{"name":"id","type":"int"}]}"""));
+        write("events", "{\"what\":{\"Paid\":{\"id\":2}}}", schema.formatted("""
+                {"type":"record","name":"Refunded","aliases":["Undone"],"fields":[{"name":"id","type":"int"},
+                 {"name":"why","type":"string","default":"unknown"}]}"""));
+
+        ways.command(consume("events", "-o", "csv"), "produce", "events", "--csv", "--encode");
+
+        assertEquals(List.of("{\"what\":{\"Refunded\":{\"id\":1,\"why\":\"unknown\"}}}",
+                "{\"what\":{\"Paid\":{\"id\":2}}}"), consume("events", "--decode").lines().skip(2).toList());
+    }
+}
