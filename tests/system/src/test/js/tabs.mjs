@@ -1,5 +1,6 @@
 // Opens the topics of TabsInBrowserTest in turn and at once: node tabs.mjs ADDRESS CHROMIUM TOPICS IS_TIMED
 import assert from 'node:assert/strict'
+import { createServer as createHttpServer } from 'node:http'
 import { connect, createServer } from 'node:net'
 import { chromium } from 'playwright-core'
 
@@ -31,11 +32,11 @@ context.setDefaultTimeout(90_000)
 const errors = []
 context.on('weberror', each => errors.push(String(each.error())))
 await context.addInitScript(() => {
-  new MutationObserver((_, observer) => {
+  globalThis.shownAfterMs = new Promise(resolve => new MutationObserver((_, observer) => {
     if (!document.querySelector('#rows .tr:not(.th)')) return
-    globalThis.shownAfterMs = Math.round(performance.now())
+    resolve(Math.round(performance.now()))
     observer.disconnect()
-  }).observe(document, { childList: true, subtree: true })
+  }).observe(document, { childList: true, subtree: true }))
   // Playwright loses sight of a page that returns from the cache, so such a page reports through the storage.
   addEventListener('pageshow', ({ persisted }) => persisted && setInterval(() => {
     localStorage.setItem('restored', document.getElementById('rows').textContent)
@@ -50,11 +51,54 @@ async function until (what, holds) {
 }
 const shows = (page, text) => page.locator('#rows').getByText(text).waitFor()
 
-/** Returns the time from the start of the navigation until the page has records. */
-async function open (page, topic) {
-  await page.goto(`${address}/messages?topic=${topic}&live=1`, { waitUntil: 'commit' })
-  await shows(page, `first of ${topic}`)
+/** Returns the time from the start of the navigation until the page has rows. */
+async function load (page, site, topic) {
+  await page.goto(`${site}/messages?topic=${topic}&live=1`, { waitUntil: 'commit' })
   return page.evaluate(() => globalThis.shownAfterMs)
+}
+
+async function open (page, topic) {
+  const afterMs = await load(page, address, topic)
+  await shows(page, `first of ${topic}`)
+  return afterMs
+}
+
+const system = await browser.newBrowserCDPSession()
+const cpuByProcess = async () =>
+  new Map((await system.send('SystemInfo.getProcessInfo')).processInfo.map(each => [each.id, each.cpuTime * 1000]))
+
+/** Returns the processor time that the browser takes during `action`. */
+async function cpuMsOf (action) {
+  const before = await cpuByProcess()
+  await action()
+  return Math.round([...await cpuByProcess()].reduce((sum, [id, ms]) => sum + ms - (before.get(id) ?? 0), 0))
+}
+
+/**
+ * Playwright's own work must not compete with the pages. It opens a window for each, which Chromium goes on building
+ * after `newPage` has returned, and its first search in a page loads a script that is larger than the console.
+ */
+async function openAtOnce (site, names) {
+  const pages = await Promise.all(names.map(() => context.newPage()))
+  const pause = () => new Promise(resolve => setTimeout(resolve, 500))
+  if (isTimed) await until('the empty windows are open', async () => await cpuMsOf(pause) <= 30)
+  let times
+  const cpuMs = await cpuMsOf(async () => {
+    times = await Promise.all(pages.map((each, i) => load(each, site, names[i])))
+  })
+  for (const [i, each] of pages.entries()) await shows(each, `first of ${names[i]}`)
+  return { pages, times, figures: `${times.join(' ')} (the browser's processor time: ${cpuMs})` }
+}
+
+/** What the machine and the browser take for pages that have one row, and neither scripts nor styles. */
+async function control (names) {
+  const server = createHttpServer((request, response) => response.setHeader('Content-Type', 'text/html')
+    .end(`<!doctype html><div id="rows"><p class="tr">first of ${/topic=(\w+)/.exec(request.url)?.[1]}</p></div>`))
+  await new Promise(resolve => server.listen(0, '127.0.0.1', resolve))
+  const { pages, figures } = await openAtOnce(`http://127.0.0.1:${server.address().port}`, names)
+  for (const each of pages) await each.close()
+  server.close()
+  return figures
 }
 
 const token = await (await fetch(`${nodeAddress}/api/token`)).text()
@@ -117,8 +161,7 @@ await page.close()
 
 // Visible pages at once. They keep following when one after another is closed, the carrier of the stream among them.
 const together = topics.slice(0, 10)
-const pages = await Promise.all(together.map(() => context.newPage()))
-const atOnce = await Promise.all(pages.map((each, i) => open(each, together[i])))
+const { pages, times: atOnce, figures } = await openAtOnce(address, together)
 for (const topic of together) await write(topic, 'second')
 for (const each of pages) await shows(each, 'second')
 await until('the pages share one stream', () => streams.size === 1)
@@ -135,9 +178,11 @@ await alone.addInitScript(() => delete Navigator.prototype.locks)
 await open(alone, topics[0])
 await write(topics[0], 'without locks')
 await shows(alone, 'without locks')
+await alone.close()
 
+console.log(`records were shown after these ms, in turn: ${inTurn.join(' ')}\nat once: ${figures}`)
+if (isTimed) console.log(`trivial pages at once, as a control: ${await control(together)}`)
 await browser.close()
 relay.close()
-console.log(`records were shown after these ms, in turn: ${inTurn.join(' ')}; at once: ${atOnce.join(' ')}`)
 assert.deepEqual(errors, [])
 if (isTimed) assert.ok(Math.max(...inTurn, ...atOnce) <= TIME_MAX_MS, `a page took more than ${TIME_MAX_MS} ms`)

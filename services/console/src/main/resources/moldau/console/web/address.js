@@ -5,6 +5,8 @@ export function remember(changes) {
   for (const [key, value] of Object.entries(changes))
     value ? params.set(key, value) : params.delete(key);
   const query = params.toString();
+  // A browser treats each new address as a navigation, even if it is the same one.
+  if (query === new URLSearchParams(location.search).toString()) return;
   try {
     history.replaceState(null, '', query ? `?${query}` : location.pathname);
   } catch {

@@ -2,13 +2,21 @@ import { h } from './dom.js';
 import { onClock } from './zone.js';
 
 /* Numbers, sizes, times. Offsets may pass 2^53: they arrive as text and become BigInt. */
-const whole = new Intl.NumberFormat('en-GB');
-const days = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', timeZone: 'UTC' });
+const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sept', 'Oct', 'Nov', 'Dec'];
+/** The first use of `Intl` costs a page more than all its scripts, so integers and days do without it. */
+const grouped = (n) =>
+  typeof n === 'bigint' || Number.isSafeInteger(n)
+    ? String(n).replace(/\B(?=(\d{3})+$)/g, ',')
+    : new Intl.NumberFormat('en-GB').format(n);
+function dayOf(ms) {
+  const date = new Date(ms);
+  return `${date.getUTCDate()} ${MONTHS[date.getUTCMonth()]}`;
+}
 export const fmt = {
-  int: (n) => whole.format(n),
+  int: grouped,
   /** The number of records that offsets tell. Compaction leaves gaps between them, so there may be fewer. */
   records: (n, policy) =>
-    n < 0 ? '–' : `${n > 0 && policy?.includes('compact') ? '≤\u00a0' : ''}${whole.format(n)}`,
+    n < 0 ? '–' : `${n > 0 && policy?.includes('compact') ? '≤\u00a0' : ''}${grouped(n)}`,
   rate: (n) =>
     n <= 0
       ? n < 0
@@ -19,7 +27,7 @@ export const fmt = {
         : n < 10
           ? n.toFixed(1)
           : n < 10000
-            ? whole.format(Math.round(n))
+            ? grouped(Math.round(n))
             : n < 1e6
               ? `${(n / 1e3).toFixed(n < 1e5 ? 1 : 0)}\u00a0k`
               : n < 1e9
@@ -46,7 +54,7 @@ export const fmt = {
   /** These four are on the chosen clock, local or UTC. */
   stamp: (ms) => new Date(onClock(ms)).toISOString().slice(0, 23).replace('T', ' '),
   clock: (ms, millis) => fmt.stamp(ms).slice(11, millis ? 23 : 19),
-  day: (ms) => days.format(onClock(ms)),
+  day: (ms) => dayOf(onClock(ms)),
   between: (from, to) => {
     const clock = (ms) => fmt.clock(ms).slice(0, to - from < 300e3 ? 8 : 5);
     const day = fmt.day(to) === fmt.day(from) ? '' : `${fmt.day(to)}, `;

@@ -1,20 +1,20 @@
 /* One topic: its records, newest first, and beside them partitions and settings. */
+import { description, path, tab, topic } from './head-start.js';
 import { $, h } from './dom.js';
 import { fmt } from './format.js';
 import { frame } from './shell.js';
-import { get, watch } from './api.js';
+import { watch } from './api.js';
 import { moldau } from './commands.js';
-import { params } from './address.js';
 import { state } from './talk.js';
 import { redraw } from './rows.js';
 import { records } from './records.js';
 
-const topic = params.get('topic') ?? '';
-const tab = params.get('tab') ?? 'records';
-const path = `/api/topics/${encodeURIComponent(topic)}`;
+const HEAD_EVERY_MS = 5000;
 const here = `?topic=${encodeURIComponent(topic)}`;
 
 frame('topics');
+// Before it has its frame, the page would be laid out and painted in the menu's place.
+$('main').hidden = false;
 document.title = `${topic} · Moldau`;
 $('topic').append(h('span', {}, topic));
 
@@ -71,10 +71,10 @@ async function showOtherTab(info) {
 }
 
 try {
-  const info = await get(path);
+  const info = await description;
   head(info);
   // The table of partitions asks by itself.
-  if (tab !== 'partitions') watch(path, 5000, head);
+  if (tab !== 'partitions') setTimeout(() => watch(path, HEAD_EVERY_MS, head), HEAD_EVERY_MS);
   if (tab === 'records') records(info);
   else {
     clear();

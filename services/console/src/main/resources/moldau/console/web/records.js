@@ -8,19 +8,17 @@ import { RETRY_MS, get } from './api.js';
 import { params, remember } from './address.js';
 import { say, state } from './talk.js';
 import { follow, onReturn } from './feeds.js';
+import { getRecords, path, searchQuery, topic } from './head-start.js';
 import { life } from './life.js';
 import { noteOutcomes, outcomeTag, undecided } from './outcomes.js';
-import { reading, readingControls } from './reading.js';
+import { readingControls } from './reading.js';
 import { line, misfit, misfitTag, text, timeOf, whole } from './record.js';
 import { sendRecord } from './record-form.js';
 
-const PAGE = 200;
 const KEPT_MAX = 5000;
 const OUTCOMES_EVERY_MS = 2000;
 
 export function records(info) {
-  const topic = info.name,
-    path = `/api/topics/${encodeURIComponent(topic)}`;
   let found = [],
     next = null,
     open = 0,
@@ -58,12 +56,7 @@ export function records(info) {
   });
   $('drawer').hidden = innerWidth < 900;
 
-  function query(more) {
-    const all = new URLSearchParams({ count: PAGE, ...reading, ...more });
-    if ($('where').value.trim()) all.set('where', $('where').value);
-    if ($('part').value) all.set('partition', $('part').value);
-    return all;
-  }
+  const query = (more) => searchQuery($('where').value, $('part').value, more);
 
   async function search() {
     const mine = ++asked;
@@ -72,9 +65,7 @@ export function records(info) {
     hint([h('span.faint', { id: 'found', role: 'status' }, 'Reading…')]);
     $('where').removeAttribute('aria-invalid');
     try {
-      const page = await get(
-        `${path}/records?${query(until === null ? {} : { at: Math.round(until) })}`,
-      );
+      const page = await getRecords(query(until === null ? {} : { at: Math.round(until) }));
       if (mine !== asked) return;
       found = page.records;
       before = page.before;

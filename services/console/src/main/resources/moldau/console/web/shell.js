@@ -95,8 +95,9 @@ export function frame(current, told = () => {}) {
     ),
   );
   // On a phone, the menu is wider than the screen. `scrollIntoView` would also move where the Tab key starts.
+  const isPhone = matchMedia('(max-width: 720px)').matches;
   const here = document.querySelector('.nav [aria-current]');
-  if (here) here.closest('.nav').scrollLeft = here.getBoundingClientRect().left - innerWidth / 2;
+  if (here && isPhone) here.closest('.nav').scrollLeft = here.getBoundingClientRect().left - innerWidth / 2;
   leaveWithUser();
   watch('/api/summary', 2000, (summary) => {
     noteUser(summary.user);

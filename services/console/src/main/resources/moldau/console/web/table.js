@@ -10,7 +10,9 @@ export function virtual(box, { count, row, head, draw, label }) {
   box.classList.add('virtual');
   make(box, { role: 'grid', tabindex: 0, 'aria-label': label }, []);
   let total = count,
-    shown = new Map();
+    shown = new Map(),
+    paintedSize;
+  const size = () => `${box.clientWidth} ${box.clientHeight}`;
   const paint = (force) => {
     const high = parseFloat(getComputedStyle(root).getPropertyValue('--row')) || row;
     space.style.height = `${total * high}px`;
@@ -18,6 +20,7 @@ export function virtual(box, { count, row, head, draw, label }) {
     const from = Math.max(0, Math.floor(box.scrollTop / high) - 8),
       to = Math.min(total, Math.ceil((box.scrollTop + box.clientHeight) / high) + 8);
     if (force) {
+      paintedSize = size();
       put(space);
       shown.clear();
     }
@@ -39,7 +42,7 @@ export function virtual(box, { count, row, head, draw, label }) {
       }
   };
   box.addEventListener('scroll', () => paint(false), { passive: true });
-  new ResizeObserver(() => paint(true)).observe(box);
+  new ResizeObserver(() => size() !== paintedSize && paint(true)).observe(box);
   return {
     update(n) {
       total = n;

@@ -17,9 +17,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
@@ -139,7 +143,7 @@ class ConsoleReadingTest {
     void aBrowserKeepsTheScriptsOfThisStartAndChecksEverythingElse() throws Exception {
         HttpResponse<String> page = file("messages");
         String script = page.body().replaceFirst("(?s).*<script src=\"([^\"]+)\".*", "$1");
-        String imported = script.replace("messages.js", "dom.js");
+        String imported = script.replace("messages.bundle.js", "dom.js");
 
         for (String each : List.of(script, imported)) {
             assertEquals(List.of("max-age=604800, immutable"), file(each).headers().allValues("Cache-Control"), each);
@@ -149,6 +153,22 @@ class ConsoleReadingTest {
         }
         assertEquals(file("dom.js").body(), file(imported).body());
         assertEquals(404, file(script.replace(".js", ".html")).statusCode());
+    }
+
+    @Test
+    void eachPageLoadsOneScriptAndOneStyleSheet() throws Exception {
+        List<String> pages;
+        try (Stream<Path> files = Files.list(Path.of("../../services/console/src/main/resources/moldau/console/web"))) {
+            pages = files.map(each -> each.getFileName().toString()).filter(each -> each.endsWith(".html")).toList();
+        }
+
+        assertTrue(pages.contains("messages.html"), pages::toString);
+        for (String page : pages) {
+            List<String> loaded = Pattern.compile("\"(v/[^\"]+\\.(?:js|css))\"").matcher(file(page).body()).results()
+                    .map(each -> each.group(1)).toList();
+            assertEquals(2, loaded.size(), page + loaded);
+            for (String each : loaded) assertEquals(200, file(each).statusCode(), each);
+        }
     }
 
     private static HttpResponse<String> file(String name) throws Exception {

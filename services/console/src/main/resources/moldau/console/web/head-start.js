@@ -1,0 +1,39 @@
+/* The first requests of a topic's page. They leave before any other module waits for the node, so that the page needs
+   one round trip for its records, and is drawn once. */
+import { get } from './api.js';
+import { params } from './address.js';
+import { reading } from './reading.js';
+
+const PAGE = 200;
+
+export const topic = params.get('topic') ?? '';
+export const tab = params.get('tab') ?? 'records';
+export const path = `/api/topics/${encodeURIComponent(topic)}`;
+
+/** The parameters of a search. */
+export function searchQuery(where, partition, more) {
+  const all = new URLSearchParams({ count: PAGE, ...reading, ...more });
+  if (where?.trim()) all.set('where', where);
+  if (partition) all.set('partition', partition);
+  return all;
+}
+
+/** A failure is reported by whoever uses the answer. */
+function ask(address) {
+  const answer = get(address);
+  answer.catch(() => {});
+  return { address, answer };
+}
+
+export const description = ask(path).answer;
+
+const at = Date.parse(params.get('at'));
+const firstQuery = searchQuery(params.get('where'), params.get('partition'), at ? { at } : {});
+let first = tab === 'records' ? ask(`${path}/records?${firstQuery}`) : null;
+
+/** Only the page's first search can have its answer already. */
+export function getRecords(query) {
+  const [address, early] = [`${path}/records?${query}`, first];
+  first = null;
+  return early?.address === address ? early.answer : get(address);
+}
