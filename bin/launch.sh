@@ -205,7 +205,7 @@ launch() {
   if [ "${1:-}" = sql ]; then find_duckdb; more_jars=":$DUCKDB/*"
   elif [ "${MOLDAU_ROLE:-}" != server ] && [ "${1:-}" != analytics ]; then args+=(-XX:TieredStopAtLevel=1); fi
   # Web analytics keeps its state stores on the heap.
-  if [ "${1:-}" = analytics ]; then jvm_options 2g; else jvm_options; fi
+  case ${1:-} in analytics) jvm_options 2g ;; sql) sql_options "$@" ;; *) jvm_options ;; esac
   find_cache "${1:-}"
   find_letters
   # The JVM refuses the cache beside the options of class data sharing. By default it would also move the cache to a

@@ -151,3 +151,20 @@ jvm_options() { # [HEAP]: of a process that is no node, unless the user sets it
   args+=($passed)
   set +f
 }
+
+# As jvm_options, for `moldau sql`, whose --memory is for the whole process. The heap gets a quarter of it, and the
+# command divides the rest (QueryMemory.java). It also refuses a value that is no number, or too small.
+sql_options() { # ARGS...
+  local each before='' memory=1024 heap
+  for each in "$@"; do
+    [ "$each" != -- ] || break
+    [ "$before" != --memory ] || each=--memory=$each
+    [[ ! $each =~ ^--memory=([0-9]{1,9})$ ]] || memory=$((10#${BASH_REMATCH[1]}))
+    before=$each
+  done
+  between heap $((memory / 4)) 64 2048
+  jvm_options "${heap}m"
+  # Compiler threads and glibc's pools would grow with the number of cores.
+  [[ $GIVEN == *-XX:CICompilerCount* ]] || args+=(-XX:CICompilerCount=2)
+  export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2}
+}

@@ -11,6 +11,7 @@ import java.sql.Statement;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import moldau.base.Printable;
@@ -22,14 +23,15 @@ import org.duckdb.DuckDBDriver;
 /// DuckDB in memory. It loads no extension, opens no connection, and reaches no file outside its own temporary
 /// directory, whatever the query says. Everything happens in one transaction, so `now()` is one and the same time.
 final class LockedDatabase implements AutoCloseable {
-    /// Each thread has a consumer, and their buffers share the command's small heap.
-    static final int THREADS = Math.min(Runtime.getRuntime().availableProcessors(), 8);
+    private static final Pattern OUT_OF_MEMORY = Pattern.compile("^Out of Memory Error|java\\.lang\\.OutOfMemoryError");
 
+    private final QueryMemory memory;
     private final Path directory;
     private final Thread cleaner = new Thread(this::deleteDirectory, "sql-cleaner");
     private Connection connection;
 
-    LockedDatabase(int memoryMb) {
+    LockedDatabase(QueryMemory memory) {
+        this.memory = memory;
         try {
             directory = Files.createTempDirectory("moldau-sql-").toRealPath();
         } catch (IOException e) {
@@ -39,7 +41,7 @@ final class LockedDatabase implements AutoCloseable {
         // DuckDB also deletes its library in a hook, if it had to unpack it.
         ProcessEnd.runHooks();
         try {
-            connection = new DuckDBDriver().connect("jdbc:duckdb:", settings(memoryMb));
+            connection = new DuckDBDriver().connect("jdbc:duckdb:", settings());
             for (String each : List.of("allowed_directories = [" + literal(directory.toString()) + "]",
                     "enable_external_access = false", "TimeZone = 'UTC'",
                     // Filters would collect 2,048 rows of any size, beyond the limit of memory.
@@ -54,14 +56,14 @@ final class LockedDatabase implements AutoCloseable {
         }
     }
 
-    private Properties settings(int memoryMb) {
+    private Properties settings() {
         var settings = new Properties();
         for (String each : List.of("autoinstall_known_extensions", "autoload_known_extensions",
                 "allow_community_extensions", "allow_persistent_secrets")) {
             settings.put(each, "false");
         }
-        settings.put("memory_limit", memoryMb + "MB");
-        settings.put("threads", Integer.toString(THREADS));
+        settings.put("memory_limit", memory.databaseMb() + "MiB");
+        settings.put("threads", Integer.toString(memory.threads()));
         settings.put("temp_directory", directory.resolve("spill").toString());
         settings.put(DuckDBDriver.JDBC_STREAM_RESULTS, "true");
         return settings;
@@ -69,6 +71,10 @@ final class LockedDatabase implements AutoCloseable {
 
     Connection connection() {
         return connection;
+    }
+
+    int threads() {
+        return memory.threads();
     }
 
     Path directory() {
@@ -101,7 +107,9 @@ final class LockedDatabase implements AutoCloseable {
     }
 
     /// DuckDB's message, without its excerpt of the statement into which the query was wrapped.
-    static Failure failure(SQLException e) {
+    Failure explained(SQLException e) {
+        // DuckDB would advise settings, which are locked. It passes on the heap's error as text.
+        if (OUT_OF_MEMORY.matcher(e.getMessage()).find()) return memory.exhausted();
         return failure(e.getMessage().lines().takeWhile(line -> !line.startsWith("LINE "))
                 .filter(line -> !line.isBlank()).map(Printable::escape).collect(Collectors.joining("\n  ")));
     }
@@ -111,7 +119,7 @@ final class LockedDatabase implements AutoCloseable {
         try {
             if (connection != null) connection.close();
         } catch (SQLException e) {
-            throw failure(e);
+            throw explained(e);
         } finally {
             deleteDirectory();
             Runtime.getRuntime().removeShutdownHook(cleaner);

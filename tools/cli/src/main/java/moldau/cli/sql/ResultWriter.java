@@ -59,7 +59,7 @@ final class ResultWriter {
             if (file == null) write(format, otherwise);
             else write(format, file);
         } catch (SQLException e) {
-            throw LockedDatabase.failure(e);
+            throw database.explained(e);
         } catch (IOException e) {
             throw LockedDatabase.failure("the result cannot be written" + (file == null ? "" : " to " + file) + ": "
                     + (e instanceof FileSystemException ? e : e.getMessage()));

@@ -14,9 +14,6 @@ import moldau.cli.terminal.Terminal;
 
 /// `moldau sql QUERY`. This class names nothing of DuckDB, so that its help works where DuckDB is not installed.
 public final class SqlCommand {
-    private static final int MEMORY_MB = 512;
-    private static final int MEMORY_MB_MIN = 32;
-
     private SqlCommand() {}
 
     public static int run(Terminal terminal, List<String> words) {
@@ -25,7 +22,8 @@ public final class SqlCommand {
                 .choice("-o,--output", "table|csv|json|parquet",
                         "the format of the result (default: by the extension of --file, else table)")
                 .value("--file", "path", "write the result to this file")
-                .value("--memory", "MB", "what DuckDB may use before it spills to temporary files (default: 512)")
+                .value(QueryMemory.OPTION, "MB", "what the whole process may use; the rest goes to temporary files"
+                        + " (default: " + QueryMemory.DEFAULT_MB + ", at least " + QueryMemory.LEAST_MB + ")")
                 .flag("--stats", "say how many records were read"))), words);
         if (given == null) return Exit.OK;
         if (given.words().size() != 1) throw given.grammar().misused("give one query, in quotes");
@@ -37,17 +35,19 @@ public final class SqlCommand {
         if (format.equals("parquet") && file == null && terminal.outIsPerson()) {
             throw given.grammar().misused("Parquet is not text: name a file with --file");
         }
-        int memoryMb = given.integer("--memory", MEMORY_MB, MEMORY_MB_MIN);
+        QueryMemory memory = QueryMemory.of(given);
         ReadAsOptions choices = ReadAsOptions.of(given);
         requireDuckDb();
         return Session.run(terminal, given, null, cluster -> {
             var source = new TopicSource(cluster, () -> RegistryOption.open(terminal, given, cluster), choices);
-            try (var database = new LockedDatabase(memoryMb)) {
+            try (var database = new LockedDatabase(memory)) {
                 var query = new TopicQuery(database, source, given.words().getFirst());
                 query.run();
                 new ResultWriter(database, query.rowBytes()).write(format, file, terminal.out());
                 terminal.out().flush();
                 query.remarks(given.has("--stats")).forEach(each -> terminal.err().println("% " + each));
+            } catch (OutOfMemoryError e) {
+                throw memory.exhausted();
             }
             return Exit.OK;
         });

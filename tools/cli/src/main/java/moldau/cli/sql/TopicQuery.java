@@ -44,7 +44,7 @@ final class TopicQuery {
             throw LockedDatabase.failure("the records keep showing new fields or types; select fields by name");
         } catch (SQLException e) {
             scans.values().forEach(TopicScan::checkReaders);
-            Failure failure = LockedDatabase.failure(e);
+            Failure failure = database.explained(e);
             scans.keySet().forEach(table -> table.columns.explainMixed(query::mentions)
                     .forEach(each -> failure.hint("in " + table.topic, each)));
             if (!e.getMessage().contains("Referenced column")) throw failure;

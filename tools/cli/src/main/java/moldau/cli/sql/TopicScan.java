@@ -24,6 +24,7 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
     private final TopicSource source;
     private final List<Column> columns;
     private final List<Slice> slices;
+    private final int threads;
     private final Function<List<Column>, RowMaker> makers;
     private final Queue<SliceReader> readers = new ConcurrentLinkedQueue<>();
     private final Set<Column> used = ConcurrentHashMap.newKeySet();
@@ -37,10 +38,12 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
     }
 
     /// @param makers gives one thread its maker of rows with these columns
-    TopicScan(TopicSource source, List<Column> columns, List<Slice> slices, Function<List<Column>, RowMaker> makers) {
+    TopicScan(TopicSource source, List<Column> columns, List<Slice> slices, int threads,
+            Function<List<Column>, RowMaker> makers) {
         this.source = source;
         this.columns = columns;
         this.slices = slices;
+        this.threads = threads;
         this.makers = makers;
     }
 
@@ -55,12 +58,12 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
     public Queue<Slice> init(DuckDBTableFunctionInitInfo info) {
         var pieces = new ConcurrentLinkedQueue<Slice>();
         for (Slice each : slices) {
-            long step = Math.max(PIECE_OFFSETS, each.size() / (2L * LockedDatabase.THREADS) + 1);
+            long step = Math.max(PIECE_OFFSETS, each.size() / (2L * threads) + 1);
             for (long from = each.from(); from < each.to(); from += step) {
                 pieces.add(new Slice(each.partition(), from, Math.min(each.to(), from + step)));
             }
         }
-        info.setMaxThreads(Math.clamp(pieces.size(), 1, LockedDatabase.THREADS));
+        info.setMaxThreads(Math.clamp(pieces.size(), 1, threads));
         return pieces;
     }
 

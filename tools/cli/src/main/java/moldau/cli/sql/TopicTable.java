@@ -81,7 +81,7 @@ final class TopicTable {
         Set<String> fields =
                 all.stream().filter(each -> each.own() == null).map(Column::name).collect(Collectors.toSet());
         Set<String> expected = query.all().anyMatch(each -> each.is("STAR")) ? fields : null;
-        var scan = new TopicScan(source, all, slices, wanted -> new RowMaker(wanted,
+        var scan = new TopicScan(source, all, slices, database.threads(), wanted -> new RowMaker(wanted,
                 new FieldReader(columns, wanted, expected), bounds.timesMs, source.decoder(topic), latest));
         try (var builder = DuckDBFunctions.tableFunction()) {
             builder.withName(function).withProjectionPushdown().withFunction(scan).register(database.connection());

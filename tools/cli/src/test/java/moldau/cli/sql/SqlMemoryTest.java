@@ -3,6 +3,7 @@ package moldau.cli.sql;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,10 +12,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import moldau.cli.Main;
 import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
 import moldau.cli.topic.Deliveries;
 import moldau.client.Admin;
 import moldau.client.Event;
@@ -29,8 +34,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `moldau sql` in a process of its own, with the launcher's heap, stays within that heap and its `--memory`, whether
-/// a topic has many records or large ones. `-Dsql.records` sets how many the first has.
+/// The whole process of `moldau sql`, as the launcher starts it, stays within its `--memory`, whether a topic has many
+/// records or large ones. `-Dsql.records` sets how many the first has, and `-Dsql.memory` sets the option.
 @Tag("long")
 @Tag("services")
 @Timeout(1200)
@@ -38,8 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SqlMemoryTest {
     private static final int RECORDS = Integer.getInteger("sql.records", 100_000);
     private static final int DOCUMENTS = 1_500;
-    private static final int MEMORY_MB = 512;
-    private static final int HEAP_MB = 256;
+    private static final int MEMORY_MB = Integer.getInteger("sql.memory", 512);
 
     @TempDir
     static Path directory;
@@ -47,7 +51,14 @@ class SqlMemoryTest {
     private static Server server;
 
     @BeforeAll
-    static void start() {
+    static void start() throws IOException {
+        var manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH,
+                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                        .map(each -> Path.of(each).toUri().toString()).collect(Collectors.joining(" ")));
+        // The launcher takes this jar for the command's own, and so runs the classes of this build.
+        new JarOutputStream(Files.newOutputStream(directory.resolve("moldau-cli.jar")), manifest).close();
         server = Server.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
                 "log.dirs", directory.resolve("data").toString(), "moldau.http.listeners", "",
                 "moldau.durability", "replicated"));
@@ -79,6 +90,20 @@ class SqlMemoryTest {
         }
     }
 
+    @Test
+    void tooLittleMemoryIsRefusedWithTheRemedy() throws Exception {
+        assertEquals(Exit.USAGE, launch("", "select 1", "--memory=100").waitFor());
+        assertTrue(said().contains("--memory must be at least 384"), said());
+
+        assertEquals(Exit.USAGE, launch("-Xmx1g", "select 1", "--memory", "512").waitFor());
+        assertTrue(said().contains("beside a Java heap of 102"), said());
+        assertEquals(Exit.OK, launch("-Xmx1g", "select 1").waitFor(), said());
+
+        String unspillable = "select len(list(range)) from range(100_000_000)";
+        assertEquals(Exit.FAILED, launch("", unspillable, "--memory=384").waitFor());
+        assertTrue(said().contains("needs more than its 384 MB") && said().contains("--memory 768"), said());
+    }
+
     private static void fill(String topic, int count, IntFunction<String> values) {
         var deliveries = new Deliveries();
         try (var cluster = new ClusterClients(server.bootstrapServers(), Map.of());
@@ -94,14 +119,24 @@ class SqlMemoryTest {
         deliveries.check();
     }
 
+    private static Process launch(String heapOptions, String... words) throws IOException {
+        var builder = new ProcessBuilder("../../moldau", "sql", "-b", server.bootstrapServers())
+                .redirectErrorStream(true).redirectOutput(directory.resolve("said").toFile());
+        builder.command().addAll(List.of(words));
+        builder.environment().keySet().removeIf(name -> name.startsWith("KAFKA_") || name.contains("JAVA_"));
+        builder.environment().putAll(Map.of("MOLDAU_LIB", directory.toString(),
+                "JAVA_HOME", System.getProperty("java.home"), "KAFKA_HEAP_OPTS", heapOptions));
+        return builder.start();
+    }
+
+    private static String said() throws IOException {
+        return Files.readString(directory.resolve("said"));
+    }
+
     /// @return the file with the result
     private static Path query(String sql) throws IOException, InterruptedException {
         Path result = directory.resolve("result.csv");
-        Path said = directory.resolve("said");
-        Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx" + HEAP_MB + "m", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
-                Main.class.getName(), "sql", sql, "--memory", "" + MEMORY_MB, "--file", result.toString(),
-                "-b", server.bootstrapServers()).redirectErrorStream(true).redirectOutput(said.toFile()).start();
+        Process process = launch("", sql, "--memory", "" + MEMORY_MB, "--file", result.toString());
         long peakMb = 0;
         try {
             while (!process.waitFor(20, TimeUnit.MILLISECONDS)) peakMb = Math.max(peakMb, peakMb(process));
@@ -109,8 +144,8 @@ class SqlMemoryTest {
             process.destroyForcibly();
         }
         System.out.println(peakMb + " MB at most for: " + sql);
-        assertEquals(0, process.exitValue(), Files.readString(said));
-        assertTrue(peakMb > 0 && peakMb <= MEMORY_MB + HEAP_MB, peakMb + " MB for: " + sql);
+        assertEquals(0, process.exitValue(), said());
+        assertTrue(peakMb > 0 && peakMb <= MEMORY_MB, peakMb + " MB for: " + sql);
         return result;
     }
 

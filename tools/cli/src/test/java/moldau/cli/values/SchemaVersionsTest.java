@@ -117,17 +117,17 @@ class SchemaVersionsTest {
     void anExportOfOlderRecordsIsImportedByTheLatestSchemaWithTheBranchesOfItsUnions() throws IOException {
         String schema = """
                 {"type":"record","name":"Event","fields":[{"name":"what","type":[
-                 {"type":"record","name":"Paid","fields":[{"name":"id","type":"int"}]},%s]}]}""";
+                 {"type":"record","name":"Paid","fields":%2$s},
+                 {"type":"record","name":"%1$s","aliases":["Undone"],"fields":%2$s}]}]}""";
         ways.command("", "topic", "create", "events", "-p", "1");
-        write("events", "{\"what\":{\"Undone\":{\"id\":1}}}", schema.formatted("""
-                {"type":"record","name":"Undone","fields":[{"name":"id","type":"int"}]}"""));
-        write("events", "{\"what\":{\"Paid\":{\"id\":2}}}", schema.formatted("""
-                {"type":"record","name":"Refunded","aliases":["Undone"],"fields":[{"name":"id","type":"int"},
-                 {"name":"why","type":"string","default":"unknown"}]}"""));
+        write("events", "{\"what\":{\"Undone\":{\"id\":1}}}",
+                schema.formatted("Undone", "[{\"name\":\"id\",\"type\":\"int\"}]"));
+        write("events", "{\"what\":{\"Paid\":{\"no\":2}}}",
+                schema.formatted("Refunded", "[{\"name\":\"no\",\"aliases\":[\"id\"],\"type\":\"int\"}]"));
 
         ways.command(consume("events", "-o", "csv"), "produce", "events", "--csv", "--encode");
 
-        assertEquals(List.of("{\"what\":{\"Refunded\":{\"id\":1,\"why\":\"unknown\"}}}",
-                "{\"what\":{\"Paid\":{\"id\":2}}}"), consume("events", "--decode").lines().skip(2).toList());
+        assertEquals(List.of("{\"what\":{\"Refunded\":{\"no\":1}}}", "{\"what\":{\"Paid\":{\"no\":2}}}"),
+                consume("events", "--decode").lines().skip(2).toList());
     }
 }
