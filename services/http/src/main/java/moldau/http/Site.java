@@ -121,7 +121,8 @@ public final class Site implements Answerer {
     }
 
     private String withBundles(String page, String html) {
-        String styled = STYLES.matcher(html).replaceFirst("<link rel=\"stylesheet\" href=\"" + page + ".bundle.css\">\n");
+        String styled =
+                STYLES.matcher(html).replaceFirst("<link rel=\"stylesheet\" href=\"" + page + ".bundle.css\">\n");
         String scripted = SCRIPT.matcher(styled).replaceFirst("<script src=\"" + page + ".bundle.js\"");
         return LINK.matcher(scripted).replaceAll("$1=\"" + version + "$2\"");
     }

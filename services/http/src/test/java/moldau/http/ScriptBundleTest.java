@@ -42,7 +42,8 @@ class ScriptBundleTest {
     @Test
     void whatWouldBehaveDifferentlyInABundleIsRefused() {
         for (String source : List.of("export let count = 0;", "export default 1;", "import * as all from './b.js';",
-                "load(import(name));", "new URL('x', import.meta.url);", "import './missing.js';", "import './b.js';")) {
+                "load(import(name));", "new URL('x', import.meta.url);", "import './missing.js';",
+                "import './b.js';")) {
             Map<String, String> sources = Map.of("a.js", source, "b.js", "import './a.js';");
 
             assertThrows(IllegalStateException.class, () -> ScriptBundle.of("a.js", sources::get), source);

@@ -20,7 +20,7 @@ record QueryMemory(int totalMb, int databaseMb, int threads) {
     /// What a thread holds outside the heap and DuckDB's limit: its consumer's buffers, and the rows on their way.
     private static final int THREAD_MB = 16;
     /// DuckDB does not count all that it allocates, and its allocator keeps some of what is freed.
-    private static final int COUNTED_PERCENT = 80;
+    private static final int COUNTED_PERCENT = 90;
     private static final int DATABASE_MB_MIN = 64;
     /// A thread needs this much of the heap, and twice as much of the rest.
     private static final int THREAD_HEAP_MB = 32;
@@ -46,7 +46,7 @@ record QueryMemory(int totalMb, int databaseMb, int threads) {
                 .hint("or remove", "the heap's size from KAFKA_HEAP_OPTS or the other variables with JVM options");
     }
 
-    static QueryMemory divide(int totalMb, long heapMb, int cores) {
+    private static QueryMemory divide(int totalMb, long heapMb, int cores) {
         long restMb = totalMb - heapMb - FIXED_MB;
         long affordable = Math.min(heapMb, restMb / 2) / THREAD_HEAP_MB;
         int threads = Math.clamp(affordable, 1, Math.min(cores, THREADS_MAX));

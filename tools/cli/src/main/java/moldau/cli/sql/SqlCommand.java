@@ -22,8 +22,8 @@ public final class SqlCommand {
                 .choice("-o,--output", "table|csv|json|parquet",
                         "the format of the result (default: by the extension of --file, else table)")
                 .value("--file", "path", "write the result to this file")
-                .value(QueryMemory.OPTION, "MB", "what the whole process may use; the rest goes to temporary files"
-                        + " (default: " + QueryMemory.DEFAULT_MB + ", at least " + QueryMemory.LEAST_MB + ")")
+                .value(QueryMemory.OPTION, "MB", "what the whole process may use, at least " + QueryMemory.LEAST_MB
+                        + " (default: " + QueryMemory.DEFAULT_MB + ")")
                 .flag("--stats", "say how many records were read"))), words);
         if (given == null) return Exit.OK;
         if (given.words().size() != 1) throw given.grammar().misused("give one query, in quotes");
