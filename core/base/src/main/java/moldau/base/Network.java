@@ -153,6 +153,9 @@ public interface Network {
         interface Events {
             void onOpen(Connection it);
 
+            /// Comes before [#onOpen] if the other end accepts this connection's authentication only for so long.
+            default void onSessionLimit(long lifetimeMs) {}
+
             /// Where the next bytes should be read to, or null for the loop's shared buffer. A frame
             /// that does not fit the shared buffer gives its own here, so that nothing is copied. A
             /// buffer given has room; it is asked for again before each read.

@@ -48,6 +48,8 @@ public final class Link {
     /// A node that does not read must not use up the buffers that others need.
     private static final int POOLED_BYTES_MAX = 8 << 20;
     private static final long STARVED_RETRY_NANOS = 20_000_000L;
+    /// A request needs some time to reach the node, even if a tenth of a session's lifetime is less.
+    private static final long SESSION_MARGIN_MS = 1_000;
 
     private final Way way;
     private final Manner manner;
@@ -127,7 +129,7 @@ public final class Link {
             return;
         }
         long now = way.clock().nowNanos();
-        if (session != null && session.isIdle(now)) session.end(Silence.unreachable("idle"), 0);
+        if (session != null && session.shouldBeReplaced(now)) session.end(Silence.unreachable("idle"), 0);
         usedNanos = now;
         var asked = new Asked(request, versionMax, now, answerMs, reply);
         waiting.add(asked);
@@ -235,6 +237,8 @@ public final class Link {
         private int greeting;
         /// Null until the node has told.
         private Map<Api, ApiVersionsResponse.ApiVersion> versions;
+        /// From then on, the connection's authentication is about to expire.
+        private long staleNanos = Long.MAX_VALUE;
         private boolean over;
 
         void begin() {
@@ -245,8 +249,17 @@ public final class Link {
                     "no connection to " + to + " within " + setupNanos / 1_000_000 + " ms")));
         }
 
-        boolean isIdle(long now) {
-            return waiting.isEmpty() && sent.isEmpty() && leaving == null && now - usedNanos > manner.idleNanos();
+        /// The node closes a connection that was idle for long, or whose authentication has expired (KIP-368). A new
+        /// connection keeps the next request from being lost to that.
+        boolean shouldBeReplaced(long now) {
+            return waiting.isEmpty() && sent.isEmpty() && leaving == null
+                    && (now - usedNanos > manner.idleNanos() || now >= staleNanos);
+        }
+
+        @Override
+        public void onSessionLimit(long lifetimeMs) {
+            long marginMs = Math.max(lifetimeMs / 10, Math.min(lifetimeMs / 2, SESSION_MARGIN_MS));
+            staleNanos = Saturating.plus(way.clock().nowNanos(), Saturating.nanos(lifetimeMs - marginMs));
         }
 
         @Override

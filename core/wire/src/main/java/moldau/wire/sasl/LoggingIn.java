@@ -77,7 +77,10 @@ final class LoggingIn implements Connection.Events {
                     ? "it does not support the SASL mechanism " + mechanism + "; it supports "
                             + String.join(", ", refused.mechanisms())
                     : "it does not use SASL authentication, but security.protocol requires it");
-            case SaslAuthenticateResponse next when next.errorCode() == Errors.NONE -> say(next.authBytes());
+            case SaslAuthenticateResponse next when next.errorCode() == Errors.NONE -> {
+                if (next.sessionLifetimeMs() > 0) events.onSessionLimit(next.sessionLifetimeMs());
+                say(next.authBytes());
+            }
             case SaslAuthenticateResponse refused -> denied(refused.errorMessage() == null
                     ? Errors.message(refused.errorCode()) : refused.errorMessage());
             default -> throw new Malformed("an unexpected response during authentication");

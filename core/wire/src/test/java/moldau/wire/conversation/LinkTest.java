@@ -12,7 +12,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import moldau.base.Endpoint;
+import moldau.base.Loop;
+import moldau.base.Network;
 import moldau.base.fault.Planted;
 import moldau.base.os.OsWorld;
 import moldau.wire.Errors;
@@ -76,6 +79,53 @@ class LinkTest {
                             }));
 
             assertEquals((int) OLDER_MAX, version.get(20, TimeUnit.SECONDS));
+        }
+    }
+
+    /// The node here would answer on the first connection too, whereas a broker closes it without a response.
+    @Test
+    void aRequestIsNotSentOnAConnectionWhoseAuthenticationExpires() throws Exception {
+        assertEquals(1, connectionsForTwoRequests(Long.MAX_VALUE));
+        assertEquals(2, connectionsForTwoRequests(1));
+    }
+
+    private static int connectionsForTwoRequests(long sessionMs) throws Exception {
+        try (var node = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var world = new OsWorld(OsWorld.Options.standard().withLoops(1))) {
+            for (int i = 0; i < 2; i++) Thread.ofVirtual().start(() -> serve(node));
+            var connections = new AtomicInteger();
+            var limited = new Network() {
+                @Override
+                public Listener listen(Endpoint at, Loop[] loops, Accept accept) {
+                    throw new UnsupportedOperationException();
+                }
+
+                @Override
+                public Connection connect(Endpoint to, Loop loop, Connection.Events events) {
+                    connections.incrementAndGet();
+                    events.onSessionLimit(sessionMs);
+                    return world.network().connect(to, loop, events);
+                }
+            };
+            var way = new Link.Way(limited, world.loops().data(0), world.clock(), "test", 20_000);
+            var link = new Link(way, new Plain(), new Endpoint("127.0.0.1", node.getLocalPort()));
+            for (int i = 0; i < 2; i++) {
+                var answered = new CompletableFuture<Response>();
+                way.loop().post(() -> link.ask(Link.HELLO, new Link.Reply() {
+                    @Override
+                    public void answered(Response response, int version) {
+                        answered.complete(response);
+                    }
+
+                    @Override
+                    public void unanswered(Silence why) {
+                        answered.completeExceptionally(new AssertionError(why));
+                    }
+                }));
+                answered.get(30, TimeUnit.SECONDS);
+                Thread.sleep(2);
+            }
+            return connections.get();
         }
     }
 
