@@ -58,6 +58,7 @@ install_clients() {
   provide MOLDAU_REGISTRY_JS "$(npm_modules @kafkajs/confluent-schema-registry 3.9.0)"
   provide MOLDAU_CONFLUENT_JS "$(npm_modules @confluentinc/schemaregistry 1.10.1)"
   provide MOLDAU_KAFKA_REST_JS "$(npm_modules kafka-rest 0.0.5)"
+  provide MOLDAU_OIDC_PROVIDER "$(npm_modules oidc-provider 9.13.3)"
   # These are two environments, because aiokafka is built only for a Python that is too old for the current librdkafka.
   provide MOLDAU_CONFLUENT_PYTHON "$(python_with confluent-kafka 'python-confluent-kafka>=2.14' \
     fastavro protobuf libprotobuf googleapis-common-protos jsonschema httpx authlib cachetools attrs orjson)"

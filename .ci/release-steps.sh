@@ -54,6 +54,10 @@ iceberg() { . .ci/install.sh && install_iceberg && find_lib && .ci/test system I
 
 iceberg_recipe() { sed -n '/^## A topic into Iceberg/,/^## /p' docs/develop/kafka-connect.md; }
 
+keycloak() { . .ci/install.sh && install_browser && need curl && find_lib && .ci/test system KeycloakRecipe; }
+
+keycloak_recipe() { cat docs/operate/single-sign-on.md; }
+
 console_tabs() {
   . .ci/install.sh && install_browser && .ci/test system TabsInBrowserTest -Dconsole.timed=true
 }
@@ -68,6 +72,7 @@ step services '.ci/run services' "${code[@]}" .ci dist
 step browser '.ci/run browser' "${product[@]}" "${ci[@]}" tests/system
 step connect '.ci/run connect' "${product[@]}" "${ci[@]}" tests/system dist/connect
 step iceberg iceberg "${product[@]}" "${ci[@]}" tests/system dist/connect @iceberg_recipe
+step keycloak keycloak "${product[@]}" "${ci[@]}" tests/system @keycloak_recipe
 step java-17 '.ci/run java-17' "${build[@]}" "${ci[@]}" core libraries node/{log,replication,state,broker} tests/apache
 step packages '.ci/run packages' "${product[@]}" "${ci[@]}" dist LICENSE .ci/tour .ci/walk @commands_in_the_manual
 step chart '.ci/run chart' "${product[@]}" "${ci[@]}" dist

@@ -6,12 +6,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import moldau.base.settings.Settings;
 import moldau.broker.Node;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
-import moldau.broker.config.SecurityProtocol;
 import moldau.console.Console;
 import moldau.console.api.Apis;
 import moldau.console.api.Pulse;
@@ -24,6 +24,7 @@ import moldau.http.HttpListener;
 import moldau.http.Logins;
 import moldau.http.Routes;
 import moldau.http.ServiceContext;
+import moldau.http.SingleSignOn;
 import moldau.proxy.RestProxy;
 import moldau.server.client.NodeConnection;
 import moldau.server.watch.NodeWatch;
@@ -60,6 +61,7 @@ final class HttpEndpoints implements AutoCloseable {
         ConsolePassword.check(node);
         String wanted = settings.get(BrokerSettings.MOLDAU_HTTP_LISTENERS);
         if (wanted.isEmpty()) return;
+        ConsoleSignOn.read(node);
         URI address = address(HTTP, wanted, true);
         var clients = new NodeClients(node);
         if (isEncrypted(address) && !hasCertificate(node)) {
@@ -67,7 +69,7 @@ final class HttpEndpoints implements AutoCloseable {
                     + " certificate and authenticates its users");
         }
         if (isHere(address) || isEncrypted(address) || ConsolePassword.isSet(node)) return;
-        throw node.isBroker() && clients.guarded() != null
+        throw node.isBroker() && clients.authenticates()
                 ? open(wanted, address.getHost(), "would send passwords in plain text")
                         .remedy("encrypted", HTTP + "=https://" + address.getHost() + ":" + port(address))
                 : open(wanted, address.getHost(), "would let anyone who can reach it write and delete data: the console"
@@ -80,12 +82,11 @@ final class HttpEndpoints implements AutoCloseable {
     }
 
     static boolean hasCertificate(NodeSettings node) {
-        Listener guarded = node.isBroker() ? new NodeClients(node).guarded() : null;
-        return guarded != null && guarded.protocol() == SecurityProtocol.SASL_SSL;
+        return node.isBroker() && new NodeClients(node).certified() != null;
     }
 
-    /// With https, the registry's own listener asks for passwords. With http it asks nobody who they are, so it may
-    /// let in no more than a listener for clients does.
+    /// With https, the registry's own listener authenticates. With http it asks nobody who they are, so it may let
+    /// in no more than a listener for clients does.
     private static void checkRegistry(NodeSettings node) {
         try {
             NodeRegistry.foreign(node);
@@ -161,16 +162,18 @@ final class HttpEndpoints implements AutoCloseable {
             URI address = address(HTTP, wanted, true);
             boolean mayMove = wanted.equals(BrokerSettings.MOLDAU_HTTP_LISTENERS.preset());
             try {
-                if (isBroker && (clients.guarded() != null || clients.open() != null)) {
+                if (isBroker && (clients.authenticates() || clients.open() != null)) {
+                    SingleSignOn.Setup signOn = ConsoleSignOn.read(node.settings());
                     var place = new HttpListener.Place(address.getHost(), port(address), mayMove,
-                            isEncrypted(address) ? clients.certificate() : null, services);
-                    Console console = console(node, registry, callers, place, monitoring, watch, parts);
+                            isEncrypted(address) ? clients.certificate() : null, services,
+                            signOn == null ? null : signOn.url());
+                    Console console = console(node, registry, callers, place, signOn, monitoring, watch, parts);
                     parts.addFirst(console);
                     pages = console.address();
                     LOG.info("The console is at {}", pages);
                 } else {
-                    if (isBroker) LOG.warn("The web console is disabled: it needs a listener with password"
-                            + " authentication or without authentication");
+                    if (isBroker) LOG.warn("The web console is disabled: it needs a listener that accepts"
+                            + " passwords or tokens, or one without authentication");
                     boolean isPrivate = isHere(address) || !ConsolePassword.isSet(node.settings());
                     parts.addFirst(listen(address, mayMove, services,
                             isPrivate ? monitoring.answerOn(new Routes()) : monitoring.answerStatusOnly(new Routes())));
@@ -197,17 +200,17 @@ final class HttpEndpoints implements AutoCloseable {
         return new HttpEndpoints(pages, parts);
     }
 
-    /// For callers with a password, or for those without.
-    private static Logins.Access access(Node node, Callers callers, boolean needsPassword) {
+    /// For callers with a password or a token, or for those without.
+    private static Logins.Access access(Node node, Callers callers, boolean authenticates, boolean isHttps) {
         var clients = new NodeClients(node.settings());
-        Logins.Users users = (user, password, from) -> clients.ofUser(node, user, password, from);
-        if (needsPassword) return new Logins.Access(callers, users, null);
+        if (authenticates) return clients.access(node, callers, isHttps, UnaryOperator.identity());
         return new Logins.Access(callers, null, from -> new CallerClients(() -> clients.ofAnybody(node, from), null));
     }
 
     private static void listenForSchemas(Node node, URI address, Callers callers, NodeRegistry registry,
             ServiceContext services, List<AutoCloseable> parts) {
-        var each = new CallerRoutes(access(node, callers, isEncrypted(address)), services, _ -> new Routes());
+        boolean isHttps = isEncrypted(address);
+        var each = new CallerRoutes(access(node, callers, isHttps, isHttps), services, _ -> new Routes());
         parts.add(each);
         RegistryRoutes.Door door = call -> registry.as(each.clients(call));
         var place = new HttpListener.Place(address.getHost(), address.getPort() < 0 ? REGISTRY_PORT : address.getPort(),
@@ -222,7 +225,8 @@ final class HttpEndpoints implements AutoCloseable {
     }
 
     private static Console console(Node node, NodeRegistry registry, Callers callers, HttpListener.Place place,
-            MonitoringRoutes monitoring, NodeWatch watch, List<AutoCloseable> parts) throws IOException {
+            SingleSignOn.Setup signOn, MonitoringRoutes monitoring, NodeWatch watch, List<AutoCloseable> parts)
+            throws IOException {
         var clients = new NodeClients(node.settings());
         var pulse = new Pulse(node.vitals()::readings, node.settings().nodeId());
         Function<CallerClients, Routes> apis = cluster -> RecoveryApi.answerBackups(
@@ -230,9 +234,9 @@ final class HttpEndpoints implements AutoCloseable {
                 watch::backupStatus);
         // Whoever is on this machine and let in by a listener without a log-in needs none here.
         boolean hasPassword = ConsolePassword.isSet(node.settings());
-        boolean asks = clients.open() == null || !isHere(place.host()) || hasPassword;
+        boolean asks = clients.open() == null || !isHere(place.host()) || hasPassword || signOn != null;
         var each = new CallerRoutes(hasPassword ? new Logins.Access(callers, ConsolePassword.entry(node), null)
-                : access(node, callers, asks), place.context(), apis);
+                : access(node, callers, asks, place.tls() != null), signOn, place.context(), apis);
         parts.add(each);
         Routes routes = new RegistryRoutes(call -> registry.as(each.clients(call))).answerOn(new Routes());
         if (isHere(place.host())) monitoring.answerOn(routes);

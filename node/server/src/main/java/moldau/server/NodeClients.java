@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLEngine;
 import moldau.base.Endpoint;
 import moldau.base.settings.Settings;
@@ -27,6 +28,8 @@ import moldau.client.config.AdminSettings;
 import moldau.client.net.Links;
 import moldau.http.CallerClients;
 import moldau.http.Callers;
+import moldau.http.Logins;
+import moldau.http.TokenAccess;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.sasl.Credentials;
@@ -69,6 +72,48 @@ final class NodeClients {
             for (Listener each : clients()) if (each.protocol() == wanted && !mechanisms(each).isEmpty()) return each;
         }
         return null;
+    }
+
+    /// Where users log in with a token; null if there is no such listener. Beside a listener that encrypts passwords,
+    /// one that takes tokens in plain text is not meant for everybody who reaches the node's pages.
+    Listener forTokens() {
+        Listener encrypted = forTokens(SecurityProtocol.SASL_SSL);
+        return encrypted != null || isEncrypted(guarded()) ? encrypted : forTokens(SecurityProtocol.SASL_PLAINTEXT);
+    }
+
+    private Listener forTokens(SecurityProtocol protocol) {
+        return clients().stream().filter(each -> each.protocol() == protocol
+                && of(each).get(AccessSettings.SASL_ENABLED_MECHANISMS).contains(Credentials.OAUTHBEARER))
+                .findFirst().orElse(null);
+    }
+
+    /// Whether a listener takes passwords or tokens.
+    boolean authenticates() {
+        return guarded() != null || forTokens() != null;
+    }
+
+    /// The listener whose certificate the node uses for https; null if there is none.
+    Listener certified() {
+        return isEncrypted(guarded()) ? guarded() : isEncrypted(forTokens()) ? forTokens() : null;
+    }
+
+    /// @param listener may be null
+    private static boolean isEncrypted(Listener listener) {
+        return listener != null && listener.protocol() == SecurityProtocol.SASL_SSL;
+    }
+
+    /// How an HTTP listener lets in callers with a password or a token.
+    ///
+    /// @param isHttps whether it is encrypted, in which case it only leads to a Kafka listener that is too
+    /// @param prepare is given each caller's clients before they are used
+    Logins.Access access(Node node, Callers callers, boolean isHttps, UnaryOperator<CallerClients> prepare) {
+        Logins.Users users =
+                (user, password, from) -> ofUser(node, user, password, from).stream().map(prepare).toList();
+        boolean takesPasswords = isHttps ? isEncrypted(guarded()) : guarded() != null;
+        Listener listener = forTokens();
+        TokenAccess tokens = listener == null ? null : new ListenerTokens(node, listener.name(),
+                from -> forCaller(to(listener, node), node, from), prepare);
+        return new Logins.Access(callers, takesPasswords ? users : null, tokens, null);
     }
 
     private List<String> mechanisms(Listener listener) {
@@ -158,7 +203,7 @@ final class NodeClients {
     }
 
     /// As a user, by each mechanism that the password may be meant for.
-    List<CallerClients> ofUser(Node node, String user, String password, String address) {
+    private List<CallerClients> ofUser(Node node, String user, String password, String address) {
         Listener listener = guarded();
         var ways = new ArrayList<CallerClients>();
         for (String mechanism : mechanisms(listener)) {
@@ -178,7 +223,7 @@ final class NodeClients {
     /// The accepting end of TLS with the certificate of the listener where users log in. What is exchanged on disk
     /// is in use within a minute.
     Supplier<SSLEngine> certificate() {
-        Settings own = of(guarded());
+        Settings own = of(certified());
         return new Supplier<>() {
             private TlsIdentity identity = read();
             private long readNanos = System.nanoTime();

@@ -31,7 +31,7 @@ final class RestProxyEndpoint {
     private final NodeSettings settings;
     private final NodeClients clients;
     private final URI address;
-    private final boolean acceptsPasswords;
+    private final boolean authenticates;
     private final boolean acceptsAnybody;
     private final BrowserOrigins origins;
     private final String advertised;
@@ -55,9 +55,9 @@ final class RestProxyEndpoint {
                     .remedy("this machine only", KEY + "=http://127.0.0.1:" + PORT);
         }
         Listener open = clients.open();
-        acceptsPasswords = isEncrypted || isHere && clients.guarded() != null;
+        authenticates = isEncrypted || isHere && clients.authenticates();
         acceptsAnybody = !isEncrypted && open != null && (isHere || !HttpEndpoints.isHere(open.at().host()));
-        if (!acceptsPasswords && !acceptsAnybody) {
+        if (!authenticates && !acceptsAnybody) {
             throw new EndpointRefused(EndpointRefused.Reason.UNPROTECTED, KEY + "=" + wanted + " would give"
                     + " unauthenticated access to hosts that have none on any Kafka listener")
                     .remedy("with a SASL_SSL listener", KEY + "=https://" + address.getHost() + ":" + port())
@@ -89,14 +89,15 @@ final class RestProxyEndpoint {
 
     private RestProxy listen(Node node, Callers callers, NodeRegistry registry, ServiceContext services)
             throws IOException {
-        Logins.Users users = (user, password, from) -> clients.ofUser(node, user, password, from).stream()
-                .map(registry::serve).toList();
+        Logins.Access known = authenticates
+                ? clients.access(node, callers, HttpEndpoints.isEncrypted(address), registry::serve)
+                : new Logins.Access(callers, null, null);
         Function<String, CallerClients> anybody = from -> registry.serve(
                 new CallerClients(() -> clients.ofAnybody(node, from), null));
         Settings all = settings.settings();
         var place = new HttpListener.Place(address.getHost(), port(), false,
                 HttpEndpoints.isEncrypted(address) ? clients.certificate() : null, services);
-        var access = new Logins.Access(callers, acceptsPasswords ? users : null, acceptsAnybody ? anybody : null);
+        var access = new Logins.Access(callers, known.users(), known.tokens(), acceptsAnybody ? anybody : null);
         return new RestProxy(place, access, new RestProxy.Setup(origins,
                 ProxyDialect.valueOf(all.get(BrokerSettings.MOLDAU_REST_DIALECT).toUpperCase(Locale.ROOT)),
                 () -> node.ready().isDone() ? node.clusterId() : null,

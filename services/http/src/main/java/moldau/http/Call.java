@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import moldau.registry.json.PlainJson;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.http.HttpHeader;
@@ -41,6 +42,7 @@ public final class Call {
     private static final int PIECE_BYTES = 16 << 10;
     private static final int DROP_BYTES = 2 << 10;
     private static final Duration DROP_TIME_MAX = Duration.ofSeconds(10);
+    private static final String BEARER = "Bearer ";
     private static final JsonFactory JSON = new JsonFactory();
 
     private final Request request;
@@ -51,6 +53,8 @@ public final class Call {
     private final List<Runnable> endings;
     private final CallAudit audit;
     private Fields query;
+    /// Null unless the caller has authenticated with a token.
+    private BooleanSupplier hasExpired;
 
     Call(Request request, Response response, ServiceContext context) {
         this.context = context;
@@ -67,6 +71,7 @@ public final class Call {
         this.charge = same.charge;
         this.endings = same.endings;
         this.audit = same.audit;
+        this.hasExpired = same.hasExpired;
         this.request = same.request;
         this.response = same.response;
         this.parts = parts;
@@ -99,6 +104,40 @@ public final class Call {
     /// Has something done when the request ends, however it ends.
     void onEnd(Runnable ending) {
         endings.add(ending);
+    }
+
+    /// Says that the caller has authenticated with a token, whose expiry ends a request that is still running.
+    void lastsUntil(BooleanSupplier tokenHasExpired) {
+        hasExpired = tokenHasExpired;
+    }
+
+    /// Whether the caller has authenticated with a token. The caller's next request may then reach another node.
+    public boolean hasToken() {
+        return hasExpired != null;
+    }
+
+    /// A request that can go on for long calls this as it goes.
+    ///
+    /// @throws Refusal with 401 if the caller's token has expired
+    public void checkToken() {
+        if (hasTokenExpired()) throw new Refusal(401, "the token has expired");
+    }
+
+    private boolean hasTokenExpired() {
+        return hasExpired != null && hasExpired.getAsBoolean();
+    }
+
+    /// The token in the header `Authorization`; null if there is none.
+    public String bearerToken() {
+        String header = header("Authorization");
+        boolean isBearer = header != null && header.regionMatches(true, 0, BEARER, 0, BEARER.length());
+        return isBearer ? header.substring(BEARER.length()).strip() : null;
+    }
+
+    /// Tells a program that gets 401 how to authenticate.
+    public void challenge() {
+        with("WWW-Authenticate", bearerToken() == null ? "Basic realm=\"Moldau\", charset=\"UTF-8\""
+                : "Bearer realm=\"Moldau\", error=\"invalid_token\"");
     }
 
     /// For work that goes on behind the response: the caller's clients stay open until the result is run.
@@ -199,7 +238,12 @@ public final class Call {
     ///
     /// @param value empty to forget it
     public Call keep(String name, String value) {
-        String more = request.isSecure() ? "; Secure" : "";
+        return keep(name, value, request.isSecure());
+    }
+
+    /// @param isSecure whether the browser uses https, which a reverse proxy may hide from the node
+    Call keep(String name, String value, boolean isSecure) {
+        String more = isSecure ? "; Secure" : "";
         response.getHeaders().add(HttpHeader.SET_COOKIE, name + "=" + value + "; Path=/; HttpOnly; SameSite=Strict"
                 + (value.isEmpty() ? "; Max-Age=0" : "") + more);
         return this;
@@ -301,7 +345,13 @@ public final class Call {
                 .put("Content-Disposition", "attachment; filename=\"" + name.replaceAll("[^\\w.-]", "_") + "\"");
         OutputStream out = Response.asBufferedOutputStream(request, response);
         try {
-            content.write(out);
+            content.write(new FilterOutputStream(out) {
+                @Override
+                public void write(byte[] bytes, int from, int count) throws IOException {
+                    checkToken();
+                    out.write(bytes, from, count);
+                }
+            });
         } catch (RuntimeException e) {
             abort(e);
             throw e;
@@ -355,6 +405,7 @@ public final class Call {
     void refuse(int status, String message) throws IOException {
         response.getHeaders().remove("Content-Disposition");
         if (status == 503) with("Retry-After", "1");
+        if (status == 401 && bearerToken() != null) challenge();
         head(status, "application/json").put(HttpHeader.CACHE_CONTROL, "no-store");
         try (OutputStream out = Response.asBufferedOutputStream(request, response);
                 JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out)) {
@@ -372,7 +423,7 @@ public final class Call {
 
     /// Begins a stream of news; the page asks again by itself if it breaks.
     public Events events() {
-        return new Events(stream("text/event-stream"));
+        return new Events(stream("text/event-stream"), this::hasTokenExpired);
     }
 
     private org.eclipse.jetty.http.HttpFields.Mutable head(int status, String type) {

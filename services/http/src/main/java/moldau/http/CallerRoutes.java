@@ -1,14 +1,16 @@
 package moldau.http;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
 /// Gives each caller of the console and the schema registry routes that use the caller's own clients. Where the
-/// listener takes passwords, it adds the routes by which a browser logs in and out:
+/// listener authenticates, it adds the routes by which a browser logs in and out, and those of [SingleSignOn]:
 ///
 /// ```text
+///   GET  /api/login    tells which ways there are
 ///   POST /api/login    {"user": "bob", "password": "..."}
 ///   POST /api/logout
 /// ```
@@ -34,53 +36,81 @@ public final class CallerRoutes implements AutoCloseable {
         }
     }
 
-    private final Callers addresses;
-    private final boolean needsPassword;
+    private final Logins.Access access;
     private final Function<CallerClients, Routes> apis;
     private final Logins<Caller> logins;
+    /// Null without single sign-on.
+    private final SingleSignOn singleSignOn;
 
-    /// @param access either for users or for anybody
+    /// @param access either for callers who authenticate, or for anybody
     /// @param apis what a caller is answered below `/api`
     public CallerRoutes(Logins.Access access, ServiceContext context, Function<CallerClients, Routes> apis) {
-        assert access.users() == null != (access.anybody() == null) : access;
-        this.addresses = access.addresses();
-        this.needsPassword = access.users() != null;
+        this(access, null, context, apis);
+    }
+
+    /// @param setup null without single sign-on
+    public CallerRoutes(Logins.Access access, SingleSignOn.Setup setup, ServiceContext context,
+            Function<CallerClients, Routes> apis) {
+        assert access.authenticates() == (access.anybody() == null) : access;
+        assert setup == null || access.tokens() != null : access;
+        this.access = access;
         this.apis = apis;
         this.logins = new Logins<>(access, context, Caller::new);
+        this.singleSignOn = setup == null ? null : new SingleSignOn(setup, access.tokens(), logins);
     }
 
     /// Adds the console's API.
     public Routes answerOn(Routes routes) {
-        if (needsPassword) routes.post("/api/login", this::logIn).post("/api/logout", this::logOut);
+        if (access.authenticates()) routes.get("/api/login", this::tellWays).post("/api/logout", this::logOut);
+        if (access.users() != null) routes.post("/api/login", this::logIn);
+        if (singleSignOn != null) singleSignOn.answerOn(routes);
         return routes.get("/api/*", this::answer).post("/api/*", this::answer);
     }
 
     /// Leads whoever has to log in to the page for that. Scripts and styles are no secret.
     public Answerer guard(Answerer files) {
-        if (!needsPassword) return files;
+        if (!access.authenticates()) return files;
         return call -> {
             String name = call.path().substring(1);
             boolean isPage = name.indexOf('.') < 0 || name.endsWith(".html");
-            if (!isPage || name.equals(LOGIN) || logins.isLoggedIn(call)) files.answer(call);
+            if (!isPage || name.equals(LOGIN) || isLoggedIn(call)) files.answer(call);
             else call.lead(LOGIN + "?to=" + URLEncoder.encode(name + call.search(), StandardCharsets.UTF_8));
         };
     }
 
+    private boolean isLoggedIn(Call call) {
+        return logins.isLoggedIn(call) || singleSignOn != null && singleSignOn.isLoggedIn(call);
+    }
+
+    /// A browser remembers a password of HTTP's Basic authentication and sends it for any page, so the API takes none.
     private void answer(Call call) throws Exception {
-        Caller caller = needsPassword ? logins.ofBrowser(call) : logins.ofAnybody(call);
+        Caller caller = !access.authenticates() ? logins.ofAnybody(call)
+                : call.bearerToken() != null ? logins.ofProgram(call) : ofBrowser(call);
         if (caller == null) throw new Refusal(401, "log in first");
-        addresses.checkBrokers(call);
+        access.addresses().checkBrokers(call);
         caller.routes().answer(call);
+    }
+
+    /// @return null if the browser has not logged in
+    private Caller ofBrowser(Call call) {
+        SingleSignOn.Proof proof = singleSignOn == null ? null : singleSignOn.proof(call);
+        return proof == null ? logins.ofBrowser(call)
+                : logins.ofSingleSignOn(call, proof.login(), proof.token(), proof.claims());
     }
 
     /// The cluster as whoever asks, be it a program or a browser.
     ///
-    /// @throws Refusal with 401 if a password is needed and missing
+    /// @throws Refusal with 401 if the caller has to authenticate and has not
     public CallerClients clients(Call call) throws InterruptedException {
-        if (!needsPassword) return logins.ofAnybody(call).cluster;
-        Caller caller = call.header("Authorization") == null ? logins.ofBrowser(call) : logins.ofProgram(call);
-        if (caller == null) throw Logins.unauthenticated();
+        if (!access.authenticates()) return logins.ofAnybody(call).cluster;
+        Caller caller = call.header("Authorization") == null ? ofBrowser(call) : logins.ofProgram(call);
+        if (caller == null) throw logins.unauthenticated();
         return caller.cluster;
+    }
+
+    private void tellWays(Call call) throws IOException {
+        call.json(json -> json.writeStartObject().writeBooleanProperty("password", access.users() != null)
+                .writeBooleanProperty("singleSignOn", singleSignOn != null).writeEndObject());
     }
 
     private void logIn(Call call) throws IOException, InterruptedException {
@@ -89,12 +119,18 @@ public final class CallerRoutes implements AutoCloseable {
         if (!logins.logIn(call, user, given.text("password"))) {
             throw new Refusal(403, "The user name or password is incorrect");
         }
+        if (singleSignOn != null) singleSignOn.forget(call);
         call.json(json -> json.writeStartObject().writeStringProperty("user", user).writeEndObject());
     }
 
     private void logOut(Call call) throws IOException {
         logins.logOut(call);
-        call.json(json -> json.writeStartObject().writeEndObject());
+        URI next = singleSignOn == null ? null : singleSignOn.logOut(call);
+        call.json(json -> {
+            json.writeStartObject();
+            if (next != null) json.writeStringProperty("next", next.toString());
+            json.writeEndObject();
+        });
     }
 
     @Override

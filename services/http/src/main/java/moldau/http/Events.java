@@ -1,16 +1,20 @@
 package moldau.http;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BooleanSupplier;
 
 /// News to one page, as server-sent events. Used by one thread; sending blocks while the page does
-/// not read, and throws once it is gone.
+/// not read, and throws once it is gone or its token has expired.
 public final class Events {
     private final OutputStream out;
+    private final BooleanSupplier hasTokenExpired;
 
-    Events(OutputStream out) {
+    Events(OutputStream out, BooleanSupplier hasTokenExpired) {
         this.out = out;
+        this.hasTokenExpired = hasTokenExpired;
     }
 
     /// @param kind what the page listens for
@@ -26,6 +30,7 @@ public final class Events {
     }
 
     private void write(String text) throws IOException {
+        if (hasTokenExpired.getAsBoolean()) throw new EOFException("the token has expired");
         out.write(text.getBytes(StandardCharsets.UTF_8));
     }
 }

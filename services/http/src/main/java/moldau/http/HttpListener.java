@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
@@ -37,7 +38,8 @@ public final class HttpListener implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpListener.class);
     /// How many ports behind a taken one are tried.
     private static final int PORTS_TRIED = 20;
-    private static final int HEADER_BYTES_MAX = 8 << 10;
+    /// A token with many groups, or the cookies that hold it, must fit.
+    private static final int HEADER_BYTES_MAX = 16 << 10;
     private static final int BUFFER_BYTES = 16 << 10;
     /// Buffers that are kept for their next use.
     private static final int SPARE_BYTES_MAX = 512 << 10;
@@ -65,7 +67,13 @@ public final class HttpListener implements AutoCloseable {
     /// @param port 0 for any
     /// @param mayMove whether one of the next ports will do if that one is taken
     /// @param tls gives the accepting end of each connection; null for plain text
-    public record Place(String host, int port, boolean mayMove, Supplier<SSLEngine> tls, ServiceContext context) {
+    /// @param publicUrl under which browsers reach this listener and those of other nodes, without a path; may be null
+    public record Place(String host, int port, boolean mayMove, Supplier<SSLEngine> tls, ServiceContext context,
+            URI publicUrl) {
+        public Place(String host, int port, boolean mayMove, Supplier<SSLEngine> tls, ServiceContext context) {
+            this(host, port, mayMove, tls, context, null);
+        }
+
         /// In a process without a node.
         public Place(String host, int port, boolean mayMove, Supplier<SSLEngine> tls) {
             this(host, port, mayMove, tls, ServiceContext.standalone());
@@ -86,10 +94,9 @@ public final class HttpListener implements AutoCloseable {
 
     /// @param connectionsMax beyond which new connections wait to be accepted; a small heap allows fewer
     public static HttpListener start(Place place, Routes routes, int connectionsMax) throws IOException {
-        String token = random();
-        routes.get("/api/token", call -> call.text(200, token));
         // A name that leads here by TLS has a certificate that says so.
-        Gate gate = new Gate(place.tls == null ? names(place.host) : null, token);
+        Gate gate = new Gate(place.tls == null ? names(place.host) : null, place.publicUrl);
+        routes.get("/api/token", call -> call.text(200, gate.token()));
         long affordable =
                 place.context.memory().totalBytes() / 2 / (place.tls == null ? CONNECTION_BYTES : TLS_CONNECTION_BYTES);
         for (int tried = 0; ; tried++) {
@@ -125,6 +132,7 @@ public final class HttpListener implements AutoCloseable {
         var configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
         configuration.setRequestHeaderSize(HEADER_BYTES_MAX);
+        configuration.setMaxResponseHeaderSize(HEADER_BYTES_MAX);
         // Direct memory is the broker's, and a buffer stays taken for as long as a caller does not read.
         configuration.setUseOutputDirectByteBuffers(false);
         configuration.setUseInputDirectByteBuffers(false);
@@ -237,8 +245,11 @@ public final class HttpListener implements AutoCloseable {
         private Void answer(Request request, Call call) throws Exception {
             Routes.Found found = routes.find(call);
             HttpFields headers = request.getHeaders();
-            gate.admit(found.route().callers(), call.method(), headers.get("Host"), headers.get("Origin"),
-                    headers.get(Gate.TOKEN_HEADER), headers.get("Content-Type"));
+            // A browser never adds a bearer token by itself, so a request with one comes from a program.
+            boolean isProgram = found.route().callers() == Routes.Callers.OWN_PAGES && call.bearerToken() != null;
+            gate.admit(isProgram ? Routes.Callers.PROGRAMS : found.route().callers(),
+                    call.method(), headers.get("Host"), headers.get("Origin"), headers.get(Gate.TOKEN_HEADER),
+                    headers.get("Content-Type"));
             found.route().answerer().answer(call.with(found.parts()));
             return null;
         }

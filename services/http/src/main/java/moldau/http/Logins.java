@@ -8,14 +8,17 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import moldau.base.os.Periodic;
 import moldau.http.PasswordCheck.Credentials;
 import moldau.http.ServiceMemory.Charge;
+import moldau.http.TokenAccess.Claims;
+import moldau.http.oidc.TokenHandler.AccessToken;
 
-/// The callers of one listener, and their clients. A browser comes with a cookie, a program with HTTP's Basic
-/// authentication, and an anonymous caller with only an address. Brokers decide whether a password is right.
+/// The callers of one listener, and their clients. A browser comes with a cookie, a program with a password or a bearer
+/// token, and an anonymous caller with only an address. Brokers decide whether a password is right.
 ///
 /// A login is small and its clients are not, so the clients of idle callers are closed while their logins stay. Each
 /// method that returns clients keeps them open until its request ends.
@@ -29,11 +32,15 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
     private static final int LOGINS_MAX = 1_000;
     private static final int REQUESTS_OF_USER_MAX = 256;
     private static final Duration CLIENTS_IDLE = Duration.ofMinutes(5);
-    private static final Duration COOKIE_IDLE = Duration.ofHours(1);
-    private static final Duration COOKIE_LIFE = Duration.ofHours(12);
+    static final Duration COOKIE_IDLE = Duration.ofHours(1);
+    static final Duration COOKIE_LIFE = Duration.ofHours(12);
     /// A password that a program keeps sending is shown to a broker again after this time.
     private static final Duration TRUST = Duration.ofMinutes(1);
+    /// As the audit log calls it.
+    private static final String BY_TOKEN = "bearer token";
     private static final long SWEEP_MS = 10_000;
+    /// The connections that were made with a token are closed soon after it has expired.
+    private static final long TOKEN_SWEEP_MS = 1_000;
 
     /// The cluster as one user asks it.
     public interface Users {
@@ -47,15 +54,45 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
     /// How callers reach the cluster.
     ///
     /// @param users null if the listener accepts no passwords
+    /// @param tokens null if the listener accepts no tokens
     /// @param anybody gives the cluster for an anonymous caller at an address; null if there may be none
-    public record Access(Callers addresses, Users users, Function<String, CallerClients> anybody) {}
+    public record Access(Callers addresses, Users users, TokenAccess tokens, Function<String, CallerClients> anybody) {
+        public Access(Callers addresses, Users users, Function<String, CallerClients> anybody) {
+            this(addresses, users, null, anybody);
+        }
+
+        public boolean authenticates() {
+            return users != null || tokens != null;
+        }
+    }
+
+    /// Whose Kafka connections are alike to brokers. Only callers with the same owner may share clients or consumers.
+    ///
+    /// @param user empty for an anonymous caller
+    /// @param groups those of the caller's token, as [TokenAccess.Claims] has them
+    /// @param login the id of a browser's single sign-on, empty for a program's tokens, and null without a token
+    public record Owner(String user, Set<String> groups, String login) {
+        boolean hasToken() {
+            return login != null;
+        }
+    }
 
     /// Who a caller is.
     ///
-    /// @param user empty for an anonymous caller
     /// @param address for which brokers authorize the caller's connections
     /// @param at gives the cluster as this user sees it from an address
-    public record Identity(String user, String address, Function<String, CallerClients> at) {}
+    public record Identity(Owner owner, String address, Function<String, CallerClients> at) {
+        /// A caller without a token.
+        Identity(String user, String address, Function<String, CallerClients> at) {
+            this(new Owner(user, Set.of(), null), address, at);
+        }
+
+        public String user() {
+            return owner.user;
+        }
+    }
+
+    private record TokenKey(Owner owner, String address) {}
 
     /// What a service keeps for a caller.
     public interface Clients {
@@ -85,7 +122,7 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         boolean isTrusted() {
             long age = System.nanoTime() - provenNanos;
             if (hasCookie) return age < COOKIE_LIFE.toNanos() && !isIdleFor(COOKIE_IDLE);
-            return identity.user.isEmpty() || age < TRUST.toNanos();
+            return identity.user().isEmpty() || age < TRUST.toNanos();
         }
     }
 
@@ -93,12 +130,13 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
     private final ServiceMemory memory;
     private final Function<Identity, T> opener;
     private final PasswordCheck passwords;
+    private final CallerTokens tokens = new CallerTokens();
     private final Periodic sweeper;
     private final int openMax;
     /// Makes a key of a password that nobody can make who guesses it.
     private final String salt = HttpListener.random();
     /// The least recently used first.
-    private final LinkedHashMap<String, Login> known = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<Object, Login> known = new LinkedHashMap<>(16, 0.75f, true);
     /// Clients that are to be closed, which may block and so happens without the lock.
     private final List<Runnable> closing = new ArrayList<>();
     private boolean isClosed;
@@ -110,7 +148,8 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         this.opener = opener;
         this.passwords = new PasswordCheck(access.users);
         this.openMax = Math.clamp(memory.totalBytes() / 8 / CLIENTS_BYTES, 8, 256);
-        this.sweeper = new Periodic(context.guard("logins"), () -> SWEEP_MS, this::closeIdle).start();
+        long sweepMs = access.tokens == null ? SWEEP_MS : TOKEN_SWEEP_MS;
+        this.sweeper = new Periodic(context.guard("logins"), () -> sweepMs, this::closeIdle).start();
     }
 
     public T ofAnybody(Call call) {
@@ -123,9 +162,10 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
     ///
     /// @throws Refusal with 401 if it is nobody
     public T ofProgram(Call call) throws InterruptedException {
+        if (call.bearerToken() != null) return ofBearer(call, call.bearerToken());
         String header = call.header("Authorization");
         Credentials given = Credentials.inHeader(header);
-        if (given == null) throw unauthenticated();
+        if (given == null || access.users == null) throw unauthenticated();
         String address = access.addresses.sharedAddress(call);
         String key = "basic " + digest(salt + address + " " + header);
         Identity identity = trusted(key);
@@ -135,6 +175,49 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
             prove(key, identity, false);
         }
         return enter(call, key, identity, false);
+    }
+
+    /// Each request's token is checked, and a response that is streamed ends with that very token.
+    private T ofBearer(Call call, String token) {
+        if (access.tokens == null) throw unauthenticated();
+        Claims claims;
+        try {
+            claims = access.tokens.check(token);
+        } catch (Refusal e) {
+            if (e.status() == 401) call.audit().loginFailed("", BY_TOKEN, e.getMessage());
+            throw e;
+        }
+        var owner = new Owner(claims.user(), claims.groups(), "");
+        if (tokens.of(owner) == null) call.audit().loggedIn(owner.user, BY_TOKEN);
+        var given = new AccessToken(token, claims.expiresMs());
+        call.lastsUntil(given::hasExpired);
+        return enter(call, owner, given);
+    }
+
+    /// A response that is streamed goes on for as long as the browser brings fresh tokens to this node.
+    T ofSingleSignOn(Call call, String login, String token, Claims claims) {
+        var owner = new Owner(claims.user(), claims.groups(), login);
+        call.lastsUntil(() -> tokens.of(owner) == null);
+        return enter(call, owner, new AccessToken(token, claims.expiresMs()));
+    }
+
+    private T enter(Call call, Owner owner, AccessToken token) {
+        tokens.add(owner, token);
+        String address = access.addresses.sharedAddress(call);
+        var identity = new Identity(owner, address,
+                at -> access.tokens.of(owner.user, tokens.authentication(owner), at));
+        return enter(call, new TokenKey(owner, address), identity, false);
+    }
+
+    /// Ends the streams and closes the clients of a browser's single sign-on.
+    void end(String login) {
+        tokens.forget(owner -> login.equals(owner.login));
+        List<Object> keys;
+        synchronized (this) {
+            keys = known.keySet().stream()
+                    .filter(each -> each instanceof TokenKey key && login.equals(key.owner.login)).toList();
+        }
+        keys.forEach(this::forget);
     }
 
     /// @return null if the request has no cookie of a login
@@ -178,7 +261,7 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
 
     public void logOut(Call call) {
         if (trusted(cookieKey(call)) instanceof Identity identity) {
-            call.audit().caller(identity.user);
+            call.audit().caller(identity.user());
             call.audit().loggedOut();
         }
         forget(cookieKey(call));
@@ -194,8 +277,10 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         return "cookie " + call.cookie(cookieName(call));
     }
 
-    public static Refusal unauthenticated() {
-        return new Refusal(401, "a valid user name and password are required");
+    Refusal unauthenticated() {
+        return new Refusal(401, access.tokens == null ? "a valid user name and password are required"
+                : access.users == null ? "a valid bearer token is required"
+                : "a valid user name and password, or a bearer token, are required");
     }
 
     private static String digest(String text) {
@@ -213,12 +298,12 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         return login != null && login.isTrusted() ? login.identity : null;
     }
 
-    private synchronized void prove(String key, Identity identity, boolean hasCookie) {
+    private synchronized void prove(Object key, Identity identity, boolean hasCookie) {
         login(key, identity, hasCookie).provenNanos = System.nanoTime();
     }
 
     /// An earlier login with the same key stays, because requests may be using its clients.
-    private Login login(String key, Identity identity, boolean hasCookie) {
+    private Login login(Object key, Identity identity, boolean hasCookie) {
         if (isClosed) throw new Refusal(503, "the node is shutting down");
         if (known.containsKey(key)) return known.get(key);
         // A program authenticates again by itself, so its login ends before a person's does.
@@ -228,15 +313,15 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         return known.get(key);
     }
 
-    private T enter(Call call, String key, Identity identity, boolean hasCookie) {
-        call.audit().caller(identity.user);
+    private T enter(Call call, Object key, Identity identity, boolean hasCookie) {
+        call.audit().caller(identity.user());
         if (!call.charge().tryAdd(REQUEST_BYTES)) throw ServiceMemory.busy();
         try {
             synchronized (this) {
                 // The browser may have logged out since its cookie was checked.
                 if (hasCookie && !known.containsKey(key)) throw unauthenticated();
                 Login login = login(key, identity, hasCookie);
-                if (login.requests >= REQUESTS_OF_USER_MAX && !identity.user.isEmpty()) {
+                if (login.requests >= REQUESTS_OF_USER_MAX && !identity.user().isEmpty()) {
                     throw new Refusal(429, "you have " + REQUESTS_OF_USER_MAX + " requests in progress, which is the"
                             + " limit for one user");
                 }
@@ -268,7 +353,7 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         login.usedNanos = System.nanoTime();
     }
 
-    private void forget(String key) {
+    private void forget(Object key) {
         synchronized (this) {
             Login login = known.remove(key);
             if (login != null) closeClients(login);
@@ -302,7 +387,9 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
     }
 
     private void closeIdle() {
+        tokens.forgetExpired();
         synchronized (this) {
+            removeIdle(each -> each.identity.owner.hasToken() && tokens.of(each.identity.owner) == null);
             removeIdle(each -> each.hasCookie ? !each.isTrusted() : each.isIdleFor(CLIENTS_IDLE));
             for (Login each : known.values()) if (each.isIdleFor(CLIENTS_IDLE)) closeClients(each);
         }

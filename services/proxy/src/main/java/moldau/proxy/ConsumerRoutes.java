@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.http.HttpListener;
+import moldau.http.Logins;
 import moldau.proxy.JsonSlice.Members;
 import moldau.registry.json.PlainJson;
 
@@ -29,7 +30,7 @@ final class ConsumerRoutes implements AutoCloseable {
     private static final int NAME_LENGTH_MAX = 255;
     private static final int ITEMS_MAX = 10_000;
 
-    private record Name(String user, String group, String instance) {}
+    private record Name(Logins.Owner owner, String group, String instance) {}
 
     private interface Step {
         void run(ProxyCall call, Members body, ConsumerInstance instance) throws IOException;
@@ -90,7 +91,7 @@ final class ConsumerRoutes implements AutoCloseable {
     }
 
     private static Name name(ProxyCall call, String instance) {
-        return new Name(call.caller().user(), call.http().part("group"), instance);
+        return new Name(call.caller().owner(), call.http().part("group"), instance);
     }
 
     private void create(ProxyCall call) throws IOException {

@@ -27,7 +27,7 @@ final class ProxyCaller implements Logins.Clients {
     /// @param schema null if the subject does not exist
     private record Latest(RegisteredSchema schema, long atNanos) {}
 
-    private final String user;
+    private final Logins.Owner owner;
     private final CallerClients cluster;
     private final Function<String, CallerClients> atAddress;
     private final Map<String, Latest> latest = new ConcurrentHashMap<>();
@@ -35,14 +35,19 @@ final class ProxyCaller implements Logins.Clients {
     private boolean isClosed;
 
     ProxyCaller(Logins.Identity identity) {
-        this.user = identity.user();
+        this.owner = identity.owner();
         this.cluster = identity.at().apply(identity.address());
         this.atAddress = identity.at();
     }
 
     /// Empty for an unauthenticated caller.
     String user() {
-        return user;
+        return owner.user();
+    }
+
+    /// Whose consumers the caller may use.
+    Logins.Owner owner() {
+        return owner;
     }
 
     Admin admin() {

@@ -62,9 +62,9 @@ final class ProxyRouter {
     private ProxyCaller caller(Call call) throws InterruptedException {
         access.addresses().checkBrokers(call);
         if (call.header("Authorization") == null) return logins.ofAnybody(call);
-        if (access.users() != null) return logins.ofProgram(call);
-        throw new ProxyError(ProxyError.FORBIDDEN, "this listener cannot check passwords; send no Authorization"
-                + " header, or use https on a node with a SASL_SSL listener");
+        if (access.authenticates()) return logins.ofProgram(call);
+        throw new ProxyError(ProxyError.FORBIDDEN, "this listener cannot check passwords or tokens; send no"
+                + " Authorization header, or use https on a node with a SASL_SSL listener");
     }
 
     /// Adds a route that needs no authentication.
@@ -95,7 +95,7 @@ final class ProxyRouter {
         }
         // The listener drops only so much of a refused body, so the connection may not carry another request.
         if (call.length() > 0 || call.header("Transfer-Encoding") != null) call.with("Connection", "close");
-        if (error.status() == 401) call.with("WWW-Authenticate", "Basic realm=\"Moldau\", charset=\"UTF-8\"");
+        if (error.status() == 401) call.challenge();
         if (error.status() == 429 || error.status() == 503) call.with("Retry-After", "1");
         ProxyCall.reply(call, error.status(),
                 PlainJson.object("error_code", dialect.code(error), "message", error.getMessage()));

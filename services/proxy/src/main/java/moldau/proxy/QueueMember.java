@@ -12,6 +12,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.AcknowledgeType;
 import moldau.client.engine.share.ShareWorker;
+import moldau.http.Logins;
 import moldau.http.RecordReader;
 import moldau.http.ServiceMemory;
 import moldau.http.ServiceMemory.Charge;
@@ -26,7 +27,7 @@ final class QueueMember {
     private static final int USUAL_LOCK_MS = 30_000;
 
     /// A member serves only the takes that agree with it in all of this.
-    record Purpose(String user, String address, String group, String topic, int recordsMax) {}
+    record Purpose(Logins.Owner owner, String address, String group, String topic, int recordsMax) {}
 
     record Place(int partition, long offset) {
         static Place of(PackedJob job) {
@@ -46,7 +47,7 @@ final class QueueMember {
         Map<String, String> settings = call.consumerSettings(Map.of("group.id", purpose.group,
                 "max.poll.records", "" + purpose.recordsMax, "share.acquire.mode", "record_limit",
                 "fetch.max.bytes", "1048576", "allow.auto.create.topics", "false"));
-        slot = slots.take(purpose.user);
+        slot = slots.take(purpose.owner.user());
         own = call.http().memory().open(ServiceMemory.Use.CONSUMERS);
         packer = new PackedJob.Packer(call.http().memory());
         try {

@@ -58,7 +58,7 @@ final class QueueRoutes implements AutoCloseable {
         call.bytes();
         String topic = call.http().query("topic", "");
         if (topic.isEmpty()) throw new ProxyError(ProxyError.BAD_REQUEST, "name the topic with ?topic=");
-        var purpose = new Purpose(call.caller().user(), call.address(), call.http().part("group"), topic,
+        var purpose = new Purpose(call.caller().owner(), call.address(), call.http().part("group"), topic,
                 (int) call.http().number("limit", 1, 1, RECORDS_MAX));
         Duration timeout = call.timeout(10_000);
         EmbeddedFormat format = RecordJson.queriedFormat(call);
@@ -199,7 +199,7 @@ final class QueueRoutes implements AutoCloseable {
         while (inUse.contains(receipt)) wait();
         Parked found = parked.get(receipt);
         Purpose purpose = found == null || found.isIdle ? null : found.member.purpose;
-        if (purpose == null || !purpose.user().equals(call.caller().user()) || !call.mayActFor(purpose.address())
+        if (purpose == null || !purpose.owner().equals(call.caller().owner()) || !call.mayActFor(purpose.address())
                 || !purpose.group().equals(call.http().part("group"))) {
             throw new ProxyError(ProxyError.NOT_FOUND, "this node holds no records for that receipt: they were"
                     + " acknowledged, or their lock has expired and they will be delivered again");

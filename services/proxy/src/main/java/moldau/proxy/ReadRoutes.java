@@ -133,7 +133,7 @@ final class ReadRoutes {
             OutputStream out = new BufferedOutputStream(http.with("X-Accel-Buffering", "no").stream(EVENT_STREAM),
                     ProxyCall.READ_BYTES);
             try {
-                stream(reading, query.writer(call, reading), out);
+                stream(http, reading, query.writer(call, reading), out);
             } catch (RuntimeException e) {
                 ProxyError error = ProxyError.of(e);
                 if (error == null) throw e;
@@ -148,10 +148,12 @@ final class ReadRoutes {
         return bytes("event: failure\ndata: " + data + "\n\n");
     }
 
-    private void stream(TopicReading reading, Function<Read, byte[]> writer, OutputStream out) throws IOException {
+    private void stream(Call http, TopicReading reading, Function<Read, byte[]> writer, OutputStream out)
+            throws IOException {
         long beatNanos = System.nanoTime();
         boolean hasUnsent = false;
         while (!isClosed.getAsBoolean()) {
+            http.checkToken();
             if (System.nanoTime() - beatNanos >= 0) {
                 // An id without data is no event for the page, but the browser resumes from it.
                 out.write(bytes("id: " + reading.cursor() + "\n\n"));

@@ -50,6 +50,7 @@ import moldau.cli.topic.Top;
 import moldau.cli.topic.Topic;
 import moldau.cli.topic.Topics;
 import moldau.cli.transaction.TransactionCommand;
+import moldau.cli.user.LoginCommand;
 import moldau.cli.user.UserCommand;
 import moldau.server.Version;
 
@@ -82,6 +83,8 @@ final class Commands {
             "audit",
             "doctor",
             "user add ls rm",
+            "login",
+            "logout",
             "analytics",
             "demo analytics",
             "race",
@@ -136,6 +139,8 @@ final class Commands {
             case "broker" -> BrokerCommand.run(terminal, rest);
             case "balance" -> Balance.run(terminal, rest);
             case "user" -> UserCommand.run(terminal, rest);
+            case "login" -> LoginCommand.logIn(terminal, rest);
+            case "logout" -> LoginCommand.logOut(terminal, rest);
             case "backup" -> BackupCommand.run(terminal, rest);
             case "restore" -> RestoreCommand.run(terminal, rest);
             case "top" -> Top.run(terminal, rest);

@@ -2,6 +2,7 @@ package moldau.broker.config;
 
 import static moldau.base.settings.Setting.ofString;
 
+import moldau.base.settings.Secret;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 import moldau.base.settings.Settings;
@@ -22,6 +23,19 @@ public final class OidcSettings {
     public static final Setting<String> SUPER_USERS =
             TABLE.add(ofString("moldau.oidc.super.users", "").internal()
                     .note("Those of `super.users` who may log in with a token, separated by semicolons."));
+    public static final Setting<String> CLIENT_ID =
+            TABLE.add(ofString("moldau.oidc.client.id", "").internal()
+                    .note("The web console's client at the identity provider. It turns on single sign-on there."));
+    public static final Setting<Secret> CLIENT_SECRET =
+            TABLE.add(Setting.ofPassword("moldau.oidc.client.secret").internal()
+                    .note("That client's secret, of at least 24 characters. It also protects the console's cookies."));
+    public static final Setting<String> CONSOLE_URL =
+            TABLE.add(ofString("moldau.oidc.console.url", "").internal()
+                    .note("URL at which browsers reach the console, such as a load balancer's. The provider must "
+                            + "allow this URL plus `/login` as a redirect URI."));
+    public static final Setting<String> SCOPE =
+            TABLE.add(ofString("moldau.oidc.scope", "openid").internal()
+                    .note("The scopes that the console asks for, separated by spaces."));
 
     private OidcSettings() {}
 

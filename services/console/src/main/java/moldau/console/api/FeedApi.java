@@ -50,6 +50,11 @@ final class FeedApi {
     }
 
     private void carry(Call call) throws IOException, InterruptedException {
+        if (call.hasToken()) {
+            // Behind a load balancer, the requests that add and close feeds could reach nodes without this stream.
+            call.events().send("apart", "null");
+            return;
+        }
         String id = HttpListener.random();
         var stream = new SharedStream(call.events(), call.context().bugs());
         streams.put(id, stream);

@@ -129,7 +129,7 @@ public final class RegistryRoutes {
     }
 
     private static void send(Call call, RestResponse response) throws IOException {
-        if (response.status() == 401) call.with("WWW-Authenticate", "Basic realm=\"Moldau\", charset=\"UTF-8\"");
+        if (response.status() == 401) call.challenge();
         response.headers().forEach(call::with);
         if (response.items() != null) {
             call.json(response.type(), json -> PlainJson.write(json, response.items()));

@@ -18,15 +18,36 @@ export class Refused extends Error {
 /** Whether asking again may help. */
 export const mayPass = (fault) => !fault.status || fault.status >= 500;
 
-/** Gives the whole answer as `read` makes it, or throws words for people. A refusal is one even without its reason. */
-async function ask(path, options, patienceMs, read = (response) => response.json()) {
-  let response;
-  try {
-    response = await fetch(path, { ...options, signal: AbortSignal.timeout(patienceMs) });
-    if (response.ok) return await read(response);
-  } catch (cause) {
+let renewal = null;
+
+/**
+ * Renews a login by single sign-on. A refresh token may be good for only one use, so tabs take turns, and the response
+ * is awaited even if the page is left. After a failure, the page waits a while before it asks again.
+ */
+function renew() {
+  if (renewal) return renewal;
+  const send = () => post('/api/login/renew', {}, { keepalive: true });
+  const forget = () => (renewal = null);
+  renewal = navigator.locks?.request('moldau-renewal', send) ?? send();
+  renewal.then(forget, () => setTimeout(forget, RETRY_MS));
+  return renewal;
+}
+
+const reach = (path, options) =>
+  fetch(path, options).catch((cause) => {
     throw new Error('The node is not responding', { cause });
+  });
+
+/** Gives a successful response, or throws words for people. A refusal is one even without its reason. */
+export async function request(path, options) {
+  let response = await reach(path, options);
+  const token = response.headers.get('Moldau-Renew');
+  if (token === 'due') renew();
+  if (token === 'expired') {
+    await renew();
+    response = await reach(path, options);
   }
+  if (response.ok) return response;
   // The session is over: whoever comes back sees this page again.
   if (response.status === 401)
     location.href = `login?to=${encodeURIComponent(location.pathname.slice(1) + location.search)}`;
@@ -34,14 +55,22 @@ async function ask(path, options, patienceMs, read = (response) => response.json
   throw new Refused(response.status, body?.error ?? `HTTP ${response.status}`);
 }
 
+/** Gives the whole answer as `read` makes it. */
+async function ask(path, options, patienceMs, read = (response) => response.json()) {
+  const response = await request(path, { ...options, signal: AbortSignal.timeout(patienceMs) });
+  return read(response).catch((cause) => {
+    throw new Error('The node is not responding', { cause });
+  });
+}
+
 export const get = (path, patienceMs = LONG_PATIENCE_MS) =>
   ask(path, {}, patienceMs).finally(unpressed);
 
-/** Changes something. The token shows that a page of this console asks; each start of the node has another. */
-export async function post(path, body) {
+/** Changes something. The token shows that a page of this console asks; it can change when the node starts. */
+export async function post(path, body, options = {}) {
   const token = await ask('/api/token', {}, LONG_PATIENCE_MS, (response) => response.text());
   const headers = { 'Content-Type': 'application/json', 'X-Moldau-Token': token };
-  return ask(path, { method: 'POST', headers, body: JSON.stringify(body) }, LONG_PATIENCE_MS);
+  return ask(path, { ...options, method: 'POST', headers, body: JSON.stringify(body) }, LONG_PATIENCE_MS);
 }
 
 /** What to say of a change that failed. */

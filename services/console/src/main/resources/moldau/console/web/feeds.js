@@ -1,11 +1,16 @@
 /* What a page is sent while it is looked at: new records, or a chart. A browser has only six connections to a host,
    so all pages share one event stream. The visible page that holds a lock carries the stream, and passes its events
-   on. When that page is hidden or left, the next one opens a new stream, and the feeds are added to that one. */
-import { RETRY_MS, post } from './api.js';
+   on. When that page is hidden or left, the next one opens a new stream, and the feeds are added to that one.
+
+   With single sign-on, each request may reach another node, which would not know the stream. Each feed then has a
+   stream of its own. */
+import { RETRY_MS, post, request } from './api.js';
 
 const NAME = 'moldau-stream';
 /** The node's answer for a stream that has ended. The page that carries it notices that too. */
 const GONE = 410;
+/** Stands for the id of the shared stream where there is none. */
+const APART = 'apart';
 /** Browsers offer locks only to HTTPS and to this machine. Elsewhere, each visible page has a stream of its own. */
 const { locks } = navigator;
 
@@ -53,6 +58,10 @@ function carry(signal) {
     let id;
     source = new EventSource('/api/stream');
     source.addEventListener('stream', (event) => tell({ type: 'stream', id: (id = JSON.parse(event.data)) }));
+    source.addEventListener(APART, () => {
+      source.close();
+      tell({ type: 'stream', id: APART });
+    });
     source.addEventListener('feed', (event) => {
       const message = JSON.parse(event.data);
       // A page holds the lock of its feed, so the lock is granted once that page is gone, even after a crash.
@@ -92,12 +101,32 @@ function leave() {
   feeds.forEach(close);
 }
 
+/** Reads a feed's own stream until it breaks. `EventSource` would not tell why it was refused. */
+async function readApart(feed, signal) {
+  const response = await request(`/api${feed.path()}`, { signal });
+  const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
+  feed.on.open?.();
+  let unread = '';
+  for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
+    const events = (unread + piece.value).split('\n\n');
+    unread = events.pop();
+    for (const each of events) {
+      const [, kind, data] = /^event: (\S+)\ndata: (.*)$/s.exec(each) ?? [];
+      if (kind && !signal.aborted) feed.on[kind]?.(JSON.parse(data));
+    }
+  }
+}
+
 /** Adds a feed to the current stream. */
 function add(feed) {
   feed.life?.abort();
   const [id, ofStream] = [`feed-${crypto.getRandomValues(new Uint32Array(2)).join('-')}`, stream];
   const { signal } = (feed.life = new AbortController());
   feed.id = id;
+  if (ofStream === APART) {
+    const ended = (fault) => signal.aborted || fail(feed, fault?.status ? fault : {});
+    return void readApart(feed, signal).then(ended, ended);
+  }
   const run = async () => {
     await post(address(ofStream, id) + feed.path(), {}).catch((fault) => {
       if (!signal.aborted && fault.status !== GONE) fail(feed, fault);

@@ -1,65 +1,110 @@
-import { $, h, mark } from './dom.js';
+import { $, h, mark, put } from './dom.js';
 import { params } from './address.js';
-import { post } from './api.js';
+import { get, post } from './api.js';
 import { announce } from './identity.js';
 import './theme.js';
 
-/** The page that was asked for; never one of another site. */
+/** The page that was asked for, with its query; never one of another site. */
 function wanted() {
-  const to = new URL(params.get('to') || 'home', location.href);
-  return to.origin === location.origin ? to.href : 'home';
+  const to = params.get('to') ?? '';
+  return /^[a-z0-9-]{1,64}(\.html)?(\?[!-~]{0,2000})?$/.test(to) ? to : 'home';
 }
 
-const user = h('input.field', {
-  id: 'user',
-  name: 'username',
-  autocomplete: 'username',
-  autocapitalize: 'none',
-  spellcheck: 'false',
-  required: true,
-});
-const password = h('input.field', {
-  id: 'password',
-  name: 'password',
-  type: 'password',
-  autocomplete: 'current-password',
-  required: true,
-});
 const wrong = h('p.bad', { id: 'wrong', role: 'alert' });
-const go = h('button.btn.main-act', { type: 'submit' }, 'Log in');
+const ways = h('div.ways');
 
-async function enter(e) {
-  e.preventDefault();
-  go.disabled = true;
-  wrong.textContent = '';
-  try {
-    await post('/api/login', { user: user.value, password: password.value });
-    announce(user.value);
-    location.replace(wanted());
-  } catch (fault) {
-    wrong.textContent = `${fault.message}.`;
-    go.disabled = false;
-    password.select();
-  }
+function complain(fault) {
+  wrong.textContent = `${fault.message}.`;
+}
+
+function enter(user, to) {
+  announce(user);
+  location.replace(`./${to}`);
+}
+
+function providerButton() {
+  const begin = async () => {
+    wrong.textContent = '';
+    try {
+      location.href = (await post('/api/login/begin', { to: wanted() })).next;
+    } catch (fault) {
+      complain(fault);
+    }
+  };
+  return h('button.btn.main-act', { id: 'sso', onclick: begin }, 'Log in with single sign-on');
+}
+
+function passwordForm(isOnlyWay) {
+  const user = h('input.field', {
+    id: 'user',
+    name: 'username',
+    autocomplete: 'username',
+    autocapitalize: 'none',
+    spellcheck: 'false',
+    required: true,
+  });
+  const password = h('input.field', {
+    id: 'password',
+    name: 'password',
+    type: 'password',
+    autocomplete: 'current-password',
+    required: true,
+  });
+  const go = h(isOnlyWay ? 'button.btn.main-act' : 'button.btn', { type: 'submit' }, 'Log in');
+  const send = async (e) => {
+    e.preventDefault();
+    go.disabled = true;
+    wrong.textContent = '';
+    try {
+      await post('/api/login', { user: user.value, password: password.value });
+      enter(user.value, wanted());
+    } catch (fault) {
+      complain(fault);
+      go.disabled = false;
+      password.select();
+    }
+  };
+  return h(
+    'form',
+    { onsubmit: send },
+    h('p.soft', {}, `${isOnlyWay ? 'Use' : 'Or use'} your Kafka user name and password.`),
+    h('label', { for: 'user' }, 'User'),
+    user,
+    h('label', { for: 'password' }, 'Password'),
+    password,
+    go,
+  );
+}
+
+/** The identity provider has led the browser back here, with a code or an error. */
+async function finish() {
+  const response = Object.fromEntries(params);
+  history.replaceState(null, '', 'login');
+  put(ways, h('p.soft', { role: 'status' }, 'Logging in…'));
+  const { user, to } = await post('/api/login/finish', response);
+  enter(user, to);
+}
+
+async function offer() {
+  const { singleSignOn, password } = await get('/api/login');
+  put(ways);
+  if (singleSignOn) ways.append(providerButton());
+  if (password) ways.append(passwordForm(!singleSignOn));
+  if (!singleSignOn && !password)
+    wrong.textContent = 'This node accepts only tokens. Its operator must set up single sign-on for the console.';
+  ways.querySelector('button.main-act#sso, input')?.focus();
 }
 
 $('main').append(
   h('div.brand', {}, mark(), 'Moldau'),
   h('h1', {}, 'Log in to the web console'),
-  h(
-    'p.soft',
-    {},
-    'Use your Kafka user name and password. You have the same permissions here as with any Kafka client.',
-  ),
-  h(
-    'form',
-    { onsubmit: enter },
-    h('label', { for: 'user' }, 'User'),
-    user,
-    h('label', { for: 'password' }, 'Password'),
-    password,
-    wrong,
-    go,
-  ),
+  h('p.soft', {}, 'You have the same permissions here as with any Kafka client.'),
+  ways,
+  wrong,
 );
-user.focus();
+if (params.has('state')) {
+  finish().catch((fault) => {
+    complain(fault);
+    offer().catch(complain);
+  });
+} else offer().catch(complain);

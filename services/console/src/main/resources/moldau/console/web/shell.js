@@ -24,9 +24,9 @@ export const LATE_MS = 60_000;
 
 const leave = () =>
   post('/api/logout', {}).then(
-    () => {
+    ({ next }) => {
       announce(null);
-      location.href = 'login';
+      location.href = next ?? 'login';
     },
     (fault) => say(`Logging out failed. ${fault.message}.`, 4000),
   );

@@ -9,6 +9,7 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Map;
+import java.util.function.Supplier;
 import moldau.registry.rule.RegistryError;
 
 /// A registry at an address, ours or another that has Confluent's API. It keeps no thread, and follows no redirect:
@@ -20,17 +21,25 @@ public final class RemoteRegistry implements Registry {
 
     private final String address;
     /// Null without a user.
-    private final String authorization;
+    private final String basic;
+    /// Null without a token.
+    private final Supplier<String> tokens;
 
     /// @param url such as `https://user:password@host:8081`
     /// @throws IllegalArgumentException if it is none; the message does not repeat it
     public RemoteRegistry(String url) {
+        this(url, null);
+    }
+
+    /// @param tokens gives the bearer token for each request
+    public RemoteRegistry(String url, Supplier<String> tokens) {
+        this.tokens = tokens;
         URI given = parse(url.strip());
         String authority = given.getRawAuthority();
         int at = authority.lastIndexOf('@');
         address = given.getScheme() + "://" + authority.substring(at + 1) + given.getRawPath().replaceFirst("/+$", "");
         String user = at < 0 ? null : given.getAuthority().substring(0, given.getAuthority().lastIndexOf('@'));
-        authorization = user == null ? null
+        basic = user == null ? null
                 : "Basic " + Base64.getEncoder().encodeToString(user.getBytes(StandardCharsets.UTF_8));
     }
 
@@ -57,6 +66,7 @@ public final class RemoteRegistry implements Registry {
             connection.setInstanceFollowRedirects(false);
             connection.setRequestMethod(request.method());
             connection.setRequestProperty("Accept", RestResponse.CONFLUENT + ", " + RestResponse.JSON);
+            String authorization = tokens == null ? basic : "Bearer " + tokens.get();
             if (authorization != null) connection.setRequestProperty("Authorization", authorization);
             if (!request.body().isEmpty()) {
                 connection.setRequestProperty("Content-Type", RestResponse.CONFLUENT);

@@ -28,7 +28,13 @@ public final class RegistryOption {
     /// Asks nobody yet.
     public static RegistryClient open(Terminal terminal, Arguments given, ClusterClients cluster) {
         String url = given.get(NAME, terminal.environment().getOrDefault(VARIABLE, ""));
-        if (url.isEmpty() && !given.has(NAME)) {
+        boolean isNamed = !url.isEmpty() || given.has(NAME);
+        SavedLogin login = SavedLogin.of(cluster);
+        String ofLogin = login == null ? "" : login.choices().registry();
+        if (!ofLogin.isEmpty() && (!isNamed || url.equals(ofLogin))) {
+            return new RegistryClient(new RemoteRegistry(ofLogin, () -> login.token().value()));
+        }
+        if (!isNamed) {
             return new RegistryClient(new LocalRegistry(new SchemaStore(cluster::admin)));
         }
         try {
@@ -47,6 +53,7 @@ public final class RegistryOption {
         Failure failure = Failure.of(exit, "M-2060 SCHEMA_REGISTRY", Printable.escape(error.getMessage()));
         if (exit == Exit.NOT_FOUND) return failure.hint("list them", "moldau schema ls");
         return exit != Exit.DENIED ? failure
-                : failure.hint("to use your topic permissions", NAME + " https://USER:PASSWORD@HOST:9080");
+                : failure.hint("to use your topic permissions", NAME + " https://USER:PASSWORD@HOST:9080")
+                        .hint("with single sign-on", "moldau login " + NAME + " https://HOST:9080");
     }
 }

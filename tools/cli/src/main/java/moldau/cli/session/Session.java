@@ -111,9 +111,20 @@ public final class Session {
 
     private static ClusterClients open(Terminal terminal, Arguments given) {
         Map<String, String> settings = settings(terminal, given);
+        String brokers = takeBrokers(settings);
+        SavedLogin login = terminal.world() == null ? SavedLogin.toUse(terminal, brokers, settings) : null;
+        if (login != null) {
+            // Asking now explains a login that has ended better than a failed connection would.
+            login.token();
+            login.clientSettings().forEach(settings::putIfAbsent);
+        }
+        return new ClusterClients(brokers, settings).in(terminal.world());
+    }
+
+    /// Removes the brokers from the result of [#settings]. If it names none, returns those of the node here.
+    public static String takeBrokers(Map<String, String> settings) {
         String brokers = settings.remove("bootstrap.servers");
-        return new ClusterClients(brokers.isEmpty() ? withPorts(NodeFolders.addressHere()) : brokers, settings)
-                .in(terminal.world());
+        return brokers.isEmpty() ? withPorts(NodeFolders.addressHere()) : brokers;
     }
 
     /// The setting that an option stands for, into `chosen` if the option was given. It beats a file, which others

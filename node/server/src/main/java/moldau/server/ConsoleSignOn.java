@@ -1,0 +1,67 @@
+package moldau.server;
+
+import java.net.URI;
+import java.util.Locale;
+import moldau.base.settings.Secret;
+import moldau.base.settings.Settings;
+import moldau.broker.config.NodeSettings;
+import moldau.broker.config.OidcSettings;
+import moldau.http.SingleSignOn;
+import moldau.http.oidc.IdentityProvider;
+
+/// Reads the settings of the console's single sign-on.
+final class ConsoleSignOn {
+    /// The key of the cookies is made from the secret, so it must be too long to guess.
+    private static final int SECRET_CHARS_MIN = 24;
+    private static final String CLIENT = OidcSettings.CLIENT_ID.key();
+    private static final String URL = OidcSettings.CONSOLE_URL.key();
+
+    private ConsoleSignOn() {}
+
+    /// Does not ask the provider yet.
+    ///
+    /// @return null if the console has no single sign-on
+    /// @throws EndpointRefused if it cannot work with these settings
+    static SingleSignOn.Setup read(NodeSettings node) {
+        Settings settings = node.settings();
+        String client = settings.get(OidcSettings.CLIENT_ID);
+        if (client.isEmpty() || !node.isBroker()) return null;
+        if (!OidcSettings.isOn(settings)) throw needs(OidcSettings.ISSUER.key() + ", the URL of the identity provider");
+        if (new NodeClients(node).forTokens() == null) {
+            throw needs("OAUTHBEARER in sasl.enabled.mechanisms of the listener for clients");
+        }
+        if (ConsolePassword.isSet(node)) throw needs("a console without " + ConsolePassword.KEY);
+        String secret = settings.find(OidcSettings.CLIENT_SECRET).map(Secret::reveal).orElse("");
+        if (secret.length() < SECRET_CHARS_MIN) {
+            throw needs(OidcSettings.CLIENT_SECRET.key() + ", with at least " + SECRET_CHARS_MIN + " characters");
+        }
+        URI url = origin(settings.get(OidcSettings.CONSOLE_URL));
+        try {
+            return new SingleSignOn.Setup(new IdentityProvider(settings.get(OidcSettings.ISSUER), client, secret), url,
+                    secret, settings.get(OidcSettings.SCOPE));
+        } catch (IllegalArgumentException e) {
+            throw new EndpointRefused(EndpointRefused.Reason.UNPROTECTED,
+                    OidcSettings.ISSUER.key() + ": " + e.getMessage());
+        }
+    }
+
+    /// Spells the address as browsers name their origin.
+    private static URI origin(String text) {
+        if (text.isEmpty()) throw needs(URL + ", the address at which browsers reach the console");
+        String origin = text.toLowerCase(Locale.ROOT).replaceFirst("/$", "");
+        URI url;
+        try {
+            url = IdentityProvider.safeUrl(origin.replaceFirst(origin.startsWith("https") ? ":443$" : ":80$", ""));
+        } catch (IllegalArgumentException e) {
+            throw new EndpointRefused(EndpointRefused.Reason.UNPROTECTED, URL + ": " + e.getMessage());
+        }
+        if (url.getRawPath().isEmpty() && url.getRawQuery() == null && url.getRawFragment() == null) return url;
+        throw new EndpointRefused(EndpointRefused.Reason.NO_ADDRESS, URL + "=" + text + " must not have a path")
+                .remedy("for example", URL + "=https://kafka.example.com");
+    }
+
+    private static EndpointRefused needs(String what) {
+        return new EndpointRefused(EndpointRefused.Reason.UNPROTECTED, CLIENT + " needs " + what)
+                .remedy("no single sign-on", CLIENT + "=");
+    }
+}

@@ -1,0 +1,84 @@
+package moldau.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.nimbusds.jose.EncryptionMethod;
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWEAlgorithm;
+import com.nimbusds.jose.JWEHeader;
+import com.nimbusds.jose.JWEObject;
+import com.nimbusds.jose.Payload;
+import com.nimbusds.jose.crypto.DirectDecrypter;
+import com.nimbusds.jose.crypto.DirectEncrypter;
+import java.net.URI;
+import java.text.ParseException;
+import java.util.Map;
+import moldau.wire.ScramMechanism;
+
+/// Values that a browser keeps for the nodes behind one address, and can neither read nor change. Every node that knows
+/// the secret can open them.
+final class SealedCookie {
+    /// Browsers drop a cookie of more than 4,096 bytes, so a longer value is cut into several.
+    private static final int PIECE_CHARS = 3_900;
+    private static final int PIECES_MAX = 3;
+
+    private final String name;
+    private final boolean isSecure;
+    private final byte[] key;
+
+    /// @param purpose is part of the key, so that one kind of cookie cannot stand in for another
+    /// @param site the address under which browsers see the nodes
+    SealedCookie(String purpose, URI site, String secret) {
+        isSecure = site.getScheme().equals("https");
+        // The prefix keeps other hosts of the domain from setting the cookie. Browsers do not tell ports apart.
+        name = (isSecure ? "__Host-" : "") + "moldau-" + purpose + (site.getPort() < 0 ? "" : "-" + site.getPort());
+        key = ScramMechanism.SHA_256.signature(secret.getBytes(UTF_8), "cookie " + purpose + " of " + site);
+    }
+
+    /// @return null if the request has no such cookie, or one that these nodes have not sealed
+    Map<String, Object> read(Call call) {
+        var text = new StringBuilder();
+        for (int i = 0; i < PIECES_MAX && call.cookie(piece(i)) != null; i++) text.append(call.cookie(piece(i)));
+        if (text.isEmpty()) return null;
+        try {
+            JWEObject sealed = JWEObject.parse(text.toString());
+            sealed.decrypt(new DirectDecrypter(key));
+            return sealed.getPayload().toJSONObject();
+        } catch (ParseException | JOSEException | RuntimeException _) {
+            // The parser reports some malformed headers by unchecked exceptions.
+            return null;
+        }
+    }
+
+    /// @throws Refusal if the values do not fit
+    void write(Call call, Map<String, Object> values) {
+        var sealed = new JWEObject(new JWEHeader(JWEAlgorithm.DIR, EncryptionMethod.A256GCM), new Payload(values));
+        try {
+            sealed.encrypt(new DirectEncrypter(key));
+        } catch (JOSEException e) {
+            throw new IllegalStateException("every JDK has AES-GCM", e);
+        }
+        String text = sealed.serialize();
+        if (text.length() > PIECES_MAX * PIECE_CHARS) {
+            throw new Refusal(403, "The identity provider's tokens are too large for the browser's cookies; have it"
+                    + " put fewer groups or other claims into them");
+        }
+        keep(call, text);
+    }
+
+    void clear(Call call) {
+        keep(call, "");
+    }
+
+    private void keep(Call call, String text) {
+        for (int i = 0; i < PIECES_MAX; i++) {
+            int from = Math.min(text.length(), i * PIECE_CHARS);
+            String value = text.substring(from, Math.min(text.length(), from + PIECE_CHARS));
+            if (!value.isEmpty() || call.cookie(piece(i)) != null) call.keep(piece(i), value, isSecure);
+        }
+    }
+
+    private String piece(int index) {
+        return name + "." + index;
+    }
+}

@@ -1,0 +1,22 @@
+package moldau.http;
+
+import java.util.Map;
+import java.util.Set;
+
+/// How callers with a bearer token reach the cluster: through a Kafka listener that accepts the same tokens.
+public interface TokenAccess {
+    /// What a valid token says.
+    ///
+    /// @param groups null if the token has left them out, so that brokers cannot know them
+    record Claims(String user, Set<String> groups, long expiresMs) {}
+
+    /// Checks a token by the rules of the Kafka listener, without asking the identity provider.
+    ///
+    /// @throws Refusal with 401 and the reason, if the listener would refuse it
+    Claims check(String token);
+
+    /// The cluster as a user sees it from an address. Does not connect yet.
+    ///
+    /// @param authentication the client settings that provide the user's tokens
+    CallerClients of(String user, Map<String, String> authentication, String address);
+}

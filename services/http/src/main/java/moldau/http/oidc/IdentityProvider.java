@@ -1,0 +1,276 @@
+package moldau.http.oidc;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
+import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.jose.proc.JWSVerificationKeySelector;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jose.util.DefaultResourceRetriever;
+import com.nimbusds.jwt.SignedJWT;
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationGrant;
+import com.nimbusds.oauth2.sdk.ErrorObject;
+import com.nimbusds.oauth2.sdk.GeneralException;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.RefreshTokenGrant;
+import com.nimbusds.oauth2.sdk.Request;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.TokenRevocationRequest;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthentication;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthenticationMethod;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationRequest;
+import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationSuccessResponse;
+import com.nimbusds.oauth2.sdk.device.DeviceCodeGrant;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.Issuer;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.oauth2.sdk.token.RefreshToken;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.LogoutRequest;
+import com.nimbusds.openid.connect.sdk.Nonce;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import moldau.base.Printable;
+
+/// An OpenID Connect provider, as one of its clients asks it. Every method may block. The provider's endpoints are
+/// discovered with the first request, so it need not be up when a node starts.
+public final class IdentityProvider {
+    private static final int TIMEOUT_MS = 10_000;
+    private static final int KEYS_BYTES_MAX = 1 << 20;
+    private static final Duration DISCOVERY_LIFE = Duration.ofHours(1);
+    private static final Duration TOKEN_LIFE_MAX = Duration.ofDays(365);
+    /// What RFC 8628 adds to the time between two polls when the provider asks to slow down.
+    private static final int SLOWER_SECONDS = 5;
+    private static final Pattern THIS_MACHINE = Pattern.compile("localhost|127(\\.\\d+){3}|\\[::1]");
+
+    /// The secrets of one login by the authorization code flow, which only its browser keeps.
+    public record Attempt(String state, String nonce, String verifier) {
+        public static Attempt random() {
+            return new Attempt(new State().getValue(), new Nonce().getValue(), new CodeVerifier().getValue());
+        }
+    }
+
+    private record Discovered(OIDCProviderMetadata endpoints, IDTokenValidator idTokens, long atNanos) {}
+
+    private final Issuer issuer;
+    private final ClientID client;
+    private final Secret secret;
+    private volatile Discovered discovered;
+
+    /// @param secret null for a public client
+    /// @throws IllegalArgumentException if the issuer is not a URL to which tokens may be sent
+    public IdentityProvider(String issuer, String clientId, String secret) {
+        safeUrl(issuer);
+        this.issuer = new Issuer(issuer);
+        this.client = new ClientID(clientId);
+        this.secret = secret == null ? null : new Secret(secret);
+    }
+
+    /// @throws IllegalArgumentException unless tokens that are sent there are encrypted, or stay on this machine
+    public static URI safeUrl(String text) {
+        URI url = URI.create(text);
+        if (isSafe(url)) return url;
+        throw new IllegalArgumentException("'" + text + "' must be an https URL, or an http URL of this machine");
+    }
+
+    private static boolean isSafe(URI url) {
+        if (url.getHost() == null || url.getRawUserInfo() != null) return false;
+        return "https".equals(url.getScheme())
+                || "http".equals(url.getScheme()) && THIS_MACHINE.matcher(url.getHost()).matches();
+    }
+
+    public String issuer() {
+        return issuer.getValue();
+    }
+
+    /// The page on which a person logs in, and from which the browser returns to `redirect` with a code.
+    public URI loginPage(Attempt attempt, URI redirect, String scope) throws ProviderFailure {
+        return new AuthenticationRequest.Builder(ResponseType.CODE, withOpenId(scope), client, redirect)
+                .endpointURI(endpoint(endpoints().getAuthorizationEndpointURI(), "authorization"))
+                .state(new State(attempt.state)).nonce(new Nonce(attempt.nonce))
+                .codeChallenge(new CodeVerifier(attempt.verifier), CodeChallengeMethod.S256).build().toURI();
+    }
+
+    private static Scope withOpenId(String scope) {
+        Scope all = Scope.parse(scope);
+        all.add("openid");
+        return all;
+    }
+
+    /// Exchanges a code for tokens, and checks by the ID token that they belong to this attempt.
+    public Grant redeem(Attempt attempt, String code, URI redirect) throws ProviderFailure {
+        Grant grant = ask(new AuthorizationCodeGrant(new AuthorizationCode(code), redirect,
+                new CodeVerifier(attempt.verifier)));
+        if (grant.idToken() == null) throw new ProviderFailure("invalid_token", "the provider issued no ID token");
+        try {
+            discover().idTokens.validate(SignedJWT.parse(grant.idToken()), new Nonce(attempt.nonce));
+            return grant;
+        } catch (KeySourceException e) {
+            throw unavailable(e.getMessage());
+        } catch (BadJOSEException | JOSEException | java.text.ParseException e) {
+            throw new ProviderFailure("invalid_token", "the provider's ID token is not valid: " + e.getMessage());
+        }
+    }
+
+    /// A provider that does not rotate refresh tokens issues no new one, and the result then has the given one.
+    public Grant refresh(String refreshToken) throws ProviderFailure {
+        Grant grant = ask(new RefreshTokenGrant(new RefreshToken(refreshToken)));
+        return grant.refreshToken() != null ? grant
+                : new Grant(grant.accessToken(), grant.lifetimeMs(), refreshToken, grant.idToken());
+    }
+
+    /// Logs in by the device flow (RFC 8628), and waits until the person has confirmed or the code has expired.
+    ///
+    /// @param prompt is given the page to open, and the code that the person must see or type there
+    public Grant logInByDevice(String scope, BiConsumer<URI, String> prompt)
+            throws ProviderFailure, InterruptedException {
+        DeviceAuthorizationSuccessResponse started;
+        try {
+            started = DeviceAuthorizationSuccessResponse.parse(send(new DeviceAuthorizationRequest(
+                    endpoint(endpoints().getDeviceAuthorizationEndpointURI(), "device authorization"), client,
+                    withOpenId(scope))));
+        } catch (ParseException e) {
+            throw unavailable("its response cannot be parsed: " + e.getMessage());
+        }
+        URI page = started.getVerificationURIComplete();
+        prompt.accept(page != null ? page : started.getVerificationURI(), started.getUserCode().getValue());
+        long pauseSeconds = Math.max(1, started.getInterval());
+        for (long leftSeconds = started.getLifetime(); leftSeconds > 0; leftSeconds -= pauseSeconds) {
+            Thread.sleep(Duration.ofSeconds(pauseSeconds));
+            try {
+                return ask(new DeviceCodeGrant(started.getDeviceCode()));
+            } catch (ProviderFailure e) {
+                if (e.is("slow_down") || !e.isRefusal()) pauseSeconds += SLOWER_SECONDS;
+                else if (!e.is("authorization_pending")) throw e;
+            }
+        }
+        throw new ProviderFailure("expired_token", "the code expired before the login was confirmed");
+    }
+
+    /// Makes a refresh token useless.
+    ///
+    /// @return false if the provider offers no way to do that
+    public boolean revoke(String refreshToken) throws ProviderFailure {
+        URI at = endpoints().getRevocationEndpointURI();
+        if (at == null) return false;
+        var token = new RefreshToken(refreshToken);
+        send(secret == null ? new TokenRevocationRequest(endpoint(at, "revocation"), client, token)
+                : new TokenRevocationRequest(endpoint(at, "revocation"), authentication(), token));
+        return true;
+    }
+
+    /// The page that ends the person's session at the provider; null if it has none.
+    ///
+    /// @param idToken may be null, in which case providers ask the person to confirm
+    public URI logoutPage(String idToken, URI redirect) throws ProviderFailure {
+        URI at = endpoints().getEndSessionEndpointURI();
+        if (at == null) return null;
+        try {
+            return new LogoutRequest(endpoint(at, "logout"), idToken == null ? null : SignedJWT.parse(idToken), null,
+                    client, redirect, null, null).toURI();
+        } catch (java.text.ParseException _) {
+            return logoutPage(null, redirect);
+        }
+    }
+
+    private Grant ask(AuthorizationGrant grant) throws ProviderFailure {
+        URI at = endpoint(endpoints().getTokenEndpointURI(), "token");
+        TokenRequest request = secret == null ? new TokenRequest.Builder(at, client, grant).build()
+                : new TokenRequest.Builder(at, authentication(), grant).build();
+        try {
+            OIDCTokens tokens = OIDCTokenResponse.parse(send(request)).getOIDCTokens();
+            long seconds = Math.clamp(tokens.getAccessToken().getLifetime(), 0, TOKEN_LIFE_MAX.toSeconds());
+            return new Grant(tokens.getAccessToken().getValue(), seconds * 1_000,
+                    tokens.getRefreshToken() == null ? null : tokens.getRefreshToken().getValue(),
+                    tokens.getIDTokenString());
+        } catch (ParseException _) {
+            // The parser's message could quote a token.
+            throw unavailable("its response holds no tokens");
+        }
+    }
+
+    private ClientAuthentication authentication() throws ProviderFailure {
+        List<ClientAuthenticationMethod> offered = endpoints().getTokenEndpointAuthMethods();
+        return offered == null || offered.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC)
+                ? new ClientSecretBasic(client, secret) : new ClientSecretPost(client, secret);
+    }
+
+    private HTTPResponse send(Request request) throws ProviderFailure {
+        HTTPRequest http = request.toHTTPRequest();
+        http.setConnectTimeout(TIMEOUT_MS);
+        http.setReadTimeout(TIMEOUT_MS);
+        http.setFollowRedirects(false);
+        HTTPResponse response;
+        try {
+            response = http.send();
+        } catch (IOException e) {
+            throw unavailable(e.toString());
+        }
+        if (response.indicatesSuccess()) return response;
+        ErrorObject error = ErrorObject.parse(response);
+        // An overloaded provider, or a proxy in front of it, must not end anybody's login.
+        int status = response.getStatusCode();
+        if (error.getCode() == null || status >= 500 || status == 429) {
+            throw unavailable("it responded with HTTP status " + status);
+        }
+        throw new ProviderFailure(error.getCode(), "the identity provider refused with " + Printable.escape(
+                error.getCode() + (error.getDescription() == null ? "" : " (" + error.getDescription() + ")")));
+    }
+
+    private URI endpoint(URI url, String name) throws ProviderFailure {
+        if (url == null) throw unavailable("it has no " + name + " endpoint");
+        if (!isSafe(url)) throw unavailable("its " + name + " endpoint does not use https");
+        return url;
+    }
+
+    private OIDCProviderMetadata endpoints() throws ProviderFailure {
+        return discover().endpoints;
+    }
+
+    /// What was discovered before stays in use while the provider's description cannot be read.
+    private Discovered discover() throws ProviderFailure {
+        Discovered known = discovered;
+        if (known != null && System.nanoTime() - known.atNanos < DISCOVERY_LIFE.toNanos()) return known;
+        try {
+            var endpoints = OIDCProviderMetadata.resolve(issuer, TIMEOUT_MS, TIMEOUT_MS);
+            discovered = new Discovered(endpoints, validator(endpoint(endpoints.getJWKSetURI(), "JWKS")),
+                    System.nanoTime());
+        } catch (IOException | GeneralException e) {
+            if (known == null) throw unavailable(e instanceof IOException ? e.toString() : e.getMessage());
+            discovered = new Discovered(known.endpoints, known.idTokens, System.nanoTime());
+        }
+        return discovered;
+    }
+
+    private IDTokenValidator validator(URI keys) throws IOException {
+        var source = JWKSourceBuilder.<SecurityContext>create(keys.toURL(),
+                new DefaultResourceRetriever(TIMEOUT_MS, TIMEOUT_MS, KEYS_BYTES_MAX)).refreshAheadCache(false).build();
+        return new IDTokenValidator(issuer, client,
+                new JWSVerificationKeySelector<>(JWSAlgorithm.Family.SIGNATURE, source), null);
+    }
+
+    private ProviderFailure unavailable(String why) {
+        return new ProviderFailure(null,
+                "the identity provider at " + issuer + " cannot be used: " + Printable.escape(String.valueOf(why)));
+    }
+}

@@ -1,0 +1,128 @@
+package moldau.cli.user;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import moldau.base.Printable;
+import moldau.cli.local.ClientFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.ClusterClients;
+import moldau.cli.session.SavedLogin;
+import moldau.cli.session.SavedLogin.Choices;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.http.oidc.IdentityProvider;
+import moldau.http.oidc.ProviderFailure;
+
+/// `moldau login` and `moldau logout`: a person's tokens for a cluster, by OpenID Connect's device flow.
+public final class LoginCommand {
+    private static final String PROTOCOL = "security.protocol";
+    private static final Choices DEFAULTS = new Choices("", "moldau-cli", "openid", "", Map.of());
+
+    private LoginCommand() {}
+
+    public static int logIn(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, Session.grammar("moldau login [--issuer URL] [--token]")
+                .value("--issuer", "url", "the identity provider's issuer URL (default: that of the last login)")
+                .value("--client-id", "id", "a public client that may use the device flow (default: moldau-cli)")
+                .value("--scope", "scopes", "the scopes to ask for, separated by spaces (default: openid)")
+                .value("--registry", "url", "a schema registry that later commands use with the token")
+                .flag("--token", "only print the access token of the current login, renewed if necessary"), words);
+        if (given == null) return Exit.OK;
+        refuseWords(given);
+        for (String each : List.of("--issuer", "--client-id", "--scope", "--registry")) given.exclude("--token", each);
+        Map<String, String> settings = Session.settings(terminal, given);
+        String brokers = Session.takeBrokers(settings);
+        SavedLogin login = SavedLogin.at(terminal, brokers);
+        if (given.has("--token")) {
+            terminal.out().println(login.token().value());
+            return Exit.OK;
+        }
+        Choices choices = choices(given, login, settings, brokers);
+        try {
+            login.save(choices, choices.provider().logInByDevice(choices.scope(), (page, code) ->
+                    terminal.err().println("Open " + page + " in a browser, and confirm the code "
+                            + Printable.escape(code) + " there.")));
+        } catch (ProviderFailure e) {
+            throw Failure.of(e.isRefusal() ? Exit.DENIED : Exit.NOT_REACHABLE, "M-2190 LOGIN_FAILED", e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw Failure.of(Exit.FAILED, "M-2190 LOGIN_FAILED", "the login was interrupted");
+        }
+        try {
+            Session.run(terminal, brokers, login.clientSettings(), LoginCommand::knock);
+        } catch (Failure e) {
+            // A login that does not work would keep later commands from using other credentials.
+            delete(terminal, login);
+            throw e;
+        }
+        terminal.out().println("logged in to " + brokers);
+        return Exit.OK;
+    }
+
+    private static void refuseWords(Arguments given) {
+        if (given.words().isEmpty()) return;
+        throw given.grammar().misused("did not expect '" + given.words().getFirst() + "': -b names the brokers");
+    }
+
+    private static int knock(ClusterClients cluster) {
+        cluster.admin().describeCluster();
+        return Exit.OK;
+    }
+
+    private static Choices choices(Arguments given, SavedLogin login, Map<String, String> settings, String brokers) {
+        Choices last = login.exists() && !given.has("--issuer") ? login.choices() : DEFAULTS;
+        var choices = new Choices(given.get("--issuer", last.issuer()), given.get("--client-id", last.clientId()),
+                given.get("--scope", last.scope()), given.get("--registry", last.registry()),
+                connection(last.connection().isEmpty() ? ClientFile.of(brokers) : last.connection(), settings));
+        if (choices.issuer().isEmpty()) {
+            throw given.grammar().misused("the first login to " + brokers + " needs --issuer");
+        }
+        try {
+            choices.provider();
+            if (!choices.registry().isEmpty()) IdentityProvider.safeUrl(choices.registry());
+        } catch (IllegalArgumentException e) {
+            throw given.grammar().misused(e.getMessage());
+        }
+        return choices;
+    }
+
+    /// Of the client settings, only those for TLS are kept. Later commands may run in other directories.
+    private static Map<String, String> connection(Map<String, String> known, Map<String, String> typed) {
+        var kept = new HashMap<>(typed.keySet().stream().anyMatch(key -> key.startsWith("ssl.")) ? Map.of() : known);
+        kept.putAll(typed);
+        kept.keySet().removeIf(key -> !key.startsWith("ssl.") && !key.equals(PROTOCOL));
+        kept.replaceAll((key, value) -> key.endsWith(".location") ? Path.of(value).toAbsolutePath().toString() : value);
+        boolean isPlain = kept.getOrDefault(PROTOCOL, "").toUpperCase(Locale.ROOT).endsWith("PLAINTEXT");
+        kept.put(PROTOCOL, isPlain ? "SASL_PLAINTEXT" : "SASL_SSL");
+        return kept;
+    }
+
+    public static int logOut(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, Session.grammar("moldau logout"), words);
+        if (given == null) return Exit.OK;
+        refuseWords(given);
+        String brokers = Session.takeBrokers(Session.settings(terminal, given));
+        SavedLogin login = SavedLogin.at(terminal, brokers);
+        if (!login.exists()) {
+            terminal.out().println("you are not logged in to " + brokers);
+            return Exit.OK;
+        }
+        delete(terminal, login);
+        terminal.out().println("logged out of " + brokers);
+        return Exit.OK;
+    }
+
+    private static void delete(Terminal terminal, SavedLogin login) {
+        String notRevoked = "warning the refresh token was deleted, but not revoked: ";
+        try {
+            if (!login.delete()) terminal.err().println(notRevoked + "the identity provider offers no revocation");
+        } catch (ProviderFailure e) {
+            terminal.err().println(notRevoked + e.getMessage());
+        }
+    }
+}
