@@ -32,8 +32,9 @@ final class CreateAcls implements Handler {
         var problems = new ArrayList<Problem>();
         var possible = new ArrayList<CreateAclsRequest.Creation>();
         for (var each : Bodies.read(request, CreateAclsRequest::read).creations()) {
-            problems.add(GroupAcls.check(image, each.principal()));
-            if (problems.getLast().isNone()) possible.add(each);
+            Problem problem = GroupAcls.check(image, each.principal());
+            problems.add(problem);
+            if (problem.isNone()) possible.add(each);
         }
         if (possible.isEmpty() && !problems.isEmpty()) {
             responder.send(completed(CreateAclsResponse.DEFAULT, problems)::write);

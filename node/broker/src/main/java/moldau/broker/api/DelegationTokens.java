@@ -56,7 +56,7 @@ final class DelegationTokens {
     }
 
     private static boolean mayAsk(Principal who) {
-        return !who.equals(Principal.ANONYMOUS) && !who.byToken();
+        return !who.isSame(Principal.ANONYMOUS) && !who.byToken();
     }
 
     private void describe(Request request, Responder responder) {

@@ -22,6 +22,7 @@ import moldau.wire.message.ResponseHeader;
 /// ```text
 ///   requestData       header, body        as the client sent it, without its size
 ///   requestPrincipal  see Principal
+///   groups            of the client's bearer token, in tagged fields that Apache Kafka skips
 ///   responseData      header, body
 /// ```
 public final class Envelopes {
@@ -32,7 +33,7 @@ public final class Envelopes {
     private Envelopes() {}
 
     /// @param version of the question: the one the client spoke
-    static EnvelopeRequest seal(Asker asker, Request question, int version) {
+    public static EnvelopeRequest seal(Asker asker, Request question, int version) {
         Api api = question.api();
         var out = new WireWriter().begin();
         new RequestHeader(api.key(), (short) version, CORRELATION, asker.clientId())

@@ -8,6 +8,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import moldau.broker.mirror.QuotaChanges.Quota;
 import moldau.state.cluster.Acl;
+import moldau.state.cluster.GroupAcls;
+import moldau.state.cluster.Problem;
 import moldau.state.cluster.QuotaEntity;
 import moldau.state.cluster.Sorted;
 import moldau.wire.Errors;
@@ -60,12 +62,20 @@ final class AccessCopier {
     }
 
     private CompletableFuture<Void> create(List<Acl> acls, MirrorNotes notes) {
-        var request = new CreateAclsRequest(acls.stream().map(each -> new CreateAclsRequest.Creation(
-                each.resourceType(), each.resourceName(), each.patternType(), each.principal(), each.host(),
-                each.operation(), each.permissionType())).toList());
+        var request = new CreateAclsRequest(acls.stream().filter(each -> isEnforced(each, notes))
+                .map(each -> new CreateAclsRequest.Creation(each.resourceType(), each.resourceName(),
+                        each.patternType(), each.principal(), each.host(), each.operation(), each.permissionType()))
+                .toList());
         return target.askController(request, CreateAclsResponse.class).thenAccept(answer -> {
             for (var each : answer.results()) refused(each.errorCode(), "an ACL", each.errorMessage(), notes);
         });
+    }
+
+    /// An older controller would store an ACL for a group without complaint.
+    private boolean isEnforced(Acl acl, MirrorNotes notes) {
+        Problem problem = GroupAcls.check(target.image(), acl.principal());
+        refused(problem.code(), "an ACL", problem.message(), notes);
+        return problem.isNone();
     }
 
     private CompletableFuture<Void> delete(List<Acl> acls) {

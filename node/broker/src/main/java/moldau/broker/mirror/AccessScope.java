@@ -82,13 +82,18 @@ public final class AccessScope {
     /// Whether creating or deleting `acl` could change what an application of this cluster may do.
     boolean isInUse(Acl acl) {
         if (isOnTopics(acl)) return covers(acl, writable);
-        return localPrincipals.contains(acl.principal()) || isShared() && acl.principal().equals(EVERYBODY);
+        return localPrincipals.contains(acl.principal()) || isShared() && mayMeanAnybody(acl);
     }
 
     /// Whether `acl` bears on the applications of the mirror's topics.
     boolean isNeeded(Acl acl) {
         if (isOnTopics(acl)) return covers(acl, mirrored);
-        return mirroredPrincipals.contains(acl.principal()) || acl.principal().equals(EVERYBODY);
+        return mirroredPrincipals.contains(acl.principal()) || mayMeanAnybody(acl);
+    }
+
+    /// Only tokens say who is in a group, so a deny ACL for one may bear on any application.
+    private static boolean mayMeanAnybody(Acl acl) {
+        return acl.principal().equals(EVERYBODY) || acl.deniesGroup();
     }
 
     /// Whether `acl` lets somebody use a topic of the mirror, or gives another right to a user of only such topics.

@@ -24,6 +24,8 @@ import moldau.broker.connection.Limits;
 import moldau.broker.connection.Principal;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.controller.Envelopes;
+import moldau.state.access.UserGroups;
 import moldau.wire.Errors;
 import moldau.wire.WireReader;
 import moldau.wire.WireWriter;
@@ -151,6 +153,18 @@ class EnclosedTest {
         assertEquals(7, ResponseHeader.read(in, Api.DELETE_TOPICS.responseHeaderVersion(VERSION)).correlationId());
         assertEquals(Errors.NONE, DeleteTopicsResponse.read(in, VERSION).responses().getFirst().errorCode());
         assertEquals(new Asker(ALICE, "10.0.0.7", "c", false), askers.getFirst());
+    }
+
+    @Test
+    void theGroupsOfATokenArriveBesideThePrincipal() {
+        var bob = new Principal("User", "bob", false);
+        var sent = List.of(bob, bob.withClaimed(UserGroups.UNKNOWN), bob.withClaimed(UserGroups.of(List.of("a", "b"))));
+
+        for (Principal each : sent) {
+            ask(Envelopes.seal(new Asker(each, "10.0.0.7", "c", false), DeleteTopicsRequest.DEFAULT, VERSION));
+        }
+
+        assertEquals(sent, askers.stream().map(Asker::principal).toList());
     }
 
     @Test

@@ -68,6 +68,17 @@ class AclChangesTest {
     }
 
     @Test
+    void aDenyForAGroupOfUsersIsNeitherCopiedIntoAClusterInUseNorDroppedSilently() {
+        var deny = new Acl(ResourceType.GROUP.code(), "billing", PatternType.LITERAL.code(), "Group:interns", "*",
+                AclOperation.READ.code(), AclPermission.DENY.code());
+
+        assertEquals(List.of(deny), decide(Map.of(), List.of("orders"), Set.of(), Set.of(), deny).created());
+        assertEquals(List.of(),
+                decide(Map.of("copies", "acls"), List.of("orders", "local"), Set.of(), Set.of(), deny).created());
+        assertEquals(MirrorReport.Kind.LEFT_OUT, notes.of("m").getLast().kind());
+    }
+
+    @Test
     void aClusterInUseLosesUnrelatedAclsOnlyOnRequest() {
         Set<Acl> both = Set.of(SHOP_TOPIC, OTHER_GROUP);
 

@@ -33,8 +33,12 @@ const OPERATIONS = {
 };
 const PASSWORD_BYTES = 18;
 
-export const whoIs = (principal) =>
-  principal === 'User:*' ? 'All users' : principal.replace(/^User:/, '');
+export const isGroup = (principal) => principal.startsWith('Group:');
+export function whoIs(principal) {
+  if (principal === 'User:*') return 'All users';
+  if (principal === 'Group:*') return 'Members of any group';
+  return isGroup(principal) ? principal.replace(/^Group:/, 'Members of ') : principal.replace(/^User:/, '');
+}
 export const deed = (rules) =>
   `${rules[0].permission === 'deny' ? 'may not' : 'may'} ` +
   rules
@@ -57,11 +61,16 @@ const sentence = (rules) =>
     rules[0].host === '*' ? '.' : ` from ${rules[0].host}.`,
   );
 const yours = (principal, me) =>
-  ['User:*', `User:${me ?? 'ANONYMOUS'}`].includes(principal) &&
+  (isGroup(principal) || ['User:*', `User:${me ?? 'ANONYMOUS'}`].includes(principal)) &&
   h(
     'div.loss',
     {},
-    h('p', {}, h('b', {}, 'This ACL also applies to you.'), ' You may not be able to undo it.'),
+    h(
+      'p',
+      {},
+      h('b', {}, `This ACL also applies to you${isGroup(principal) ? ' if you are a member' : ''}.`),
+      ' You may not be able to undo it.',
+    ),
   );
 
 function shell(verb, rules) {
@@ -86,7 +95,7 @@ const ticked = (box) => [...box.querySelectorAll(':checked')].map((each) => each
 export function addRule(principal, known, me, done) {
   const who = input({
       value: principal.replace(/^User:(?!.*:)/, ''),
-      placeholder: 'alice, or * for all users',
+      placeholder: 'alice, Group:billing, or * for all users',
     }),
     permission = choice([
       ['allow', 'Allow'],
@@ -123,6 +132,7 @@ export function addRule(principal, known, me, done) {
       shows: [
         sentence(rules),
         isFirst && h('p.faint', {}, closes),
+        denies && isGroup(user) && h('p.faint', {}, 'It also applies to tokens that do not list their groups.'),
         denies && yours(rules[0].principal, me),
       ],
       shell: shell('grant', rules),

@@ -8,6 +8,7 @@ import { redraw } from './rows.js';
 import {
   addRule,
   deed,
+  isGroup,
   removeRules,
   removeUser,
   setPassword,
@@ -53,7 +54,9 @@ function person(principal, rules) {
           ? `authenticates with ${user.mechanisms.join(', ')}`
           : principal === 'User:*'
             ? ''
-            : 'has no SCRAM password',
+            : isGroup(principal)
+              ? 'a group at the identity provider'
+              : 'has no SCRAM password',
       ),
       found.obeyed && button('Add ACL…', () => addRule(principal, found.rules, me, look)),
       user && button('New password…', () => setPassword(user.name, found.users, look)),

@@ -41,10 +41,10 @@ class ChangesByKeyboardTest {
             assertEquals("50000", two.setting(GROUP, "billing", "consumer.session.timeout.ms"));
             await(List.of(1, 2, 2), () -> two.replicas("orders").stream().map(List::size).toList());
             await(List.of("<b>ann</b>"), () -> two.apache.describeUserScramCredentials().users().get());
-            await(List.of("User:<b>ann</b> WRITE PREFIXED sales"),
+            await(List.of("Group:billing READ LITERAL invoices", "User:<b>ann</b> WRITE PREFIXED sales"),
                     () -> two.apache.describeAcls(AclBindingFilter.ANY).values().get().stream()
                             .map(each -> each.entry().principal() + " " + each.entry().operation() + " "
-                                    + each.pattern().patternType() + " " + each.pattern().name()).toList());
+                                    + each.pattern().patternType() + " " + each.pattern().name()).sorted().toList());
         }
     }
 }

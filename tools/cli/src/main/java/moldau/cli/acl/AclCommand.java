@@ -3,7 +3,9 @@ package moldau.cli.acl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.Session;
@@ -13,6 +15,7 @@ import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
 import moldau.state.access.Authorizer;
+import moldau.state.access.UserGroups;
 import moldau.state.access.Verdict;
 import moldau.state.access.Whom;
 import moldau.state.cluster.Acl;
@@ -105,22 +108,39 @@ public final class AclCommand {
     private static int explain(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, Session.grammar(
                 "moldau acl explain USER OPERATION topic|group|cluster|transactional-id [NAME]")
-                .value("--host", "address", "the client's address (default: one that no ACL names)"), words);
+                .value("--host", "address", "the client's address (default: one that no ACL names)")
+                .value("--member-of", "group", "a group in the user's token; repeat the option for each group"), words);
         if (given == null) return Exit.OK;
         List<Acl> asked = rules(given);
-        String host = given.get("--host", "");
+        var whom = new Whom(asked.getFirst().principal(), given.get("--host", ""),
+                UserGroups.of(given.all("--member-of").stream().map(AclCommand::group).toList()));
         return Session.run(terminal, given, null, cluster -> {
-            var rules = Acls.of(Rules.find(cluster.admin().links(), Rules.ALL));
+            var authorizer = new Authorizer(Acls.of(Rules.find(cluster.admin().links(), Rules.ALL)), Set.of(), false);
             boolean mayAll = true;
             for (Acl each : asked) {
-                Verdict verdict = new Authorizer(rules, Set.of(), false).decide(
-                        new Whom(each.principal(), host), AclOperation.of(each.operation()),
+                Verdict verdict = authorizer.decide(whom, AclOperation.of(each.operation()),
                         ResourceType.of(each.resourceType()), each.resourceName());
                 mayAll &= verdict.isAllowed();
                 terminal.out().println((verdict.isAllowed() ? "yes: " : "no: ") + why(verdict));
             }
+            if (!given.has("--member-of")) noteGroups(terminal, authorizer.acls(), asked.getFirst());
             return mayAll ? Exit.OK : Exit.DENIED;
         });
+    }
+
+    /// Only a user's token says which groups the user is in, so an answer without them may be wrong.
+    private static void noteGroups(Terminal terminal, Acls rules, Acl asked) {
+        var groups = new TreeSet<String>();
+        rules.concerning(ResourceType.of(asked.resourceType()), asked.resourceName(), acl -> {
+            if (acl.isForGroup()) groups.add(Printable.escape(acl.principal()));
+        });
+        if (groups.isEmpty() || asked.isForGroup()) return;
+        terminal.err().println("warning this assumes a user in no group, but the resource has ACLs for "
+                + String.join(", ", groups) + ". Name the user's groups with --member-of.");
+    }
+
+    private static String group(String text) {
+        return text.startsWith(Acl.GROUP) ? text.substring(Acl.GROUP.length()) : text;
     }
 
     private static String why(Verdict verdict) {

@@ -14,6 +14,9 @@ enum Extension {
     MIRRORS("Mirrors", """
             Apache Kafka does not copy a mirrored topic, and accepts writes to it. Promote or delete the mirror before
             you switch."""),
+    GROUP_ACLS("ACLs for groups", """
+            Apache Kafka matches them with nobody, so members lose what they allow and gain what they deny. Its brokers
+            cannot join while there is a deny ACL for a group. Replace them with ACLs for users before you switch."""),
     REMOTE_STORAGE("Remote storage without a plug-in", """
             Apache Kafka needs Aiven's tiered storage plug-in, with the same rsm.config.* settings. Without the
             plug-in it serves only the records on its disk, and groups that are behind skip the rest. The remote

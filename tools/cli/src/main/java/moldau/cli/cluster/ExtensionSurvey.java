@@ -5,10 +5,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import moldau.cli.acl.Rules;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.state.cluster.Acl;
 import moldau.wire.Errors;
 import moldau.wire.batch.ConditionalBatch;
 import moldau.wire.message.DescribeConfigsRequest;
@@ -26,7 +28,7 @@ final class ExtensionSurvey {
     private static final byte DEFAULT_SOURCE = 5;
     private static final int RESOURCES_PER_REQUEST = 200;
 
-    /// @param type `broker`, `topic` or `group`
+    /// @param type `broker`, `topic`, `group` or `principal`
     /// @param setting such as `moldau.durability=fsync`; empty if no setting asks for it
     record Use(Extension extension, String type, String name, String setting) {}
 
@@ -44,6 +46,7 @@ final class ExtensionSurvey {
         int broker = survey.brokers();
         survey.describe(broker, Admin.TOPIC, "topic").forEach(survey::topic);
         survey.describe(broker, Admin.GROUP, "group").forEach((name, all) -> survey.settings("group", name, all));
+        survey.groupAcls();
         survey.uses.sort(Comparator.comparing(Use::extension));
         return survey.uses;
     }
@@ -63,6 +66,17 @@ final class ExtensionSurvey {
         if (moldau >= 0) return moldau;
         throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING",
                 "no broker of this cluster runs Moldau, and Apache Kafka does not show moldau.* settings");
+    }
+
+    private void groupAcls() {
+        try {
+            Rules.find(admin.links(), Rules.ALL).stream().filter(Acl::isForGroup).map(Acl::principal).distinct()
+                    .sorted().forEach(each -> uses.add(new Use(Extension.GROUP_ACLS, "principal", each, "")));
+        } catch (Refused refused) {
+            if (refused.code() == Errors.SECURITY_DISABLED) return;
+            if (refused.code() != Errors.CLUSTER_AUTHORIZATION_FAILED) throw refused;
+            uses.add(new Use(Extension.GROUP_ACLS, "principal", "unknown, because you may not list ACLs", ""));
+        }
     }
 
     private void topic(String name, List<DescribeConfigsResponse.Config> all) {

@@ -31,6 +31,8 @@ public final class ServerInvite {
     private static final List<String> SHARED = List.of("authorizer.class.name", "super.users",
             "allow.everyone.if.no.acl.found", "sasl.enabled.mechanisms", "delegation.token.secret.key",
             "ssl.principal.mapping.rules", "moldau.durability");
+    /// All nodes must also accept the same tokens, and read the same name and groups from them.
+    private static final List<String> SHARED_PREFIXES = List.of("moldau.oidc.", "sasl.oauthbearer.");
 
     private final SecureFolder folder = new SecureFolder();
     private final Map<String, String> node;
@@ -112,7 +114,7 @@ public final class ServerInvite {
 
     private Map<String, String> shared() {
         var shared = new TreeMap<>(node);
-        shared.keySet().retainAll(SHARED);
+        shared.keySet().removeIf(key -> !SHARED.contains(key) && SHARED_PREFIXES.stream().noneMatch(key::startsWith));
         return shared;
     }
 
