@@ -104,6 +104,7 @@ step move '.ci/test system MoveByTheManual' "${product[@]}" tests/system @comman
 step planted-bugs '.ci/test system PlantedBugsTest -Dplanted.count=200' "${product[@]}" tests/system tests/simulator
 step slow-readers '.ci/test system SlowReadersTest -Dreaders=1000 -Dreaders.seconds=20 -Dreaders.p99.ms=1000' \
   "${product[@]}" tests/system
+step calm '.ci/test system CalmUnderLoad -Dcalm.minutes=30 -Dcalm.busy=6 -Dcalm.idle.seconds=120' "${product[@]}" tests/system
 step values '.ci/test cli ValuesByEveryWayTest -Dvalues.count=10000' "${product[@]}" tools/cli
 step sql-memory '.ci/test cli SqlMemoryTest -Dsql.records=30000000' "${product[@]}" tools/cli
 step console-tabs console_tabs "${product[@]}" "${ci[@]}" tests/system

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Endpoint;
 import moldau.broker.config.BrokerSettings;
+import moldau.broker.config.FastFailover;
 import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.connection.BoundListener;
@@ -95,6 +96,10 @@ final class Advertised {
         var features = new ArrayList<BrokerRegistrationRequest.Feature>();
         supported(node).each((name, range) ->
                 features.add(new BrokerRegistrationRequest.Feature(name, range.min(), range.max())));
+        if (FastFailover.shortensSessions(node.settings())) {
+            features.add(
+                    new BrokerRegistrationRequest.Feature(BrokerImage.FAST_FAILOVER_FEATURE, (short) 0, (short) 1));
+        }
         return features;
     }
 }

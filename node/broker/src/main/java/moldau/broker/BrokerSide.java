@@ -41,11 +41,14 @@ import moldau.broker.connection.HostLimits;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.controller.KeptTopicReports;
 import moldau.broker.controller.RefusedTopics;
+import moldau.broker.failover.Failovers;
+import moldau.broker.failover.OwnWatch;
 import moldau.broker.metrics.ClientFigures;
 import moldau.broker.mirror.MirrorBoard;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
+import moldau.broker.partition.Syncing;
 import moldau.broker.partition.Throttle;
 import moldau.broker.partition.Throttles;
 import moldau.broker.plugin.NodePlugins;
@@ -100,6 +103,7 @@ final class BrokerSide {
     private final MirrorBoard mirrors = new MirrorBoard();
     private final KeptTopicReports keptTopics;
     private final StrayCleanup strayCleanup;
+    private final OwnWatch ownWatch;
 
     /// Null without a remote tier.
     private final BrokerTier tier;
@@ -121,7 +125,8 @@ final class BrokerSide {
     record Needs(
             Network network, String clusterId, ControllerChannel controller, FeatureView features,
             LongSupplier brokerEpoch, BooleanSupplier isInTouch, UnaryOperator<Apis> front,
-            ClientQuotas quotas, NodePlugins plugins, Containment containment, OpenChanges changes) {}
+            ClientQuotas quotas, NodePlugins plugins, Containment containment, OpenChanges changes,
+            Failovers failovers, BooleanSupplier mayBeDeposed) {}
 
     BrokerSide(
             World world, NodeSettings node, List<DataDirectory> directories, Needs needs, Failures failures) {
@@ -148,6 +153,8 @@ final class BrokerSide {
             shards[i].containment(needs.containment());
         }
         this.shards = new Shards(shards);
+        this.ownWatch = new OwnWatch(world.clock());
+        for (Shard each : shards) ownWatch.watch(each.loop(), () -> hangingFlush(each));
         this.opener = new LogOpener(dirs, keptFilesMax(), failures::directoryFailed);
         this.tier = BrokerTier.open(world, node);
         this.queueRoom = new QueueRoom(settings, world.memory().queueBytes());
@@ -189,6 +196,15 @@ final class BrokerSide {
         }
         List<ClientConnections> connections = loops.stream().map(BrokerLoop::connections).toList();
         connections.forEach(each -> each.neighbours(connections));
+    }
+
+    private static OwnWatch.Stall hangingFlush(Shard shard) {
+        return Syncing.hanging(shard) instanceof Syncing.Hanging(LogDir directory, long sinceMs)
+                ? new OwnWatch.Stall("log directory " + directory.path() + " has completed no flush", sinceMs) : null;
+    }
+
+    OwnWatch ownWatch() {
+        return ownWatch;
     }
 
     MirrorBoard mirrors() {

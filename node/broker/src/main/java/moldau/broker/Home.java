@@ -9,6 +9,7 @@ import moldau.base.LogDir;
 import moldau.base.World;
 import moldau.base.fault.DiskFault;
 import moldau.base.settings.Settings;
+import moldau.broker.config.FastFailover;
 import moldau.broker.config.Listener;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.QuorumSettings;
@@ -114,7 +115,8 @@ final class Home {
                 all.get(QuorumSettings.CONTROLLER_QUORUM_FETCH_TIMEOUT_MS),
                 all.get(QuorumSettings.CONTROLLER_QUORUM_REQUEST_TIMEOUT_MS),
                 all.get(QuorumSettings.CONTROLLER_QUORUM_RETRY_BACKOFF_MS),
-                Timeouts.KAFKA.fetchWaitMs());
+                Timeouts.KAFKA.fetchWaitMs(),
+                FastFailover.shortens(all, QuorumSettings.CONTROLLER_QUORUM_FETCH_TIMEOUT_MS));
         var snapshots = new MetadataLogSettings.Snapshots(
                 all.get(QuorumSettings.METADATA_LOG_MAX_RECORD_BYTES_BETWEEN_SNAPSHOTS),
                 all.get(QuorumSettings.METADATA_LOG_MAX_SNAPSHOT_INTERVAL_MS),

@@ -12,6 +12,7 @@ import moldau.broker.controller.ClusterFeed;
 import moldau.broker.controller.LocalChannel;
 import moldau.broker.controller.QuorumView;
 import moldau.broker.controller.Vettings;
+import moldau.broker.failover.Failovers;
 import moldau.broker.metadata.MetadataListener;
 import moldau.broker.metadata.MetadataLog;
 import moldau.broker.metadata.SnapshotSource;
@@ -39,6 +40,8 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     private final Consumer<ClusterImage> authentications;
     private final Containment containment;
     private final OwnChanges ownChanges;
+    private final Failovers failovers;
+    private final boolean failsOverFast;
     private MetadataLog log;
     private Controller controller;
     private ActiveController active;
@@ -58,7 +61,10 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     MetadataSide(
             World world, ControllerLimits limits, ConfigRules rules, ClusterFeed feed,
             LocalChannel channel, FeatureTable features, Elsewhere elsewhere, Vettings vettings,
-            Consumer<ClusterImage> authentications, Containment containment) {
+            Consumer<ClusterImage> authentications, Containment containment, Failovers failovers,
+            boolean failsOverFast) {
+        this.failovers = failovers;
+        this.failsOverFast = failsOverFast;
         this.containment = containment;
         this.world = world;
         this.ownChanges = new OwnChanges(world.audit());
@@ -140,14 +146,17 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
         assert active == null : "already led";
         controller = new Controller(limits, rules, world.random(), feed.image());
         controller.succeeds(formerLeader);
+        controller.failsOverFast(failsOverFast);
         controller.beginsAt(feed.imageEnd());
         controller.wallClock(world.clock()::wallMs);
         // All that earlier leaders committed is in the image, and more is not in the log.
         var runtime = new Runtime<MetadataRecord>(controller, log, Integer.MAX_VALUE);
         active = new ActiveController(loop, world.clock(), controller, runtime,
                 new QuorumView(log, world.clock()), elsewhere.voterRequests(), vettings, log::endOffset,
-                containment);
+                containment, failovers);
         active.start();
+        // Its first answers would otherwise wait for the next commit, which an idle cluster makes half a second later.
+        active.committed(this.endOffset);
         channel.active(active);
         elsewhere.leaderMoved();
     }

@@ -21,6 +21,7 @@ import moldau.broker.audit.OwnChanges;
 import moldau.broker.config.AuditSettings;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Configs;
+import moldau.broker.config.FastFailover;
 import moldau.broker.config.Listener;
 import moldau.broker.config.NodeConfigRules;
 import moldau.broker.config.NodeSettings;
@@ -35,6 +36,8 @@ import moldau.broker.controller.ControllerChannel;
 import moldau.broker.controller.LocalChannel;
 import moldau.broker.controller.Membership;
 import moldau.broker.controller.Vettings;
+import moldau.broker.failover.BrokerWatch;
+import moldau.broker.failover.Failovers;
 import moldau.broker.metadata.MetadataLog;
 import moldau.broker.metrics.AuditFigures;
 import moldau.broker.metrics.MemoryFigures;
@@ -49,6 +52,7 @@ import moldau.replication.raft.VoterSet;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ControllerLimits;
 import moldau.wire.Uuid;
+import moldau.wire.conversation.Link;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -94,6 +98,7 @@ public final class Node {
     private final NodeProbes probes;
     private final Containment containment;
     private final OpenChanges changes;
+    private final Failovers failovers;
 
     private Node(
             World world, NodeSettings settings, Guards guards, Home home, NodePlugins plugins,
@@ -103,6 +108,7 @@ public final class Node {
         this.home = home;
         this.loop = world.loops().controller();
         this.containment = guards.containment();
+        this.failovers = new Failovers(world.clock());
         this.guards = guards;
         this.plugins = plugins;
         this.quotas = new ClientQuotas(world.clock(), settings.settings(), plugins.quotas());
@@ -123,7 +129,8 @@ public final class Node {
                 : new ClusterFeed(loop, broker.shards(), broker.assigned());
         channel.feed(feed);
         this.metadata = new MetadataSide(world, controllerLimits(), rules(), feed, channel, features,
-                elsewhere, new Vettings(world, quotas, plugins.policy()), this::heard, containment);
+                elsewhere, new Vettings(world, quotas, plugins.policy()), this::heard, containment, failovers,
+                FastFailover.shortensSessions(settings.settings()));
         this.controller = settings.isController() ? newController(features) : null;
         this.probes = new NodeProbes(this, world.loops(), metadataLog, home.replica(settings), broker);
     }
@@ -141,7 +148,7 @@ public final class Node {
         return new BrokerSide(world, settings, home.directories(),
                 new BrokerSide.Needs(guards.networks().toBrokers(), home.clusterId(), elsewhere.controller(), features,
                         this::brokerEpoch, () -> membership != null && membership.isInTouch(), front, quotas, plugins,
-                        containment, changes),
+                        containment, changes, failovers, () -> membership != null && membership.mayBeDeposed()),
                 new BrokerSide.Failures() {
                     @Override
                     public void directoryFailed(DataDirectory directory, RuntimeException why) {
@@ -287,11 +294,20 @@ public final class Node {
         broker.start();
         openListenersWithoutPort();
         Membership member = newMembership();
+        if (FastFailover.shortensSessions(settings.settings())) watchPeers(member);
         membership = member;
         loop.insist(() -> {
             metadataLog.start();
             member.join(() -> feed.whenApplied(this::openForClients), this::refused);
         });
+    }
+
+    private void watchPeers(Membership member) {
+        var way = new Link.Way(guards.networks().toBrokers(), loop, world.clock(),
+                "broker-" + settings.nodeId() + "-watch", BrokerWatch.ANSWER_MS, containment.ofLinks());
+        member.testifiesFor(new BrokerWatch(settings.nodeId(), settings.interBrokerListener(), way, feed::image,
+                        broker.ownWatch(), failovers),
+                FastFailover.shortens(settings.settings(), QuorumSettings.BROKER_HEARTBEAT_INTERVAL_MS));
     }
 
     private Membership newMembership() {
@@ -398,7 +414,7 @@ public final class Node {
     public Vitals vitals() {
         return new Vitals(loop, broker == null ? null : broker.vitals(), controller, quotas, plugins, new NodeCentre(
                 settings, world.clock(), metadataLog, metadata, feed, () -> membership, ready, guards.networks()),
-                memory(), containment, new AuditFigures(world.audit()));
+                memory(), containment, new AuditFigures(world.audit()), failovers);
     }
 
     /// Where every part of this node, and each of its services, reports a bug that it has contained.
@@ -409,6 +425,11 @@ public final class Node {
     /// Where every part of this node, and each of its services, records who did what.
     public Audit audit() {
         return world.audit();
+    }
+
+    /// The failovers that this node has decided or heard of.
+    public Failovers failovers() {
+        return failovers;
     }
 
     /// What a supervisor asks around a restart of this node.

@@ -15,6 +15,7 @@ import moldau.broker.config.NodeSettings;
 import moldau.broker.connection.ConnectionFigures;
 import moldau.broker.controller.ElectionMeters;
 import moldau.broker.controller.RefusedTopics;
+import moldau.broker.failover.Failovers;
 import moldau.broker.metrics.AuditFigures;
 import moldau.broker.metrics.ClusterFigures;
 import moldau.broker.metrics.LastingFailure;
@@ -53,6 +54,7 @@ public final class Vitals {
     private final MemoryFigures memory;
     private final Containment containment;
     private final AuditFigures audit;
+    private final Failovers failovers;
 
     /// What the controller's loop knows. Asked there, but for `elections`.
     interface Centre {
@@ -89,8 +91,9 @@ public final class Vitals {
     /// @param broker null without that role
     /// @param controller null without that role
     Vitals(Loop loop, BrokerVitals broker, ControllerSide controller, ClientQuotas quotas, NodePlugins plugins,
-            Centre centre, MemoryFigures memory, Containment containment, AuditFigures audit) {
+            Centre centre, MemoryFigures memory, Containment containment, AuditFigures audit, Failovers failovers) {
         this.audit = audit;
+        this.failovers = failovers;
         this.loop = loop;
         this.broker = broker;
         this.controller = controller;
@@ -137,6 +140,7 @@ public final class Vitals {
         memory.tell(to);
         containment.tell(to);
         audit.tell(to);
+        failovers.tell(to);
         if (controller != null) {
             controller.meters().tell(to);
             centre.elections().tell(to);

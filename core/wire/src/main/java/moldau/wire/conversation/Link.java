@@ -449,6 +449,7 @@ public final class Link {
                 case DENIED -> new Silence(Silence.Cause.DENIED, it.trouble());
                 case OURS -> Silence.unreachable("closed");
             };
+            if (reason == Connection.Reason.REFUSED) manner.foundNoListener();
             if (why.cause() != Silence.Cause.UNREACHABLE) manner.refused(to, why.why());
             fail(why);
         }

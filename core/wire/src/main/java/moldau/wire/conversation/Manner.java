@@ -54,6 +54,9 @@ public interface Manner {
     /// A connection has ended on which the node had [#greeted] us.
     default void parted() {}
 
+    /// An attempt to connect has been turned away by the node's machine. Those who asked are told next.
+    default void foundNoListener() {}
+
     /// A node and we do not trust each other.
     default void refused(Endpoint node, String why) {}
 }

@@ -11,6 +11,11 @@ public final class FastFailover {
         return settings.get(QuorumSettings.MOLDAU_FAST_FAILOVER);
     }
 
+    /// Whether brokers watch each other, and the controller takes a failed one out before its session ends.
+    public static boolean shortensSessions(Settings settings) {
+        return shortens(settings, QuorumSettings.BROKER_SESSION_TIMEOUT_MS);
+    }
+
     /// Whether the node may act before `timeout`. Users who have set the timeout mean it, unless they have also
     /// asked for fast failover by name.
     public static boolean shortens(Settings settings, Setting<?> timeout) {

@@ -9,6 +9,7 @@ import moldau.base.Containment;
 import moldau.base.Loop;
 import moldau.base.fault.Uncontainable;
 import moldau.broker.connection.Asker;
+import moldau.broker.failover.Failovers;
 import moldau.state.Machine;
 import moldau.state.Refusal;
 import moldau.state.Runtime;
@@ -38,11 +39,11 @@ public final class ActiveController {
     public ActiveController(
             Loop loop, Clock clock, Controller controller, Runtime<MetadataRecord> runtime,
             QuorumView quorum, VoterRequests voters, Vettings vettings, LongSupplier nextOffset,
-            Containment containment) {
+            Containment containment, Failovers failovers) {
         this.loop = loop;
         this.clock = clock;
         this.runtime = runtime;
-        this.questions = new Questions(runtime, controller, quorum, voters, vettings, clock, containment);
+        this.questions = new Questions(runtime, controller, quorum, voters, vettings, clock, containment, failovers);
         this.vettings = vettings;
         this.nextOffset = nextOffset;
     }

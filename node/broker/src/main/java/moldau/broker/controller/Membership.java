@@ -5,6 +5,7 @@ import java.util.List;
 import moldau.base.Clock;
 import moldau.base.Loop;
 import moldau.base.Task;
+import moldau.broker.failover.BrokerWatch;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.BrokerHeartbeatRequest;
@@ -26,6 +27,8 @@ public final class Membership {
     private static final int REGISTRATION_VERSION = 4;
     private static final int HEARTBEAT_VERSION = 2;
     private static final long RETRY_NANOS = 100_000_000L;
+    /// The longest interval of heartbeats in a cluster with fast failover, unless the user has set one.
+    private static final int WATCHED_HEARTBEAT_MS = 500;
 
     private BrokerRegistrationRequest registration;
     private final ControllerChannel controller;
@@ -50,6 +53,10 @@ public final class Membership {
     private Task onActive;
     private Task onGone;
     private Refused onRefused;
+    /// Null without fast failover.
+    private BrokerWatch watch;
+    private boolean mayBeatFaster;
+    private volatile long safeUntilNanos = Long.MAX_VALUE;
 
     /// @param heartbeatMs `broker.heartbeat.interval.ms`
     /// @param sessionMs `broker.session.timeout.ms`, of which the controller is taken to have the same value
@@ -101,6 +108,25 @@ public final class Membership {
         return clock.nowNanos() < inTouchUntilNanos;
     }
 
+    /// Has heartbeats carry what `watch` observes. Before [#join].
+    ///
+    /// @param mayBeatFaster false if the user has set the interval of heartbeats
+    public void testifiesFor(BrokerWatch watch, boolean mayBeatFaster) {
+        this.watch = watch;
+        this.mayBeatFaster = mayBeatFaster;
+    }
+
+    /// Whether the controller has not accepted a heartbeat for as long as the others need to take this broker's
+    /// leaderships away. Always false without fast failover. Readable from any thread.
+    public boolean mayBeDeposed() {
+        return clock.nowNanos() >= safeUntilNanos;
+    }
+
+    private int intervalMs() {
+        boolean isFaster = mayBeatFaster && watch.isWatching();
+        return isFaster ? Math.min(pace.heartbeatMs(), WATCHED_HEARTBEAT_MS) : pace.heartbeatMs();
+    }
+
     /// Why clients should not be sent here; null if nothing speaks against it. On the loop.
     public String hindrance() {
         return switch (state) {
@@ -128,6 +154,7 @@ public final class Membership {
         onActive = active;
         onRefused = refused;
         loop.at(clock.nanosIn(pace.registrationMsMax()), this::giveUp);
+        if (watch != null) watch.start(this::beatNow);
         register();
     }
 
@@ -136,6 +163,7 @@ public final class Membership {
         if (state != State.REGISTERING || epoch >= 0) return;
         state = State.GONE;
         if (timer != null) timer.cancel();
+        if (watch != null) watch.stop();
         onRefused.refused(Errors.REQUEST_TIMED_OUT,
                 "no controller has registered it within " + pace.registrationMsMax() + " ms");
     }
@@ -201,12 +229,22 @@ public final class Membership {
                 .withOfflineLogDirs(offlineDirectories)
                 .withCordonedLogDirs(known.cordoned());
         long sentNanos = clock.nowNanos();
-        controller.ask(question, HEARTBEAT_VERSION, loop, answer -> {
+        var heartbeat = watch == null ? question : watch.testify(question, intervalMs());
+        controller.ask(heartbeat, HEARTBEAT_VERSION, loop, answer -> {
             var response = (BrokerHeartbeatResponse) answer;
             boolean isAccepted = response.errorCode() == Errors.NONE && !response.isFenced();
             inTouchUntilNanos = isAccepted ? sentNanos + inTouchNanos : Long.MIN_VALUE;
+            if (watch != null) watched(response, sentNanos);
             heard(response, question.offlineLogDirs());
         });
+    }
+
+    private void watched(BrokerHeartbeatResponse answer, long sentNanos) {
+        watch.heard(answer);
+        again |= answer.wantsConfirmation();
+        if (answer.errorCode() != Errors.NONE) return;
+        long safeMs = watch.isWatching() ? intervalMs() + watch.patienceMs() : pace.sessionMs();
+        safeUntilNanos = sentNanos + (answer.isFenced() ? 0 : Math.min(safeMs, pace.sessionMs()) * 1_000_000L);
     }
 
     private void heard(BrokerHeartbeatResponse answer, List<Uuid> offline) {
@@ -237,8 +275,9 @@ public final class Membership {
             state = State.FENCED;
         }
         if (fine && state != State.LEAVING && known.lacksDirectories()) amend();
-        boolean hurry = state == State.FENCED || state == State.LEAVING;
-        long waitNanos = again ? 0 : hurry ? Math.min(heartbeatNanos, RETRY_NANOS / 5) : heartbeatNanos;
+        // A broker that has caught up and stays fenced is a suspect, which may have to wait for minutes.
+        boolean hurry = state == State.FENCED && !answer.isCaughtUp() || state == State.LEAVING;
+        long waitNanos = again ? 0 : hurry ? Math.min(heartbeatNanos, RETRY_NANOS / 5) : intervalMs() * 1_000_000L;
         again = false;
         timer = loop.at(clock.nowNanos() + waitNanos, this::beat);
     }
@@ -287,6 +326,7 @@ public final class Membership {
         if (state == State.GONE) return;
         state = State.GONE;
         if (timer != null) timer.cancel();
+        if (watch != null) watch.stop();
         onGone.run();
     }
 }

@@ -1,12 +1,14 @@
 package moldau.broker.controller;
 
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import moldau.base.Clock;
 import moldau.base.Containment;
 import moldau.broker.connection.Asker;
+import moldau.broker.failover.Failovers;
 import moldau.broker.logging.Seldom;
 import moldau.state.Decision;
 import moldau.state.Refusal;
@@ -37,9 +39,13 @@ final class Questions {
     private final LongSupplier wallMs;
     private final Seldom logged;
     private final Containment containment;
+    private final Failovers failovers;
+    private final Clock clock;
 
     Questions(Runtime<MetadataRecord> runtime, Controller controller, QuorumView quorum,
-            VoterRequests voters, Vettings vettings, Clock clock, Containment containment) {
+            VoterRequests voters, Vettings vettings, Clock clock, Containment containment, Failovers failovers) {
+        this.failovers = failovers;
+        this.clock = clock;
         this.containment = containment;
         this.vettings = vettings;
         this.wallMs = clock::wallMs;
@@ -94,8 +100,7 @@ final class Questions {
                     controller -> controller.alterConfigs(it, asker.isDirect(), vetting));
             case BrokerRegistrationRequest it -> ask(nowMs, it, reply.andThen(answer -> explain(it, answer)),
                     controller -> controller.registerBroker(it, nowMs, nextOffset));
-            case BrokerHeartbeatRequest it -> ask(nowMs, it, reply,
-                    controller -> controller.brokerHeartbeat(it, nowMs));
+            case BrokerHeartbeatRequest it -> heartbeat(nowMs, it, reply);
             case UnregisterBrokerRequest it -> ask(nowMs, it, reply,
                     controller -> controller.unregisterBroker(it));
             case ControllerRegistrationRequest it -> ask(nowMs, it, reply,
@@ -135,6 +140,23 @@ final class Questions {
             case AddRaftVoterRequest it -> voters.add(it, reply);
             case RemoveRaftVoterRequest it -> voters.remove(it, reply);
             default -> throw new AssertionError("not the controller's: " + question.api());
+        }
+    }
+
+    /// A failover is recorded when its records are committed, since writes wait until then.
+    private void heartbeat(long nowMs, BrokerHeartbeatRequest request, Consumer<Response> reply) {
+        long suspectSinceMs = controller.suspectSinceMs(request.brokerId());
+        ask(nowMs, request, response -> {
+            var answer = (BrokerHeartbeatResponse) response;
+            for (var each : answer.failovers()) {
+                failovers.record(each.nodeId(), Failovers.Kind.valueOf(each.kind()), each.evidence(),
+                        each.waitedMs() + clock.nowMs() - nowMs);
+            }
+            boolean listens = request.nextWithinMs() > 0 && answer.errorCode() == Errors.NONE;
+            reply.accept(answer.withFailovers(listens ? failovers.after(request.newestFailoverMs()) : List.of()));
+        }, controller -> controller.brokerHeartbeat(request, nowMs));
+        if (suspectSinceMs != -1 && controller.suspectSinceMs(request.brokerId()) == -1) {
+            failovers.isBack(request.brokerId(), nowMs - suspectSinceMs);
         }
     }
 

@@ -1,5 +1,9 @@
 package moldau.broker.coordinator;
 
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import moldau.base.Endpoint;
 import moldau.base.Network;
@@ -7,6 +11,7 @@ import moldau.broker.partition.Component;
 import moldau.broker.partition.Shard;
 import moldau.broker.remote.Peers;
 import moldau.state.cluster.BrokerImage;
+import moldau.state.cluster.ClusterDelta;
 import moldau.wire.conversation.Link;
 import moldau.wire.conversation.Silence;
 import moldau.wire.message.Request;
@@ -15,15 +20,43 @@ import moldau.wire.message.Response;
 /// The other brokers of the cluster, asked from one loop for what one kind of work needs of them.
 public final class Brokers implements Component {
     private static final int REQUEST_MS = 30_000;
+    /// A broker that is merely shutting down answers within this time.
+    private static final int LAST_ANSWERS_MS = 250;
 
     private final Self self;
     private final Shard shard;
     private final Peers peers;
+    /// The requests that have no answer yet.
+    private final Set<Asked> open = new LinkedHashSet<>();
 
     /// This broker, as it reaches others.
     ///
     /// @param listener brokers use among themselves
     public record Self(int id, String listener, Network network) {}
+
+    private final class Asked implements Link.Reply {
+        final int broker;
+        final Endpoint at;
+        final Consumer<Response> answer;
+
+        Asked(int broker, Endpoint at, Consumer<Response> answer) {
+            this.broker = broker;
+            this.at = at;
+            this.answer = answer;
+        }
+
+        @Override
+        public void answered(Response response, int version) {
+            open.remove(this);
+            answer.accept(response);
+        }
+
+        @Override
+        public void unanswered(Silence why) {
+            open.remove(this);
+            answer.accept(null);
+        }
+    }
 
     /// @param purpose a word in the client id
     public Brokers(Self self, Shard shard, String purpose) {
@@ -46,16 +79,26 @@ public final class Brokers implements Component {
             answer.accept(null);
             return;
         }
-        peers.at(new Endpoint(at.host(), at.port())).ask(request, new Link.Reply() {
-            @Override
-            public void answered(Response response, int version) {
-                answer.accept(response);
-            }
+        var asked = new Asked(broker, new Endpoint(at.host(), at.port()), answer);
+        open.add(asked);
+        peers.at(asked.at).ask(request, asked);
+    }
 
-            @Override
-            public void unanswered(Silence why) {
-                answer.accept(null);
-            }
+    /// A broker that has lost a leadership together with its place in the ISR may be silent. What waits for it would
+    /// hold up transactions and acknowledgements until the request times out, although another broker could answer.
+    @Override
+    public void applied(ClusterDelta delta) {
+        if (open.isEmpty() || !(delta.after().broker(self.id()) instanceof BrokerImage own && own.hasFastFailover())) {
+            return;
+        }
+        var deposed = new HashSet<Integer>();
+        delta.eachPartition((_, _, before, after) -> {
+            if (before != null && after != null && !after.isr().has(before.leader())) deposed.add(before.leader());
+        });
+        List<Asked> doubtful = open.stream().filter(each -> deposed.contains(each.broker)).toList();
+        if (doubtful.isEmpty()) return;
+        shard.loop().at(shard.clock().nanosIn(LAST_ANSWERS_MS), () -> {
+            for (Asked each : doubtful) if (open.contains(each)) peers.drop(each.at);
         });
     }
 

@@ -2,6 +2,7 @@ package moldau.broker.partition;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.LogDir;
 import moldau.base.Task;
 import moldau.base.fault.DiskFault;
 import moldau.log.Flush;
@@ -18,6 +19,8 @@ public final class Syncing {
     private boolean wanted;
     /// Of the sync under way; written off the loop, read when it is done.
     private long tookNanos;
+    private long askedMs;
+    private long endedMs = Long.MIN_VALUE;
     /// What waits for a moment in which nothing is under way.
     private final List<Task> idle = new ArrayList<>(0);
 
@@ -51,6 +54,26 @@ public final class Syncing {
         return !underWay;
     }
 
+    /// A log directory that has completed no flush since `sinceMs`, although writes wait for one.
+    public record Hanging(LogDir directory, long sinceMs) {}
+
+    /// Returns the directory that has kept the shard's partitions waiting for longest, or null if none waits. One that
+    /// works its way through a long queue of flushes does not hang. On the shard's loop.
+    public static Hanging hanging(Shard shard) {
+        Partition oldest = null;
+        for (Partition each : shard.partitions()) {
+            boolean waits = each.syncing().underWay
+                    && each.log().settings().durability() == LogSettings.Durability.FSYNC;
+            if (waits && (oldest == null || each.syncing().askedMs < oldest.syncing().askedMs)) oldest = each;
+        }
+        if (oldest == null) return null;
+        long sinceMs = oldest.syncing().askedMs;
+        for (Partition each : shard.partitions()) {
+            if (each.directory().equals(oldest.directory())) sinceMs = Math.max(sinceMs, each.syncing().endedMs);
+        }
+        return new Hanging(oldest.directory(), sinceMs);
+    }
+
     private void start() {
         wanted = false;
         if (partition.isGone()) return;
@@ -67,9 +90,11 @@ public final class Syncing {
             if (twin != null) twin.run();
         }, shard.loop(), failure -> {
             underWay = false;
+            endedMs = shard.clock().nowMs();
             shard.guard(partition).run(() -> done(flush, twin, failure));
         });
         underWay = true;
+        askedMs = shard.clock().nowMs();
     }
 
     private void done(Flush flush, Twin twin, RuntimeException failure) {

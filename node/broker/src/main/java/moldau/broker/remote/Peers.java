@@ -79,6 +79,11 @@ public final class Peers {
         return link;
     }
 
+    /// Closes the connection to one node; what waits is told so. The next request makes a new one.
+    public void drop(Endpoint endpoint) {
+        if (links.remove(endpoint) instanceof Link it) it.close();
+    }
+
     /// Closes all connections; what waits is told so.
     public void close() {
         for (Link each : links.values()) each.close();

@@ -5,9 +5,11 @@ import moldau.replication.raft.Answer.Outcome;
 /// Votes asked for and given, and leaderships announced and ended (KIP-595, KIP-996).
 final class Electing {
     private final Standing me;
+    private final Doubting doubting;
 
-    Electing(Standing me) {
+    Electing(Standing me, Doubting doubting) {
         this.me = me;
+        this.doubting = doubting;
     }
 
     Answer vote(Request.Vote asked) {
@@ -17,7 +19,7 @@ final class Electing {
             me.becomeUnattached(asked.epoch(), me.electionDeadline());
         }
         boolean upToDate = asked.end().compareTo(me.end()) >= 0;
-        if (asked.preVote()) return voted(Outcome.OK, upToDate && me.role.wouldVote());
+        if (asked.preVote()) return voted(Outcome.OK, upToDate && me.role.wouldVote() && doubting.yieldsTo(asked));
         boolean free = !me.election.hasLeader() && (me.election.voted() == null
                 || me.election.voted().equals(asked.candidate()));
         if (!free || !upToDate) return voted(Outcome.OK, false);
@@ -40,8 +42,8 @@ final class Electing {
         if (!asked.voter().matches(me.self)) return Outcome.INVALID_VOTER;
         if (clashes(asked.leaderId(), asked.epoch())) return Outcome.INVALID_REQUEST;
         if (me.role instanceof Role.Follower it && asked.epoch() == me.epoch()) {
-            it.heardLeader(me.nowMs, me.timeouts);
-        } else {
+            if (!it.doubts) it.heardLeader(me.nowMs, me.timeouts);
+        } else if (asked.epoch() > me.epoch() || !doubting.standsEarly()) {
             me.becomeFollower(asked.epoch(), asked.leaderId());
         }
         return Outcome.OK;
@@ -84,6 +86,11 @@ final class Electing {
         if (asked.epoch() != me.epoch()) return;
         boolean granted = answer.outcome() == Outcome.OK && answer.granted();
         switch (me.role) {
+            case Role.Prospective(_, Tally tally) when asked.preVote() && tally.isEarly() && !granted -> {
+                // Another voter may be a moment away from the same doubt, but the leader has just disproved it.
+                if (from == me.leaderId()) pollLost();
+                else tally.retryAt(from, me.nowMs + Doubting.TURN_MS);
+            }
             case Role.Prospective(_, Tally tally) when asked.preVote() -> {
                 tally.record(from, granted);
                 if (tally.isWon()) me.becomeCandidate();

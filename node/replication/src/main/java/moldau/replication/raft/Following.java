@@ -7,28 +7,26 @@ final class Following {
     private static final int FAILURES_MAX = 3;
 
     private final Standing me;
+    private final Doubting doubting;
 
-    Following(Standing me) {
+    Following(Standing me, Doubting doubting) {
         this.me = me;
+        this.doubting = doubting;
     }
 
     /// What a follower does by itself at any time.
     void work(Role.Follower it) {
         if (it.inFlight == null && me.nowMs >= it.fetchAtMs) {
-            it.inFlight = fetch();
+            it.inFlight = me.fetch();
             me.send(it.leaderId, it.inFlight);
+            doubting.asked(it);
         }
+        doubting.work(it);
         if (me.nowMs < it.tellAtMs) return;
         it.tellAtMs = Long.MAX_VALUE;
         Request.Change wish = it.hasFetched ? wish(it) : null;
         if (wish != null) me.send(it.leaderId, wish);
         else if (!it.hasFetched) it.tellAtMs = me.nowMs + me.timeouts.fetchMs();
-    }
-
-    Request.Fetch fetch() {
-        OffsetAndEpoch end = me.end();
-        return new Request.Fetch(me.self, me.epoch(), end.offset(), end.epoch(), me.highWatermark,
-                me.timeouts.fetchWaitMs());
     }
 
     /// What should change among the voters for this node's sake; null: nothing.
@@ -80,6 +78,7 @@ final class Following {
             it.fetchAtMs = me.nowMs + me.timeouts.retryBackoffMs();
             return;
         }
+        doubting.answered(it);
         it.heardLeader(me.nowMs, me.timeouts);
         it.hasFetched = true;
         it.failures = 0;
@@ -131,10 +130,12 @@ final class Following {
     /// the others about an election without waiting for the fetch timeout; nobody who still hears the
     /// leader will agree (KIP-996).
     private void suspect(Role.Follower it) {
-        if (++it.failures < FAILURES_MAX || !me.mayStand()) return;
+        if (++it.failures < FAILURES_MAX) return;
+        it.failures = 0;
+        if (me.timeouts.isFast()) doubting.doubt(it);
+        if (me.timeouts.isFast() || !me.mayStand()) return;
         long soonMs = me.nowMs + me.random.below(1 + me.timeouts.electionMs() / 4);
         it.fetchDeadlineMs = Math.min(it.fetchDeadlineMs, soonMs);
-        it.failures = 0;
     }
 
     void synced(Role.Follower it) {

@@ -20,11 +20,12 @@ import moldau.replication.raft.Answer.Outcome;
 ///     +-------- any: a higher epoch is heard of ----------------- Resigned
 /// ```
 ///
-/// This class takes events to the part that knows: [Electing], [Following], [Presiding]; what they
-/// share is [Standing].
+/// This class takes events to the part that knows: [Electing], [Following], [Doubting], [Presiding];
+/// what they share is [Standing].
 public final class Quorum {
     private final Standing me;
     private final Electing electing;
+    private final Doubting doubting;
     private final Following following;
     private final Presiding presiding;
 
@@ -34,8 +35,9 @@ public final class Quorum {
     public Quorum(Member member, LogView log, Random random, ElectionState persisted,
             VoterSet configured, short level) {
         me = new Standing(member, log, random, persisted, new VoterHistory(configured, level));
-        electing = new Electing(me);
-        following = new Following(me);
+        doubting = new Doubting(me);
+        electing = new Electing(me, doubting);
+        following = new Following(me, doubting);
         presiding = new Presiding(me);
     }
 
@@ -63,8 +65,9 @@ public final class Quorum {
             case Event.Started _ -> onStarted();
             case Event.Ticked _ -> onTicked();
             case Event.Requested(long reply, Request request) -> onRequested(reply, request);
-            case Event.Answered(int from, Request sent, Answer answer) ->
-                    onAnswered(from, sent, answer);
+            case Event.Answered(int from, Request sent, Answer answer) -> {
+                if (!doubting.isOfNoUse(from, answer)) onAnswered(from, sent, answer);
+            }
             case Event.Unanswered(int to, Request sent) -> onUnanswered(to, sent);
             case Event.Appended _ -> onAppended();
             case Event.Synced(long endOffset) -> onSynced(endOffset);
@@ -200,7 +203,7 @@ public final class Quorum {
         switch (me.role) {
             case Role.Unattached it when !isVoter() && me.nowMs >= it.askAtMs -> {
                 it.askAtMs = Long.MAX_VALUE;
-                me.send(ReplicaKey.NOBODY, following.fetch());
+                me.send(ReplicaKey.NOBODY, me.fetch());
             }
             case Role.Prospective(_, Tally tally) -> electing.askForVotes(tally, true);
             case Role.Candidate(_, Tally tally) when !tally.isLost() ->

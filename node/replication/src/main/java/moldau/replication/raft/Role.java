@@ -6,7 +6,7 @@ sealed interface Role {
     default boolean wouldVote() {
         return switch (this) {
             case Leader _ -> false;
-            case Follower it -> !it.hasFetched;
+            case Follower it -> !it.hasFetched || it.doubts;
             case Unattached _, Prospective _, Candidate _, Resigned _ -> true;
         };
     }
@@ -25,7 +25,7 @@ sealed interface Role {
             case Resigned it -> it.deadlineMs();
             case Leader it -> it.leadership.nextDeadlineMs();
             case Follower it -> Math.min(Math.min(it.fetchDeadlineMs, it.tellAtMs),
-                    it.inFlight == null ? it.fetchAtMs : Long.MAX_VALUE);
+                    Math.min(it.doubtAtMs, it.inFlight == null ? it.fetchAtMs : Long.MAX_VALUE));
         };
     }
 
@@ -64,6 +64,7 @@ sealed interface Role {
     /// Fetches from the leader of its epoch, one request at a time.
     final class Follower implements Role {
         final int leaderId;
+        final long sinceMs;
 
         /// A voter that has fetched nothing until then stands for election.
         long fetchDeadlineMs;
@@ -90,7 +91,17 @@ sealed interface Role {
         /// Whether the leader took what it was told.
         boolean hasTold;
 
-        Follower(int leaderId, long fetchDeadlineMs, long fetchAtMs, long tellAtMs) {
+        /// When the latest fetch was sent.
+        long askedMs;
+
+        /// When [Doubting] has something to do; [Long#MAX_VALUE] while no answer is awaited.
+        long doubtAtMs = Long.MAX_VALUE;
+
+        /// Whether the leader seems dead or silent: then a pre-vote is granted.
+        boolean doubts;
+
+        Follower(int leaderId, long sinceMs, long fetchDeadlineMs, long fetchAtMs, long tellAtMs) {
+            this.sinceMs = sinceMs;
             this.leaderId = leaderId;
             this.fetchDeadlineMs = fetchDeadlineMs;
             this.fetchAtMs = fetchAtMs;

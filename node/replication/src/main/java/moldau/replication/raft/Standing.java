@@ -67,6 +67,11 @@ final class Standing {
         return new OffsetAndEpoch(log.endOffset(), log.lastEpoch());
     }
 
+    Request.Fetch fetch() {
+        OffsetAndEpoch end = end();
+        return new Request.Fetch(self, epoch(), end.offset(), end.epoch(), highWatermark, timeouts.fetchWaitMs());
+    }
+
     long electionDeadline() {
         return nowMs + timeouts.electionMs() + random.below(timeouts.electionMs());
     }
@@ -133,21 +138,21 @@ final class Standing {
     }
 
     void follow(int leaderId) {
-        role = new Role.Follower(leaderId, nowMs + timeouts.fetchMs(),
+        role = new Role.Follower(leaderId, nowMs, nowMs + timeouts.fetchMs(),
                 syncedEnd >= log.endOffset() ? nowMs : Long.MAX_VALUE,
                 nowMs + timeouts.fetchMs() / 2);
     }
 
     void becomeProspective() {
         assert mayStand();
-        Tally tally = new Tally(voters(), self, nowMs);
+        Tally tally = new Tally(voters(), self, nowMs, role instanceof Role.Follower it && it.doubts);
         role = new Role.Prospective(electionDeadline(), tally);
         if (tally.isWon()) becomeCandidate();
     }
 
     void becomeCandidate() {
         persist(new ElectionState(epoch() + 1, ReplicaKey.NOBODY, self));
-        Tally tally = new Tally(voters(), self, nowMs);
+        Tally tally = new Tally(voters(), self, nowMs, false);
         role = new Role.Candidate(electionDeadline(), tally);
         if (tally.isWon()) becomeLeader(tally);
         else effects.add(new Effect.LeaderChanged(epoch(), ReplicaKey.NOBODY));

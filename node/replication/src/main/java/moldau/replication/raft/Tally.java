@@ -10,9 +10,12 @@ final class Tally {
     private final VoterSet voters;
     private final Vote[] votes;
     private final long[] askAtMs;
+    private final boolean isEarly;
 
     /// @param self votes for itself, if it is a voter
-    Tally(VoterSet voters, ReplicaKey self, long nowMs) {
+    /// @param isEarly whether this is a pre-vote that [Doubting] has begun
+    Tally(VoterSet voters, ReplicaKey self, long nowMs, boolean isEarly) {
+        this.isEarly = isEarly;
         this.voters = voters;
         votes = new Vote[voters.size()];
         askAtMs = new long[voters.size()];
@@ -20,6 +23,10 @@ final class Tally {
             votes[i] = voters.voters().get(i).key().matches(self) ? Vote.GRANTED : Vote.OPEN;
             askAtMs[i] = nowMs;
         }
+    }
+
+    boolean isEarly() {
+        return isEarly;
     }
 
     /// A vote, once given, stands.

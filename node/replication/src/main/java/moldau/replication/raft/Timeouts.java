@@ -11,10 +11,11 @@ import moldau.base.Saturating;
 /// @param requestMs a request without an answer is sent again
 /// @param retryBackoffMs pause after a failed request
 /// @param fetchWaitMs how long the leader may hold back an answer with nothing in it
+/// @param isFast whether a follower may give up on its leader before `fetchMs`, by the rules of [Doubting]
 public record Timeouts(int electionMs, int fetchMs, int requestMs, int retryBackoffMs,
-        int fetchWaitMs) {
+        int fetchWaitMs, boolean isFast) {
     /// Kafka's defaults.
-    public static final Timeouts KAFKA = new Timeouts(1000, 2000, 2000, 20, 500);
+    public static final Timeouts KAFKA = new Timeouts(1000, 2000, 2000, 20, 500, false);
 
     public Timeouts {
         assert electionMs > 0 : electionMs;

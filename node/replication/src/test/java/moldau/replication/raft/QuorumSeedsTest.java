@@ -53,7 +53,10 @@ class QuorumSeedsTest {
     private SimulatedQuorum run(long seed) {
         int voters = List.of(1, 3, 5, 3, 2, 4).get((int) (seed % 6));
         boolean isDynamic = seed % 4 != 0;
-        var quorum = new SimulatedQuorum(seed, voters, (int) (seed % 3), isDynamic ? 1 : 0);
+        // No node, every node, or some nodes have fast failover.
+        long fast = seed % 5;
+        var quorum = new SimulatedQuorum(seed, voters, (int) (seed % 3), isDynamic ? 1 : 0,
+                id -> fast >= 3 || fast == 2 && id % 2 == 0);
         last = quorum;
         quorum.faults(quorum.random(2) * quorum.random(20), 1 + quorum.random(150));
         boolean snapshots = quorum.random(3) > 0;

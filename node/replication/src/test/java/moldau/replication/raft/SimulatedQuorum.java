@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import moldau.base.Endpoint;
 import moldau.wire.Uuid;
 
@@ -16,7 +18,8 @@ import moldau.wire.Uuid;
 /// that lose what was not synced, lost disks, snapshots and changes of the voters. Watched at every
 /// step, in [QuorumWatch]: I13, I14, I43-I48.
 final class SimulatedQuorum {
-    static final Timeouts TIMEOUTS = new Timeouts(1000, 2000, 2000, 20, 500);
+    static final Timeouts TIMEOUTS = new Timeouts(1000, 2000, 2000, 20, 500, false);
+    private static final Timeouts FAST = new Timeouts(1000, 2000, 2000, 20, 500, true);
     private static final List<Voter.Listener> LISTENERS =
             List.of(new Voter.Listener("CONTROLLER", new Endpoint("c", 9093)));
 
@@ -60,7 +63,7 @@ final class SimulatedQuorum {
         }
     }
 
-    private record Asked(Node from, int life, Request request) {}
+    private record Asked(Node from, int life, Node to, Request request) {}
 
     final List<Node> nodes = new ArrayList<>();
     final QuorumWatch watch = new QuorumWatch(this);
@@ -73,6 +76,7 @@ final class SimulatedQuorum {
     private final PriorityQueue<Due> due = new PriorityQueue<>();
     private final Map<Long, Asked> asked = new HashMap<>();
     private final boolean[][] cut;
+    private final IntPredicate isFast;
     private long nextReply;
     private long nextValue;
     private long nowMs;
@@ -81,6 +85,12 @@ final class SimulatedQuorum {
 
     /// @param observers nodes after the voters that only read, or join later
     SimulatedQuorum(long seed, int voterCount, int observers, int kraftVersion) {
+        this(seed, voterCount, observers, kraftVersion, _ -> false);
+    }
+
+    /// @param isFast says by their ids which nodes have fast failover, and find that a crashed node refuses connections
+    SimulatedQuorum(long seed, int voterCount, int observers, int kraftVersion, IntPredicate isFast) {
+        this.isFast = isFast;
         random = new SplittableRandom(seed);
         for (int i = 0; i < voterCount + observers; i++) nodes.add(new Node(i + 1));
         var voters = new VoterSet(nodes.subList(0, voterCount).stream().map(node -> new Voter(
@@ -203,6 +213,17 @@ final class SimulatedQuorum {
         crashes++;
     }
 
+    /// The process ends, and the connections to it close.
+    void kill(Node node) {
+        crash(node);
+        for (var each : new TreeMap<>(asked).entrySet()) {
+            Asked it = each.getValue();
+            if (it.to() != node || it.from().life != it.life()) continue;
+            asked.remove(each.getKey());
+            at(1, it.from(), () -> tell(it.from(), new Event.Unanswered(node.id, it.request())));
+        }
+    }
+
     void start(Node node) {
         MemoryLog log = node.log;
         MemoryLog.Snapshot from = log.snapshot;
@@ -213,7 +234,7 @@ final class SimulatedQuorum {
         node.tickAtMs = Long.MAX_VALUE;
         node.applied = from == null ? 0 : from.id().offset();
         node.state = from == null ? 0 : from.state();
-        var member = new Quorum.Member(node.key, TIMEOUTS, node.own(), node.joins);
+        var member = new Quorum.Member(node.key, isFast.test(node.id) ? FAST : TIMEOUTS, node.own(), node.joins);
         node.machine = new Quorum(member, log, chance(), node.persisted,
                 from == null ? node.configured : from.voters(),
                 from == null ? node.level : from.level());
@@ -371,7 +392,7 @@ final class SimulatedQuorum {
                 ? nodes.get(random.nextInt(nodes.size())) : nodes.get(to - 1);
         boolean isLost = cut[from.id][target.id] || random.nextInt(100) < lossPercent;
         long reply = nextReply++;
-        asked.put(reply, new Asked(from, from.life, request));
+        asked.put(reply, new Asked(from, from.life, target, request));
         if (!isLost && target != from) {
             at(random.nextInt(delayMsMax + 1), target,
                     () -> {
@@ -379,7 +400,8 @@ final class SimulatedQuorum {
                         tell(target, new Event.Requested(reply, request));
                     });
         }
-        at(TIMEOUTS.requestMs(), from, () -> {
+        boolean isRefused = isFast.test(from.id) && !target.running && !isLost;
+        at(isRefused ? 1 : TIMEOUTS.requestMs(), from, () -> {
             if (asked.remove(reply) != null) tell(from, new Event.Unanswered(to, request));
         });
     }

@@ -56,6 +56,7 @@ public final class NodeWatch implements AutoCloseable {
     private final int id;
     private final WarningSettings settings;
     private final NodeHistory history;
+    private final FailoverHistory failovers;
     private final WarningsFile file;
     private final Lookout lookout;
     private final Sampler sampler;
@@ -84,6 +85,7 @@ public final class NodeWatch implements AutoCloseable {
         this.id = node.settings().nodeId();
         this.settings = WarningSettings.of(node.settings().settings());
         this.history = new NodeHistory(directory);
+        this.failovers = new FailoverHistory(directory, node.failovers());
         this.file = new WarningsFile(directory);
         this.lookout = new Lookout(node.settings(), cluster, node.containment());
         this.sampler = new Sampler(id);
@@ -144,6 +146,7 @@ public final class NodeWatch implements AutoCloseable {
             saveWarnings();
         });
         historyGuard.attempt(() -> write("history", () -> history.add(sampler.next(glance, found))));
+        historyGuard.attempt(() -> write("failovers", failovers::save));
     }
 
     private void saveWarnings() {
@@ -204,7 +207,7 @@ public final class NodeWatch implements AutoCloseable {
         return new NodeMemory(id, history, () -> recent() instanceof Seen last ? last.holding : List.of(),
                 () -> node.vitals().quorum() instanceof QuorumFigures quorum
                         ? new QuorumState(quorum.leader(), quorum.epoch(), quorum.voters()) : null,
-                balancer::view);
+                balancer::view, failovers::all);
     }
 
     /// As of the last look.

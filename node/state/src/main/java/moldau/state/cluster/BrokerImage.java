@@ -33,6 +33,14 @@ public record BrokerImage(
     /// The level of [#MOLDAU_FEATURE] from which a node enforces ACLs for groups. Controllers list it from here on.
     public static final short MOLDAU_GROUP_ACLS = 2;
 
+    /// A broker lists this too if it watches its peers, and may be taken out before its session ends.
+    public static final String FAST_FAILOVER_FEATURE = "moldau.fast.failover";
+
+    /// False for a broker that is to be judged by Kafka's timeouts alone.
+    public boolean hasFastFailover() {
+        return isMoldau() && features.has(FAST_FAILOVER_FEATURE);
+    }
+
     /// False for an Apache broker, and for a broker of a release that did not say.
     public boolean isMoldau() {
         return features.has(MOLDAU_FEATURE);

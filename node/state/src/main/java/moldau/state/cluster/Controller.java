@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import moldau.base.Random;
@@ -74,8 +75,8 @@ import moldau.wire.record.RegisterBrokerRecord;
 /// **After `activate` the driver ticks once before it asks anything**: the first tick writes the
 /// bootstrap records of an empty log, or takes back an unfinished transaction.
 ///
-/// Besides the log the controller remembers only when it last heard each broker (`Leases`) and who knows
-/// of a deletion (`DeletionProgress`); a new one starts by believing that all are alive.
+/// Besides the log the controller remembers only when it last heard each broker (`Leases`), whom it suspects
+/// (`Suspects`) and who knows of a deletion (`DeletionProgress`); a new one starts by believing that all are alive.
 public final class Controller implements Machine<MetadataRecord> {
     /// A tick that had something to write is not repeated sooner, should the write have failed.
     private static final int TICK_PAUSE_MS = 20;
@@ -87,6 +88,7 @@ public final class Controller implements Machine<MetadataRecord> {
     private final Random random;
     private final ClusterFold fold;
     private final Leases leases;
+    private final Suspects suspects = new Suspects();
     private final DeletionProgress deletions;
     private final Sorted<String, BrokerImage.FeatureRange> supported;
     /// Offsets of the registrations seen in the log; for others the epoch is close enough.
@@ -95,6 +97,7 @@ public final class Controller implements Machine<MetadataRecord> {
     private int formerLeader = -1;
     private boolean isActive;
     private boolean isBusy;
+    private boolean failsOverFast;
     /// The controller before this one may not have kept the backup of [OwnSettings].
     private boolean isBackupBehind;
     private long appliedEnd;
@@ -142,7 +145,10 @@ public final class Controller implements Machine<MetadataRecord> {
     public void apply(MetadataRecord record, long offset) {
         fold.apply(record);
         fold.forgetTouched();
-        if (record instanceof RegisterBrokerRecord it) registeredAt.put(it.brokerId(), offset);
+        if (record instanceof RegisterBrokerRecord it) {
+            registeredAt.put(it.brokerId(), offset);
+            suspects.registered(it.brokerId(), it.brokerEpoch());
+        }
         if (!(record instanceof NoOpRecord)) isBusy = true;
         if (record instanceof ConfigRecord it && Scene.allowsUnclean(it)) uncleanDeadlineMs = 0;
         if (record instanceof ConfigRecord it && it.resourceName().equals(KeptTopics.RESOURCE.name())) {
@@ -165,6 +171,16 @@ public final class Controller implements Machine<MetadataRecord> {
         deletions.beginAt(imageEnd);
     }
 
+    /// Lets the controller take failed brokers out before their session ends. Before [#activate].
+    public void failsOverFast(boolean isOn) {
+        failsOverFast = isOn;
+    }
+
+    /// Since when the broker has been kept out as a suspect, or -1 if it is not.
+    public long suspectSinceMs(int broker) {
+        return suspects.outSinceMs(broker);
+    }
+
     /// Gives the controller the wall clock, by which deleted topics expire. Before [#activate].
     public void wallClock(LongSupplier wallMs) {
         this.wallMs = wallMs;
@@ -176,6 +192,7 @@ public final class Controller implements Machine<MetadataRecord> {
         isActive = true;
         isBackupBehind = !OwnSettings.missingBackups(fold.image()).isEmpty();
         leases.begin(fold.image(), formerLeader, nowMs);
+        suspects.begin(nowMs);
         if (limits.idleMs() > 0) idleDeadlineMs = nowMs + limits.idleMs();
         if (limits.rebalanceMs() > 0) rebalanceDeadlineMs = Saturating.plus(nowMs, limits.rebalanceMs());
         uncleanDeadlineMs = Saturating.plus(nowMs, limits.uncleanMs());
@@ -223,7 +240,7 @@ public final class Controller implements Machine<MetadataRecord> {
             new Elections(scene(), records).uncleanly();
         } else if (nowMs >= rebalanceDeadlineMs) {
             rebalanceDeadlineMs = Saturating.plus(nowMs, limits.rebalanceMs());
-            new Elections(scene(), records).preferred();
+            new Elections(scene(), records).preferred(suspects::mayLeadAgain);
         } else if (nowMs >= keptDeadlineMs) {
             keptDeadlineMs = nextKeptCheckMs(nowMs);
             records.addAll(KeptTopics.expired(fold.image(), wallMs.getAsLong()));
@@ -356,8 +373,10 @@ public final class Controller implements Machine<MetadataRecord> {
     public Decision<MetadataRecord, BrokerHeartbeatResponse> brokerHeartbeat(
             BrokerHeartbeatRequest request, long nowMs) {
         long registered = registeredAt.getOrDefault(request.brokerId(), request.brokerEpoch());
+        Function<BrokerHeartbeatRequest, Decision<MetadataRecord, BrokerHeartbeatResponse>> ordinary =
+                it -> new Heartbeats(scene(), leases).decide(it, registered, nowMs, appliedEnd);
         return Batches.cut(
-                new Heartbeats(scene(), leases).decide(request, registered, nowMs, appliedEnd));
+                failsOverFast ? suspects.heartbeat(scene(), request, nowMs, ordinary) : ordinary.apply(request));
     }
 
     public Decision<MetadataRecord, UnregisterBrokerResponse> unregisterBroker(
@@ -388,7 +407,7 @@ public final class Controller implements Machine<MetadataRecord> {
 
     public Decision<MetadataRecord, AlterPartitionResponse> alterPartition(
             AlterPartitionRequest request) {
-        return Batches.cut(new PartitionRequests(scene()).alter(request));
+        return Batches.cut(new PartitionRequests(scene()).alter(request, suspects::isOut));
     }
 
     public Decision<MetadataRecord, AssignReplicasToDirsResponse> assignReplicasToDirs(
@@ -399,7 +418,7 @@ public final class Controller implements Machine<MetadataRecord> {
 
     public Decision<MetadataRecord, ElectLeadersResponse> electLeaders(
             ElectLeadersRequest request) {
-        return Batches.cut(new Reassignments(scene()).elect(request));
+        return Batches.cut(new Reassignments(scene()).elect(request, suspects::mayLeadAgain));
     }
 
     public Decision<MetadataRecord, AlterPartitionReassignmentsResponse>

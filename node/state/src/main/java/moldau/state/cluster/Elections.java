@@ -26,6 +26,16 @@ final class Elections {
                 new Moved(broker, NOBODY, NOBODY));
     }
 
+    /// The broker leaves the partitions that can spare it.
+    void withoutSuspect(int broker) {
+        eachPartition((topic, index) -> {
+            PartitionImage partition = topic.partition(index);
+            if (partition.isr().has(broker) && Spares.in(scene, topic, partition, broker)) {
+                withoutReplica(topic, index, broker);
+            }
+        });
+    }
+
     /// The broker serves again: it leads what has no leader and lists it as one that may.
     void with(int broker) {
         change(partition -> !partition.hasLeader(), new Moved(NOBODY, broker, NOBODY));
@@ -59,10 +69,14 @@ final class Elections {
     }
 
     /// Gives partitions back to their preferred leaders where these are in sync.
-    void preferred() {
+    ///
+    /// @param isTrusted false for a broker that was a suspect a short time ago
+    void preferred(IntPredicate isTrusted) {
         eachPartition((topic, index) -> {
             PartitionImage partition = topic.partition(index);
-            if (partition.leader() == partition.preferredLeader()) return;
+            if (partition.leader() == partition.preferredLeader() || !isTrusted.test(partition.preferredLeader())) {
+                return;
+            }
             scene.change(topic, index, PartitionChange.Wanted.unchanged(partition)
                             .withElection(PartitionChange.Election.PREFERRED),
                     scene.image()::isActive, records);

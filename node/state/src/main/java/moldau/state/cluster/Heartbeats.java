@@ -85,6 +85,14 @@ final class Heartbeats {
         return heartbeats.records;
     }
 
+    /// A suspect is fenced if every partition can spare it. Otherwise it only leaves those that can.
+    static List<MetadataRecord> evict(Scene scene, BrokerImage suspect) {
+        var records = new ArrayList<MetadataRecord>();
+        new Elections(scene, records).withoutSuspect(suspect.id());
+        if (Spares.everywhere(scene, suspect.id())) records.add(change(suspect).withFenced(FENCE));
+        return records;
+    }
+
     private Next next(BrokerImage broker, BrokerHeartbeatRequest request, boolean isCaughtUp) {
         if (broker.fenced()) {
             if (request.wantShutDown()) return Next.STOP_NOW;

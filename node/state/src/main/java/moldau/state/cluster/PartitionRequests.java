@@ -2,6 +2,7 @@ package moldau.state.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 import moldau.state.Decision;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
@@ -22,7 +23,7 @@ final class PartitionRequests {
         this.scene = scene;
     }
 
-    Decision<MetadataRecord, AlterPartitionResponse> alter(AlterPartitionRequest request) {
+    Decision<MetadataRecord, AlterPartitionResponse> alter(AlterPartitionRequest request, IntPredicate isSuspect) {
         Problem stale = scene.checkEpoch(request.brokerId(), request.brokerEpoch());
         if (!stale.isNone()) {
             return Decision.answer(AlterPartitionResponse.DEFAULT.withErrorCode(stale.code()));
@@ -31,7 +32,7 @@ final class PartitionRequests {
         for (var topic : request.topics()) {
             var partitions = new ArrayList<AlterPartitionResponse.Partition>();
             for (var asked : topic.partitions()) {
-                partitions.add(alter(request.brokerId(), topic.topicId(), asked)
+                partitions.add(alter(request.brokerId(), topic.topicId(), asked, isSuspect)
                         .withPartitionIndex(asked.partitionIndex()));
             }
             topics.add(AlterPartitionResponse.Topic.DEFAULT
@@ -43,7 +44,7 @@ final class PartitionRequests {
     }
 
     private AlterPartitionResponse.Partition alter(
-            int leader, Uuid topicId, AlterPartitionRequest.Partition asked) {
+            int leader, Uuid topicId, AlterPartitionRequest.Partition asked, IntPredicate isSuspect) {
         TopicImage topic = scene.image().topic(topicId);
         if (topic == null) return refused(Errors.UNKNOWN_TOPIC_ID);
         PartitionImage partition = topic.partition(asked.partitionIndex());
@@ -54,6 +55,10 @@ final class PartitionRequests {
         // Its copy would count towards acknowledgements, and yet it could not be elected. The leader asks again.
         boolean joinsUnplaced = !isr.without(partition.isr()).where(it -> !scene.isOnline(partition, it)).isEmpty();
         if (joinsUnplaced) return refused(Errors.INELIGIBLE_REPLICA);
+        Ids suspects = isr.without(partition.isr()).where(isSuspect);
+        if (!suspects.where(it -> Spares.in(scene, topic, partition, it)).isEmpty()) {
+            return refused(Errors.INELIGIBLE_REPLICA);
+        }
         var wanted = PartitionChange.Wanted.unchanged(partition)
                 .withIsr(isr)
                 .withLeaderRecoveryState(asked.leaderRecoveryState());

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import moldau.state.Decision;
 import moldau.wire.Errors;
 import moldau.wire.message.AlterPartitionReassignmentsRequest;
@@ -193,7 +194,8 @@ final class Reassignments {
                 .withPartitions(running));
     }
 
-    Decision<MetadataRecord, ElectLeadersResponse> elect(ElectLeadersRequest request) {
+    /// @param isTrusted false for a broker that was a suspect a short time ago
+    Decision<MetadataRecord, ElectLeadersResponse> elect(ElectLeadersRequest request, IntPredicate isTrusted) {
         byte type = request.electionType();
         if (type != PREFERRED && type != UNCLEAN) {
             return Decision.answer(ElectLeadersResponse.DEFAULT
@@ -201,12 +203,12 @@ final class Reassignments {
         }
         var topics = new ArrayList<ElectLeadersResponse.Topic>();
         if (request.topicPartitions() == null) {
-            for (var entry : scene.image().topics()) topics.add(electAll(entry.getValue(), type));
+            for (var entry : scene.image().topics()) topics.add(electAll(entry.getValue(), type, isTrusted));
         } else {
             for (var asked : request.topicPartitions()) {
                 var partitions = new ArrayList<ElectLeadersResponse.Partition>();
                 for (int index : asked.partitions()) {
-                    partitions.add(result(index, elect(asked.topic(), index, type)));
+                    partitions.add(result(index, elect(asked.topic(), index, type, isTrusted)));
                 }
                 topics.add(ElectLeadersResponse.Topic.DEFAULT
                         .withTopic(asked.topic())
@@ -218,10 +220,10 @@ final class Reassignments {
     }
 
     /// All partitions of a topic; those that need no election are not spoken of.
-    private ElectLeadersResponse.Topic electAll(TopicImage topic, byte type) {
+    private ElectLeadersResponse.Topic electAll(TopicImage topic, byte type, IntPredicate isTrusted) {
         var partitions = new ArrayList<ElectLeadersResponse.Partition>();
         for (int i = 0; i < topic.partitionCount(); i++) {
-            Problem problem = elect(topic.name(), i, type);
+            Problem problem = elect(topic.name(), i, type, isTrusted);
             if (problem.code() != Errors.ELECTION_NOT_NEEDED) partitions.add(result(i, problem));
         }
         return ElectLeadersResponse.Topic.DEFAULT
@@ -229,7 +231,7 @@ final class Reassignments {
                 .withPartitionResult(partitions);
     }
 
-    private Problem elect(String name, int index, byte type) {
+    private Problem elect(String name, int index, byte type, IntPredicate isTrusted) {
         TopicImage topic = scene.image().topic(name);
         if (topic == null) {
             // Apache Kafka's integration tests match on this text.
@@ -245,6 +247,10 @@ final class Reassignments {
         if (isDone) {
             return new Problem(Errors.ELECTION_NOT_NEEDED,
                     Errors.message(Errors.ELECTION_NOT_NEEDED));
+        }
+        if (type == PREFERRED && !isTrusted.test(partition.preferredLeader())) {
+            return new Problem(Errors.PREFERRED_LEADER_NOT_AVAILABLE, "Broker " + partition.preferredLeader()
+                    + " failed a short time ago, and may lead again when it has been healthy for a while.");
         }
         PartitionChangeRecord change = change(topic, index,
                 PartitionChange.Wanted.unchanged(partition).withElection(type == PREFERRED

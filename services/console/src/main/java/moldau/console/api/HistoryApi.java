@@ -25,7 +25,7 @@ import tools.jackson.core.JsonGenerator;
 ///
 /// ```text
 ///   GET /api/history?last=3600000&topic=orders    how it went with the node, a topic or a group
-///   GET /api/history/all?from=MS&to=MS            the busiest topics and groups of a span
+///   GET /api/history/all?from=MS&to=MS            the failovers and the busiest topics and groups of a span
 /// ```
 final class HistoryApi {
     private static final int POINTS = 360;
@@ -110,10 +110,28 @@ final class HistoryApi {
         call.json(json -> {
             begin(json, course);
             json.writeBooleanProperty("measured", !sample.isEmpty());
+            failovers(json, asked);
             rows(json, "topics", sample, topics);
             rows(json, "groups", sample, groups);
             json.writeEndObject();
         });
+    }
+
+    private void failovers(JsonGenerator json, Asked asked) {
+        // A span that ends with the latest sample also has what has happened since.
+        long toMs = asked.nowMs - asked.toMs < NodeHistory.STEP_MS ? Long.MAX_VALUE : asked.toMs;
+        json.writeArrayPropertyStart("failovers");
+        for (var each : memory.failovers().get()) {
+            if (each.atMs() < asked.fromMs || each.atMs() > toMs) continue;
+            json.writeStartObject()
+                    .writeNumberProperty("at", each.atMs())
+                    .writeNumberProperty("node", each.nodeId())
+                    .writeStringProperty("kind", each.kind())
+                    .writeStringProperty("evidence", each.evidence())
+                    .writeNumberProperty("waitedMs", each.waitedMs())
+                    .writeEndObject();
+        }
+        json.writeEndArray();
     }
 
     private List<Measured> rows(HistorySample sample, Measured.Kind kind) {

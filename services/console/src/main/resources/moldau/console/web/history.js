@@ -149,9 +149,33 @@ function table(box, what, heads, rows, cells, none) {
   if (focused) [...box.children].find((each) => each.title === focused)?.focus();
 }
 
+function failovers(all = []) {
+  $('failovers').hidden = !all.length;
+  put(
+    $('failover-rows'),
+    h(
+      'div.tr.th',
+      {},
+      h('span', {}, 'Time'),
+      h('span', {}, 'Evidence'),
+      h('span.num', {}, 'Writes waited'),
+    ),
+    all.map((each) =>
+      h(
+        'div.tr',
+        {},
+        h('span', {}, `${fmt.day(each.at)}, ${fmt.clock(each.at)}`),
+        h('span', {}, `Broker ${each.node} (${each.kind.replace('-', ' ')}): ${each.evidence}`),
+        h('span.num', {}, fmt.millis(each.waitedMs)),
+      ),
+    ),
+  );
+}
+
 function lists(all) {
   const none = all.measured ? 'None.' : 'Not measured.',
     num = (text, more = '') => h(`span.num${more}`, {}, text);
+  failovers(all.failovers);
   $('lists').hidden = false;
   table(
     $('topics'),

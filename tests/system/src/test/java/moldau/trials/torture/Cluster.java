@@ -42,7 +42,8 @@ public final class Cluster implements AutoCloseable {
             "controller.quorum.election.timeout.ms", "500",
             "controller.quorum.request.timeout.ms", "1000",
             "broker.heartbeat.interval.ms", "250",
-            "broker.session.timeout.ms", "1000");
+            "broker.session.timeout.ms", "1000",
+            "moldau.fast.failover", "true");
 
     private final Plan plan;
     private final Member controller;

@@ -110,6 +110,10 @@ public record NewNode(
         settings.put("controller.quorum.request.timeout.ms", "1000");
         settings.put("broker.heartbeat.interval.ms", "250");
         settings.put("broker.session.timeout.ms", "1000");
+        // These timeouts are not the user's, so they must not turn fast failover off.
+        if (!more.containsKey("broker.session.timeout.ms") && !more.containsKey("controller.quorum.fetch.timeout.ms")) {
+            settings.put("moldau.fast.failover", "true");
+        }
         settings.put("log.dirs", folder.resolve("data").toAbsolutePath().toString());
         settings.put("auto.create.topics.enable", "false");
         settings.put(BrokerSettings.MOLDAU_TOPIC_UNDELETE_HOURS.key(), UNDELETE_HOURS);

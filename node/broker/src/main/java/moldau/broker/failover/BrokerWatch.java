@@ -1,0 +1,152 @@
+package moldau.broker.failover;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import moldau.base.Endpoint;
+import moldau.base.Loop;
+import moldau.base.Task;
+import moldau.replication.UsualDelays;
+import moldau.state.cluster.BrokerImage;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.Sorted;
+import moldau.wire.conversation.Link;
+import moldau.wire.message.BrokerHeartbeatRequest;
+import moldau.wire.message.BrokerHeartbeatRequest.Observation;
+import moldau.wire.message.BrokerHeartbeatResponse;
+
+/// Watches a few peers and this broker itself, four times a second, and puts what it observes into the broker's
+/// heartbeats. On the controller's loop.
+public final class BrokerWatch {
+    /// How long another node may take to answer the watch.
+    public static final int ANSWER_MS = WatchedPeer.ANSWER_MS;
+
+    private static final int PULSE_MS = 250;
+    /// While the cluster is too small, there is only its size to look at.
+    private static final int IDLE_PULSE_MS = 1_000;
+    /// A pulse that is this late shows that this node was paused, and that it would find all others overdue.
+    private static final int OWN_PAUSE_MS = 250;
+
+    private final int self;
+    private final String listener;
+    private final Link.Way way;
+    private final Supplier<ClusterImage> image;
+    private final OwnWatch own;
+    private final Failovers failovers;
+    private final UsualDelays delays = new UsualDelays();
+    private final Map<Integer, WatchedPeer> peers = new TreeMap<>();
+    private Sorted<Integer, BrokerImage> brokers;
+    private boolean isWatching;
+    private List<Observation> reported = List.of();
+    private long newestFailoverMs;
+    private Task onNews;
+    private Loop.Timer timer;
+    private long dueMs;
+
+    /// @param listener which brokers use among themselves
+    /// @param way to other brokers, on the controller's loop
+    public BrokerWatch(
+            int self, String listener, Link.Way way, Supplier<ClusterImage> image, OwnWatch own, Failovers failovers) {
+        this.self = self;
+        this.listener = listener;
+        this.way = way;
+        this.image = image;
+        this.own = own;
+        this.failovers = failovers;
+    }
+
+    /// @param onNews runs when the controller should hear of something at once
+    public void start(Task onNews) {
+        this.onNews = onNews;
+        dueMs = way.clock().nowMs();
+        pulse();
+    }
+
+    public void stop() {
+        if (timer != null) timer.cancel();
+        peers.values().forEach(WatchedPeer::close);
+        peers.clear();
+        isWatching = false;
+    }
+
+    /// Whether this broker and enough others take part in fast failover.
+    public boolean isWatching() {
+        return isWatching;
+    }
+
+    /// How long a silence must last at present to be suspicious.
+    public long patienceMs() {
+        return delays.patienceMs(way.clock().nowMs());
+    }
+
+    /// Adds what this broker observes to a heartbeat.
+    ///
+    /// @param intervalMs when the next heartbeat will follow
+    public BrokerHeartbeatRequest testify(BrokerHeartbeatRequest heartbeat, long intervalMs) {
+        reported = observe();
+        return heartbeat.withObservations(reported)
+                .withNextWithinMs(intervalMs + patienceMs())
+                .withNewestFailoverMs(newestFailoverMs);
+    }
+
+    public void heard(BrokerHeartbeatResponse answer) {
+        failovers.heard(answer.failovers());
+        for (var each : answer.failovers()) newestFailoverMs = Math.max(newestFailoverMs, each.atMs());
+    }
+
+    private void pulse() {
+        long nowMs = way.clock().nowMs();
+        if (isWatching) delays.saw(nowMs - dueMs, nowMs);
+        followImage();
+        tellNews();
+        if (isWatching) own.pulse(nowMs);
+        peers.forEach((id, each) -> each.pulse(brokers.get(id).fenced(), nowMs));
+        int pauseMs = isWatching ? PULSE_MS : IDLE_PULSE_MS;
+        dueMs = nowMs + pauseMs;
+        timer = way.loop().at(way.clock().nanosIn(pauseMs), this::pulse);
+    }
+
+    private void followImage() {
+        ClusterImage now = image.get();
+        if (now.brokers() == brokers) return;
+        brokers = now.brokers();
+        isWatching = Watchers.includes(now, self);
+        var before = new TreeMap<>(peers);
+        peers.clear();
+        for (BrokerImage each : Watchers.watchedBy(now, self)) {
+            if (!(each.listener(listener) instanceof BrokerImage.Listener it)) continue;
+            var at = new Endpoint(it.host(), it.port());
+            boolean isKnown = before.get(each.id()) instanceof WatchedPeer known && known.is(each.epoch(), at);
+            peers.put(each.id(), isKnown ? before.remove(each.id())
+                    : new WatchedPeer(each.id(), each.epoch(), at, way, delays, this::tellNews));
+        }
+        before.values().forEach(WatchedPeer::close);
+    }
+
+    private void tellNews() {
+        List<Observation> now = observe();
+        boolean isSame = now.size() == reported.size();
+        for (int i = 0; isSame && i < now.size(); i++) {
+            isSame = now.get(i).brokerId() == reported.get(i).brokerId()
+                    && now.get(i).symptom() == reported.get(i).symptom();
+        }
+        if (!isSame) onNews.run();
+    }
+
+    private List<Observation> observe() {
+        if (!isWatching) return List.of();
+        long nowMs = way.clock().nowMs();
+        if (nowMs - dueMs >= OWN_PAUSE_MS) {
+            own.forget(nowMs);
+            for (WatchedPeer each : peers.values()) each.forget(nowMs);
+        }
+        var found = new ArrayList<Observation>(0);
+        if (own.observation(self, brokers.get(self).epoch(), nowMs) instanceof Observation it) found.add(it);
+        for (WatchedPeer each : peers.values()) {
+            if (each.observation(nowMs) instanceof Observation it) found.add(it);
+        }
+        return found;
+    }
+}

@@ -1,0 +1,122 @@
+package moldau.broker.failover;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import moldau.base.Clock;
+import moldau.base.Loop;
+import moldau.replication.UsualDelays;
+import moldau.state.cluster.Symptom;
+import moldau.wire.message.BrokerHeartbeatRequest.Observation;
+
+/// Checks that this broker's own event loops and log directories make progress. It runs on the controller's loop,
+/// whose steady pulse shows that the machine as a whole is not paused.
+public final class OwnWatch {
+    /// No other node can confirm a stall, so it has to last longer than a silence.
+    private static final int PATIENCE_FACTOR = 2;
+    /// Looking for a hanging flush visits every partition, so it is done at every other pulse.
+    private static final int FLUSH_CHECK_MS = 400;
+
+    private final Clock clock;
+    private final List<Probe> probes = new ArrayList<>();
+    private final UsualDelays delays = new UsualDelays();
+    private Supplier<String> limping = () -> null;
+    private long firstPulseMs = Long.MAX_VALUE;
+    /// Nothing before this counts, because the whole node was paused.
+    private long awakeSinceMs = Long.MIN_VALUE;
+    private long limpsSinceMs = Long.MAX_VALUE;
+
+    /// Something that writes are waiting for.
+    ///
+    /// @param what a clause that can be followed by a duration
+    public record Stall(String what, long sinceMs) {}
+
+    private final class Probe {
+        final Loop loop;
+        final Supplier<Stall> flushes;
+        long postedMs;
+        long flushesCheckedMs = Long.MIN_VALUE;
+        Stall lastStall;
+        volatile boolean isPosted;
+        volatile Stall flush;
+
+        Probe(Loop loop, Supplier<Stall> flushes) {
+            this.loop = loop;
+            this.flushes = flushes;
+        }
+
+        void pulse(long nowMs) {
+            Stall stall = stall();
+            boolean hasEnded = lastStall != null && (stall == null || stall.sinceMs != lastStall.sinceMs);
+            if (hasEnded && isWarm(lastStall)) delays.saw((nowMs - lastStall.sinceMs) / PATIENCE_FACTOR, nowMs);
+            lastStall = stall;
+            if (isPosted) return;
+            postedMs = nowMs;
+            isPosted = true;
+            loop.insist(this::check);
+        }
+
+        /// On the loop that is watched.
+        private void check() {
+            long nowMs = clock.nowMs();
+            if (flush != null || flushesCheckedMs <= nowMs - FLUSH_CHECK_MS) {
+                flushesCheckedMs = nowMs;
+                flush = flushes.get();
+            }
+            isPosted = false;
+        }
+
+        Stall stall() {
+            return isPosted ? new Stall("event loop " + loop.index() + " has not run", postedMs) : flush;
+        }
+    }
+
+    public OwnWatch(Clock clock) {
+        this.clock = clock;
+    }
+
+    /// Adds an event loop, before the start.
+    ///
+    /// @param flushes is asked on that loop for the directory that has not completed a flush for longest, or null
+    public void watch(Loop loop, Supplier<Stall> flushes) {
+        probes.add(new Probe(loop, flushes));
+    }
+
+    /// Before the start.
+    ///
+    /// @param evidence is asked on any thread why this broker should hand its leaderships over, and gives null if not
+    public void limpsWhen(Supplier<String> evidence) {
+        limping = evidence;
+    }
+
+    void pulse(long nowMs) {
+        firstPulseMs = Math.min(firstPulseMs, nowMs);
+        for (Probe each : probes) each.pulse(nowMs);
+    }
+
+    void forget(long nowMs) {
+        awakeSinceMs = nowMs;
+    }
+
+    private boolean isWarm(Stall stall) {
+        return stall.sinceMs - firstPulseMs >= UsualDelays.WARM_UP_MS;
+    }
+
+    /// Returns null if nothing is amiss.
+    Observation observation(int id, long epoch, long nowMs) {
+        Stall longest = null;
+        for (Probe each : probes) {
+            if (each.stall() instanceof Stall it && (longest == null || it.sinceMs < longest.sinceMs)) longest = it;
+        }
+        long forMs = longest == null ? 0 : nowMs - Math.max(longest.sinceMs, awakeSinceMs);
+        long patienceMs = delays.patienceMs(nowMs);
+        boolean isWarm = longest != null && isWarm(longest);
+        if (forMs >= PATIENCE_FACTOR * (isWarm ? patienceMs : UsualDelays.PATIENCE_MS_MAX)) {
+            return new Observation(id, epoch, Symptom.STALLED.code(), forMs, longest.what + " for " + forMs + " ms");
+        }
+        String limps = limping.get();
+        limpsSinceMs = limps == null ? Long.MAX_VALUE : Math.min(limpsSinceMs, nowMs);
+        if (limps != null) return new Observation(id, epoch, Symptom.SLOW_LEADER.code(), nowMs - limpsSinceMs, limps);
+        return forMs < patienceMs / 2 ? null : new Observation(id, epoch, Symptom.LATE.code(), forMs, "");
+    }
+}

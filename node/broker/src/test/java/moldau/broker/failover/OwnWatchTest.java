@@ -1,0 +1,69 @@
+package moldau.broker.failover;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import moldau.base.sim.SimWorld;
+import moldau.base.sim.Universe;
+import moldau.base.sim.Weather;
+import moldau.state.cluster.Symptom;
+import moldau.wire.message.BrokerHeartbeatRequest.Observation;
+import org.junit.jupiter.api.Test;
+
+class OwnWatchTest {
+    private static final long MS = 1_000_000;
+    private static final int PULSE_MS = 250;
+
+    private final Universe universe = new Universe(1, Weather.CALM);
+    /// The loop that is watched is on a host of its own, so that it can be paused alone.
+    private final SimWorld watched = universe.host("loop").boot(1);
+    private final OwnWatch watch = new OwnWatch(watched.clock());
+    private OwnWatch.Stall flush;
+
+    OwnWatchTest() {
+        watch.watch(watched.loops().data(0), () -> flush);
+    }
+
+    @Test
+    void aHangingEventLoopIsFirstLateAndThenStalled() {
+        assertNull(after(10_000));
+        watched.host().pause(3_000 * MS);
+
+        assertEquals(Symptom.LATE, after(1_000));
+        assertEquals(Symptom.STALLED, after(1_250));
+        assertNull(after(1_500));
+    }
+
+    @Test
+    void aHangingFlushIsReportedWithItsDirectory() {
+        after(10_000);
+        flush = new OwnWatch.Stall("log directory /a has completed no flush", watched.clock().nowMs());
+
+        assertEquals(Symptom.STALLED, after(2_000));
+        assertEquals("log directory /a has completed no flush for 2000 ms", observation().detail());
+    }
+
+    @Test
+    void aStallDuringTheWarmUpOrAPauseOfTheWholeNodeIsNotReported() {
+        watched.host().pause(5_000 * MS);
+        assertEquals(Symptom.LATE, after(4_000));
+        assertNull(after(6_000));
+
+        watched.host().pause(3_000 * MS);
+        after(2_500);
+        watch.forget(watched.clock().nowMs());
+        assertNull(observation());
+    }
+
+    private Symptom after(long ms) {
+        for (long passed = 0; passed < ms; passed += PULSE_MS) {
+            watch.pulse(watched.clock().nowMs());
+            universe.run(PULSE_MS * MS);
+        }
+        return observation() == null ? null : Symptom.of(observation().symptom());
+    }
+
+    private Observation observation() {
+        return watch.observation(1, 1, watched.clock().nowMs());
+    }
+}

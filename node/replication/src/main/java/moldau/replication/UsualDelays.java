@@ -1,0 +1,34 @@
+package moldau.replication;
+
+/// Learns how long healthy answers have taken lately, and so how long a silence must last to be suspicious.
+///
+/// It keeps the worst recent delay and not an average, because pauses are rare and all of them must be sat out.
+public final class UsualDelays {
+    public static final long PATIENCE_MS_MIN = 1_000;
+    public static final long PATIENCE_MS_MAX = 4_000;
+    /// A process that has just started, or taken up a new duty, loads and compiles code. Its delays say nothing yet.
+    public static final long WARM_UP_MS = 8_000;
+
+    private static final double HALF_LIFE_MS = 60_000;
+    private static final int MARGIN = 2;
+
+    private long worstMs;
+    private long worstAtMs;
+
+    /// Notes that an answer took `delayMs`. What lasted far beyond the patience was a failure, and teaches nothing.
+    public void saw(long delayMs, long nowMs) {
+        if (delayMs * MARGIN <= PATIENCE_MS_MIN) return;
+        long patienceMs = patienceMs(nowMs);
+        if (delayMs >= MARGIN * patienceMs || delayMs <= worstMs(nowMs)) return;
+        worstMs = Math.min(delayMs, patienceMs);
+        worstAtMs = nowMs;
+    }
+
+    public long patienceMs(long nowMs) {
+        return Math.clamp(MARGIN * worstMs(nowMs), PATIENCE_MS_MIN, PATIENCE_MS_MAX);
+    }
+
+    private long worstMs(long nowMs) {
+        return worstMs == 0 ? 0 : (long) (worstMs * StrictMath.pow(0.5, (nowMs - worstAtMs) / HALF_LIFE_MS));
+    }
+}

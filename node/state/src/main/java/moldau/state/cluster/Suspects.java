@@ -1,0 +1,163 @@
+package moldau.state.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import moldau.state.Decision;
+import moldau.state.cluster.Testimonies.Evidence;
+import moldau.wire.message.BrokerHeartbeatRequest;
+import moldau.wire.message.BrokerHeartbeatResponse;
+import moldau.wire.record.MetadataRecord;
+
+/// Takes failed brokers out before their session ends, and decides when they may come back.
+///
+/// ```
+///             evidence               healthy for a time that           four times
+///                                    doubles with each relapse         as long again
+///   trusted ───────────► out ─────────────────────────────────► back ───────────────► trusted
+///                     in no ISR that can spare it             in the ISR, but no preferred leader
+/// ```
+///
+/// Only the active controller knows this. A suspect keeps its session, which keeps a second process with its id out.
+/// A broker that has restarted is trusted again.
+final class Suspects {
+    private static final long OUT_MS_MIN = 1_000;
+    private static final int DOUBLINGS_MAX = 7;
+    private static final int LEADERSHIP_FACTOR = 4;
+    /// Longer than the interval of preferred elections, each of which may bring a relapse.
+    private static final long FORGIVEN_MS = 30 * 60_000;
+    /// A failover adds load for about this long, and so counts against the next one.
+    private static final long AFTERMATH_MS = 10_000;
+
+    private final Map<Integer, Suspect> suspects = new TreeMap<>();
+    private final Testimonies testimonies = new Testimonies(this::isOut);
+
+    private static final class Suspect {
+        long epoch;
+        int relapses;
+        boolean isOut;
+        boolean mayLeadAgain;
+        long outSinceMs;
+        /// `Long.MAX_VALUE` while it is not healthy.
+        long healthySinceMs;
+
+        long outMs() {
+            return OUT_MS_MIN << Math.min(relapses, DOUBLINGS_MAX);
+        }
+    }
+
+    void begin(long nowMs) {
+        testimonies.begin(nowMs);
+    }
+
+    void registered(int broker, long epoch) {
+        if (suspects.get(broker) instanceof Suspect it && it.epoch != epoch) suspects.remove(broker);
+    }
+
+    /// Since when the broker has been out, or -1 if it is not.
+    long outSinceMs(int broker) {
+        return isOut(broker) ? suspects.get(broker).outSinceMs : -1;
+    }
+
+    boolean isOut(int broker) {
+        return suspects.get(broker) instanceof Suspect it && it.isOut;
+    }
+
+    /// Whether a preferred election may give the broker its leaderships back.
+    boolean mayLeadAgain(int broker) {
+        return !(suspects.get(broker) instanceof Suspect it) || it.mayLeadAgain;
+    }
+
+    /// Decides on a heartbeat together with its observations.
+    ///
+    /// @param ordinary decides as Kafka's rules do
+    Decision<MetadataRecord, BrokerHeartbeatResponse> heartbeat(
+            Scene scene, BrokerHeartbeatRequest request, long nowMs,
+            Function<BrokerHeartbeatRequest, Decision<MetadataRecord, BrokerHeartbeatResponse>> ordinary) {
+        BrokerImage sender = scene.image().broker(request.brokerId());
+        if (sender == null || sender.epoch() != request.brokerEpoch() || !sender.hasFastFailover()) {
+            return ordinary.apply(request);
+        }
+        boolean wasOverdue = testimonies.isOverdue(sender, nowMs);
+        boolean isUnconfirmed = testimonies.hear(sender, request, nowMs);
+        if (!mayLeadAgain(sender.id())) recover(sender, wasOverdue, scene.image(), nowMs);
+        boolean staysFenced = sender.fenced() && isOut(sender.id()) && Spares.everywhere(scene, sender.id());
+        var decision = ordinary.apply(staysFenced ? request.withWantFence(true) : request);
+        BrokerHeartbeatResponse answer = decision.answer().withWantsConfirmation(isUnconfirmed);
+        // An eviction is worked out for the image as it is, and would not fit behind other records.
+        if (!decision.records().isEmpty()) return Decision.of(decision.records(), answer);
+        for (var each : testimonies.confirmedBy(sender)) {
+            var eviction = evict(scene, scene.image().broker(each.brokerId()), answer, nowMs);
+            if (eviction != null) return eviction;
+        }
+        return Decision.answer(answer);
+    }
+
+    private void recover(BrokerImage broker, boolean wasOverdue, ClusterImage image, long nowMs) {
+        Suspect it = suspects.get(broker.id());
+        if (!it.isOut) {
+            it.mayLeadAgain = nowMs - it.healthySinceMs >= (1 + LEADERSHIP_FACTOR) * it.outMs();
+            return;
+        }
+        boolean isIll = wasOverdue || testimonies.against(broker, image, nowMs) != null;
+        it.healthySinceMs = isIll ? Long.MAX_VALUE : Math.min(it.healthySinceMs, nowMs);
+        it.isOut = isIll || nowMs - it.healthySinceMs < it.outMs();
+    }
+
+    /// Returns null if there is no reason to take the broker out, or nothing that it could be taken out of.
+    private Decision<MetadataRecord, BrokerHeartbeatResponse> evict(
+            Scene scene, BrokerImage broker, BrokerHeartbeatResponse answer, long nowMs) {
+        if (broker == null || !broker.isActive() || !broker.hasFastFailover()) return null;
+        Evidence evidence = testimonies.against(broker, scene.image(), nowMs);
+        if (evidence == null || isWave(broker, evidence, scene.image(), nowMs)) return null;
+        List<MetadataRecord> records = Heartbeats.evict(scene, broker);
+        if (records.isEmpty()) return null;
+        // The sender may know of a second suspect, which has to wait until these records are applied.
+        BrokerHeartbeatResponse again = answer.withWantsConfirmation(true);
+        if (isOut(broker.id())) return Decision.of(records, again);
+        takeOut(broker, nowMs);
+        suspects.keySet().removeIf(id -> scene.image().broker(id) == null);
+        testimonies.forgetUnregistered(scene.image());
+        return Decision.of(records, again.withFailovers(List.of(BrokerHeartbeatResponse.Failover.DEFAULT
+                .withNodeId(broker.id())
+                .withKind(evidence.symptom().name())
+                .withEvidence(evidence.text())
+                .withWaitedMs(evidence.forMs()))));
+    }
+
+    private void takeOut(BrokerImage broker, long nowMs) {
+        Suspect it = suspects.get(broker.id());
+        boolean isRelapse = it != null && nowMs - it.healthySinceMs < FORGIVEN_MS;
+        if (isRelapse) it.relapses++;
+        else it = new Suspect();
+        suspects.put(broker.id(), it);
+        it.epoch = broker.epoch();
+        it.isOut = true;
+        it.mayLeadAgain = false;
+        it.outSinceMs = nowMs;
+        it.healthySinceMs = Long.MAX_VALUE;
+    }
+
+    /// Whether more than a third of the brokers, and more than one rack, would be suspects. Overload looks like that,
+    /// and each failover would add to it. Overload closes no listener, so lateness does not count against a death.
+    private boolean isWave(BrokerImage accused, Evidence evidence, ClusterImage image, long nowMs) {
+        var ill = new ArrayList<>(List.of(accused));
+        int serving = 0;
+        for (var entry : image.brokers()) {
+            BrokerImage each = entry.getValue();
+            boolean isRecent = isOut(each.id()) && nowMs - suspects.get(each.id()).outSinceMs < AFTERMATH_MS;
+            if (each.fenced() && !isRecent) continue;
+            serving++;
+            if (each == accused || !each.hasFastFailover()) continue;
+            boolean isIll = isRecent || testimonies.against(each, image, nowMs) != null
+                    || evidence.symptom() != Symptom.DEAD && testimonies.isTroubled(each, accused, image, nowMs);
+            if (isIll) ill.add(each);
+        }
+        boolean isOneRack = accused.rack() != null && 2 * ill.size() <= serving
+                && ill.stream().allMatch(each -> Objects.equals(each.rack(), accused.rack()));
+        return ill.size() > Math.max(1, serving / 3) && !isOneRack;
+    }
+}

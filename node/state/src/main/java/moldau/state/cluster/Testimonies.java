@@ -1,0 +1,130 @@
+package moldau.state.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import moldau.base.Saturating;
+import moldau.wire.message.BrokerHeartbeatRequest;
+import moldau.wire.message.BrokerHeartbeatRequest.Observation;
+
+/// What brokers have said of each other and of themselves in their latest heartbeats, and what that proves.
+///
+/// An observation counts when two heartbeats in a row have it. The second was sent after the controller had answered
+/// the first, so nothing counts that has waited in a socket while the controller was paused.
+final class Testimonies {
+    /// A new controller expects every broker's first heartbeat within Kafka's interval and a second more.
+    private static final int FIRST_HEARTBEAT_MS = 3_000;
+    private static final int OBSERVATIONS_MAX = 256;
+    private static final int WITNESSES = 2;
+
+    private final Map<Integer, Testimony> latest = new TreeMap<>();
+    private final IntPredicate isSuspect;
+    private long begunMs;
+
+    private record Testimony(
+            long epoch, long heardMs, long dueMs, List<Observation> all, List<Observation> confirmed) {}
+
+    /// Why a broker is taken to have failed.
+    ///
+    /// @param forMs how long it has been so
+    record Evidence(Symptom symptom, String text, long forMs) {}
+
+    /// @param isSuspect such a broker is no witness against others
+    Testimonies(IntPredicate isSuspect) {
+        this.isSuspect = isSuspect;
+    }
+
+    void begin(long nowMs) {
+        begunMs = nowMs;
+    }
+
+    /// @return whether the heartbeat has an observation that the next one must confirm
+    boolean hear(BrokerImage broker, BrokerHeartbeatRequest request, long nowMs) {
+        List<Observation> before = current(broker, nowMs) instanceof Testimony it ? it.all : List.of();
+        List<Observation> all = request.observations().stream().limit(OBSERVATIONS_MAX).toList();
+        List<Observation> grave = all.stream().filter(each -> Symptom.of(each.symptom()) != Symptom.LATE).toList();
+        List<Observation> confirmed =
+                grave.stream().filter(each -> before.stream().anyMatch(old -> isSame(old, each))).toList();
+        long dueMs = Saturating.plus(nowMs, Math.max(0, request.nextWithinMs()));
+        latest.put(broker.id(), new Testimony(broker.epoch(), nowMs, dueMs, all, confirmed));
+        return confirmed.size() < grave.size();
+    }
+
+    /// What counts of the heartbeat that was just heard.
+    List<Observation> confirmedBy(BrokerImage broker) {
+        return latest.get(broker.id()).confirmed;
+    }
+
+    private static boolean isSame(Observation one, Observation other) {
+        return one.brokerId() == other.brokerId() && one.brokerEpoch() == other.brokerEpoch()
+                && one.symptom() == other.symptom();
+    }
+
+    /// Returns null unless this life of the broker has been heard on time.
+    private Testimony current(BrokerImage broker, long nowMs) {
+        Testimony it = latest.get(broker.id());
+        return it != null && it.epoch == broker.epoch() && nowMs <= it.dueMs ? it : null;
+    }
+
+    boolean isOverdue(BrokerImage broker, long nowMs) {
+        Testimony it = latest.get(broker.id());
+        return nowMs > (it != null && it.epoch == broker.epoch() ? it.dueMs : begunMs + FIRST_HEARTBEAT_MS);
+    }
+
+    /// Returns null unless the broker says itself that it has failed, or two witnesses do. The controller is one of
+    /// them if it misses the broker's heartbeats while it hears those of two others.
+    Evidence against(BrokerImage broker, ClusterImage image, long nowMs) {
+        if (current(broker, nowMs) instanceof Testimony own && about(broker, own.confirmed) instanceof Observation it) {
+            return new Evidence(Symptom.of(it.symptom()), "it reported that " + it.detail(), it.forMs());
+        }
+        var accusers = new ArrayList<Integer>();
+        int heard = 0;
+        boolean isDead = true;
+        long forMs = 0;
+        for (BrokerImage witness : witnesses(broker, image)) {
+            if (!(current(witness, nowMs) instanceof Testimony said)) continue;
+            heard++;
+            if (!(about(broker, said.confirmed) instanceof Observation it)) continue;
+            accusers.add(witness.id());
+            isDead &= Symptom.of(it.symptom()) == Symptom.DEAD;
+            forMs = Math.max(forMs, it.forMs() + nowMs - said.heardMs);
+        }
+        boolean isMissed = accusers.size() == 1 && heard >= WITNESSES && isOverdue(broker, nowMs);
+        if (accusers.size() < WITNESSES && !isMissed) return null;
+        String who = isMissed ? "broker " + accusers.getFirst() + ", and the controller missed its heartbeats"
+                : "brokers " + accusers.stream().map(String::valueOf).collect(Collectors.joining(" and "));
+        return isDead ? new Evidence(Symptom.DEAD, "it refused the connections of " + who, forMs)
+                : new Evidence(Symptom.SILENT, "it did not answer " + who, forMs);
+    }
+
+    /// Whether anything at all is amiss with the broker, by the word of anybody but `accused`.
+    boolean isTroubled(BrokerImage broker, BrokerImage accused, ClusterImage image, long nowMs) {
+        if (isOverdue(broker, nowMs)) return true;
+        for (BrokerImage witness : witnesses(accused, image)) {
+            if (current(witness, nowMs) instanceof Testimony said && about(broker, said.all) != null) return true;
+        }
+        return false;
+    }
+
+    private List<BrokerImage> witnesses(BrokerImage accused, ClusterImage image) {
+        var witnesses = new ArrayList<BrokerImage>();
+        image.brokers().each((id, each) -> {
+            if (id != accused.id() && !each.fenced() && !isSuspect.test(id)) witnesses.add(each);
+        });
+        return witnesses;
+    }
+
+    private static Observation about(BrokerImage broker, List<Observation> observations) {
+        for (Observation each : observations) {
+            if (each.brokerId() == broker.id() && each.brokerEpoch() == broker.epoch()) return each;
+        }
+        return null;
+    }
+
+    void forgetUnregistered(ClusterImage image) {
+        latest.keySet().removeIf(id -> image.broker(id) == null);
+    }
+}

@@ -1,0 +1,265 @@
+package moldau.state.cluster;
+
+import static moldau.state.cluster.Symptom.DEAD;
+import static moldau.state.cluster.Symptom.LATE;
+import static moldau.state.cluster.Symptom.SILENT;
+import static moldau.state.cluster.Symptom.STALLED;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import moldau.wire.Errors;
+import moldau.wire.message.BrokerHeartbeatRequest.Observation;
+import moldau.wire.message.BrokerHeartbeatResponse;
+import moldau.wire.message.BrokerRegistrationRequest;
+import moldau.wire.message.ElectLeadersRequest;
+import org.junit.jupiter.api.Test;
+
+class SuspectsTest {
+    private static final int BEAT_MS = 500;
+
+    private final Stage stage = new Stage(
+            ControllerLimits.of(100, Stage.CLUSTER).withIdleMs(0).withRebalanceMs(BEAT_MS), 1);
+    /// The brokers that send heartbeats, and what they observe.
+    private final Map<Integer, List<Observation>> heard = new TreeMap<>();
+    private final List<BrokerHeartbeatResponse.Failover> failovers = new ArrayList<>();
+
+    @Test
+    void twoWitnessesGetADeadBrokerFencedAndItsSessionStays() {
+        three();
+        heard.remove(1);
+
+        observes(2, 1, DEAD);
+        assertEquals(Set.of(), fenced());
+        observes(3, 1, DEAD);
+
+        assertEquals(Set.of(1), fenced());
+        assertEquals(2, stage.partition("t", 0).leader());
+        assertEquals(Ids.of(2, 3), stage.partition("t", 0).isr());
+        assertEquals(List.of("it refused the connections of brokers 2 and 3"),
+                failovers.stream().map(BrokerHeartbeatResponse.Failover::evidence).toList());
+        assertEquals(Errors.DUPLICATE_BROKER_REGISTRATION, stage.register(registration(1, 2, null)).errorCode());
+    }
+
+    @Test
+    void anObservationCountsOnlyWhenItIsRepeated() {
+        three();
+        var about = List.of(observation(1, SILENT));
+        for (int witness : new int[] {2, 3}) {
+            var once = stage.beat(witness).withNextWithinMs(1_500).withObservations(about);
+            assertTrue(stage.heartbeat(once).wantsConfirmation());
+        }
+        pass(1_000);
+        assertEquals(Set.of(), fenced());
+    }
+
+    @Test
+    void oneWitnessIsEnoughOnlyIfTheControllerMissesTheBrokerToo() {
+        three();
+        observes(2, 1, SILENT);
+        pass(5_000);
+        assertEquals(Set.of(), fenced());
+
+        heard.remove(1);
+        pass(2_000);
+        assertEquals(Set.of(1), fenced());
+    }
+
+    @Test
+    void aBrokerThatReachesNobodyIsTheOneThatGoes() {
+        three();
+        observes(1, 2, SILENT);
+        observes(1, 3, SILENT);
+        observes(2, 1, SILENT);
+        observes(3, 1, SILENT);
+        pass(20_000);
+
+        assertEquals(Set.of(1), fenced());
+        assertEquals(1, failovers.size());
+    }
+
+    @Test
+    void aSuspectStaysWherePartitionsCannotSpareIt() {
+        three();
+        stage.create(Stage.topic("one", new int[] {1}));
+        stage.create(Stage.topic("two", new int[] {1, 2}));
+        stage.create(Stage.topic("strict", new int[] {1, 2, 3}));
+        stage.ask(it -> it.incrementalAlterConfigs(Requests.set(ConfigResource.topic("strict"), Scene.MIN_ISR, "3")));
+
+        observes(1, 1, STALLED);
+
+        assertEquals(Set.of(), fenced());
+        assertEquals(Ids.of(2, 3), stage.partition("t", 0).isr());
+        assertEquals(1, stage.partition("one", 0).leader());
+        assertEquals(Ids.of(1, 2), stage.partition("two", 0).isr());
+        assertEquals(Ids.of(1, 2, 3), stage.partition("strict", 0).isr());
+        assertEquals(Errors.INELIGIBLE_REPLICA, join(1, 2, 3));
+    }
+
+    @Test
+    void aSuspectIsLetInAsSoonAsAPartitionNeedsIt() {
+        three();
+        observes(1, 1, STALLED);
+        assertEquals(Set.of(1), fenced());
+
+        heard.remove(3);
+        pass(10_000);
+
+        assertEquals(Set.of(3), fenced());
+        assertEquals(Errors.NONE, join(1, 2));
+    }
+
+    @Test
+    void theControllerHoldsStillWhileOthersAreLateToo() {
+        three();
+        observes(3, 3, LATE);
+        observes(2, 1, SILENT);
+        observes(3, 1, SILENT);
+        pass(3_000);
+        assertEquals(Set.of(), fenced());
+
+        heard.put(3, List.of(observation(1, SILENT)));
+        pass(BEAT_MS);
+        assertEquals(Set.of(1), fenced());
+    }
+
+    @Test
+    void oneRackMayGoAtOnceButNotBrokersOfTwo() {
+        start("a", 1, 2);
+        start("b", 3, 4);
+        start("c", 5);
+        heard.put(1, List.of(observation(1, STALLED)));
+        heard.put(2, List.of(observation(2, STALLED)));
+        pass(BEAT_MS);
+        assertEquals(Set.of(1, 2), fenced());
+
+        observes(3, 3, STALLED);
+        pass(3_000);
+        assertEquals(Set.of(1, 2), fenced());
+    }
+
+    @Test
+    void eachRelapseDoublesTheTimeOutsideAndLeadershipReturnsLater() {
+        three();
+        for (long outMs = 1_000; outMs <= 8_000; outMs *= 2) {
+            observes(1, 1, STALLED);
+            heard.put(1, List.of());
+            pass(outMs);
+            assertEquals(Set.of(1), fenced());
+            pass(BEAT_MS);
+            assertEquals(Set.of(), fenced());
+            assertEquals(Errors.NONE, join(1, 2, 3));
+
+            pass(4 * outMs - BEAT_MS);
+            var elect = ElectLeadersRequest.DEFAULT.withTopicPartitions(null);
+            assertEquals(Errors.PREFERRED_LEADER_NOT_AVAILABLE, stage.ask(it -> it.electLeaders(elect))
+                    .replicaElectionResults().getFirst().partitionResult().getFirst().errorCode());
+            assertEquals(2, stage.partition("t", 0).leader());
+            pass(2 * BEAT_MS);
+            assertEquals(1, stage.partition("t", 0).leader());
+        }
+        pass(31 * 60_000);
+        observes(1, 1, STALLED);
+        heard.put(1, List.of());
+        pass(1_000 + BEAT_MS);
+        assertEquals(Set.of(), fenced());
+    }
+
+    @Test
+    void aRestartedBrokerIsNotKeptOut() {
+        three();
+        observes(1, 1, STALLED);
+        heard.remove(1);
+        pass(9_000);
+
+        stage.register(registration(1, 2, null));
+
+        assertFalse(stage.heartbeat(stage.beat(1)).isFenced());
+    }
+
+    @Test
+    void aBrokerThatHasNotRegisteredForItKeepsItsSession() {
+        start(null, 1, 2, 3);
+        stage.start(4);
+        observes(1, 4, DEAD);
+        observes(2, 4, DEAD);
+        assertEquals(Set.of(), fenced());
+    }
+
+    @Test
+    void aControllerWithoutFastFailoverIgnoresObservations() {
+        three();
+        stage.controller.failsOverFast(false);
+        observes(2, 1, DEAD);
+        observes(3, 1, DEAD);
+        assertEquals(Set.of(), fenced());
+    }
+
+    private void three() {
+        start(null, 1, 2, 3);
+        stage.create(Stage.topic("t", new int[] {1, 2, 3}));
+    }
+
+    private void start(String rack, int... brokers) {
+        stage.controller.failsOverFast(true);
+        for (int broker : brokers) {
+            stage.register(registration(broker, 1, rack));
+            heard.put(broker, List.of());
+            beat(broker);
+        }
+    }
+
+    private static BrokerRegistrationRequest registration(int broker, long incarnation, String rack) {
+        BrokerRegistrationRequest plain = Stage.registration(broker, incarnation);
+        var features = new ArrayList<>(plain.features());
+        for (String each : List.of(BrokerImage.MOLDAU_FEATURE, BrokerImage.FAST_FAILOVER_FEATURE)) {
+            features.add(new BrokerRegistrationRequest.Feature(each, (short) 0, (short) 1));
+        }
+        return plain.withFeatures(features).withRack(rack);
+    }
+
+    private Observation observation(int of, Symptom symptom) {
+        return new Observation(of, stage.image().broker(of).epoch(), symptom.code(), 1_000, "it hangs");
+    }
+
+    private void observes(int witness, int of, Symptom symptom) {
+        var all = new ArrayList<>(heard.get(witness));
+        all.add(observation(of, symptom));
+        heard.put(witness, all);
+        beat(witness);
+    }
+
+    private void beat(int broker) {
+        BrokerHeartbeatResponse answer;
+        do {
+            answer = stage.heartbeat(stage.beat(broker).withNextWithinMs(1_500).withObservations(heard.get(broker)));
+            failovers.addAll(answer.failovers());
+        } while (answer.wantsConfirmation());
+    }
+
+    private void pass(long ms) {
+        for (long passed = 0; passed < ms; passed += BEAT_MS) {
+            stage.pass(BEAT_MS);
+            heard.keySet().forEach(this::beat);
+        }
+    }
+
+    private short join(int... isr) {
+        return stage.ask(it -> it.alterPartition(Requests.isr(stage.image(), "t", 0, isr)))
+                .topics().getFirst().partitions().getFirst().errorCode();
+    }
+
+    private Set<Integer> fenced() {
+        var fenced = new TreeSet<Integer>();
+        stage.image().brokers().each((id, each) -> {
+            if (each.fenced()) fenced.add(id);
+        });
+        return fenced;
+    }
+}
