@@ -5,6 +5,7 @@ import { params } from './address.js';
 import { reading } from './reading.js';
 
 const PAGE = 200;
+const BLANK_MAX_MS = 400;
 
 export const topic = params.get('topic') ?? '';
 export const tab = params.get('tab') ?? 'records';
@@ -30,6 +31,12 @@ export const description = ask(path).answer;
 const at = Date.parse(params.get('at'));
 const firstQuery = searchQuery(params.get('where'), params.get('partition'), at ? { at } : {});
 let first = tab === 'records' ? ask(`${path}/records?${firstQuery}`) : null;
+
+/** Each answer that comes by itself costs a layout and a paint, so the page waits for both unless they are slow. */
+export const readyToDraw = Promise.race([
+  Promise.allSettled([description, first?.answer]),
+  new Promise((resolve) => setTimeout(resolve, BLANK_MAX_MS)),
+]);
 
 /** Only the page's first search can have its answer already. */
 export function getRecords(query) {

@@ -1,5 +1,5 @@
 /* One topic: its records, newest first, and beside them partitions and settings. */
-import { description, path, tab, topic } from './head-start.js';
+import { description, path, readyToDraw, tab, topic } from './head-start.js';
 import { $, h } from './dom.js';
 import { fmt } from './format.js';
 import { frame } from './shell.js';
@@ -12,6 +12,7 @@ import { records } from './records.js';
 const HEAD_EVERY_MS = 5000;
 const here = `?topic=${encodeURIComponent(topic)}`;
 
+await readyToDraw;
 frame('topics');
 // Before it has its frame, the page would be laid out and painted in the menu's place.
 $('main').hidden = false;
