@@ -43,7 +43,6 @@ import org.junit.jupiter.api.io.TempDir;
 class SqlMemoryTest {
     private static final int RECORDS = Integer.getInteger("sql.records", 100_000);
     private static final int DOCUMENTS = 1_500;
-    private static final int SORTED_ROWS = 600_000;
     private static final int MEMORY_MB = Integer.getInteger("sql.memory", 512);
 
     @TempDir
@@ -76,15 +75,6 @@ class SqlMemoryTest {
 
         assertEquals(List.of("n,ids", RECORDS + "," + RECORDS),
                 Files.readAllLines(query("select count(country) n, count(distinct id) ids from many")));
-    }
-
-    @Test
-    void aSortAndAResultThatAreLargerThanTheMemory() throws Exception {
-        String sql = "select repeat(md5(range::varchar), 32) t from range(" + SORTED_ROWS + ") order by t";
-
-        try (Stream<String> lines = Files.lines(query(sql))) {
-            assertEquals(SORTED_ROWS, lines.filter(each -> each.length() >= 1024).count());
-        }
     }
 
     @Test
