@@ -395,7 +395,8 @@ public final class Log {
         }
     }
 
-    /// Applies retention by time, size and start offset. The active segment is closed only if all of it may go.
+    /// Applies retention by time, size and start offset. The active segment is closed only if all of it may go, or if
+    /// it is older than `max.compaction.lag.ms`.
     ///
     /// @return files to be deleted later, or null
     public Removal removeOld(long nowMs) {

@@ -23,7 +23,16 @@ final class Retention {
     Removal apply(long nowMs) {
         // A write failed, and the directory is about to be given up.
         if (!log.tip.isIdle()) return null;
+        if (isActiveOverdue(nowMs)) log.roll(nowMs);
         return settings.tiering().movesOut() ? removeCopied(nowMs) : removeExpired(nowMs);
+    }
+
+    /// Compaction never touches the active segment, so a log that gets no more records would miss its deadline.
+    private boolean isActiveOverdue(long nowMs) {
+        Segment active = segments.active();
+        long lagMsMax = settings.compaction().lagMsMax();
+        return settings.compacts() && lagMsMax < Long.MAX_VALUE && active.size(bench) > 0
+                && log.endOffset() <= log.highWatermark() && active.firstTimestamp(bench) < nowMs - lagMsMax;
     }
 
     private Removal removeExpired(long nowMs) {
