@@ -102,6 +102,11 @@ groups:
         for: 0m
         labels: {severity: warning}
         annotations: {summary: "Scheduled backups fail or are overdue. The node's log says why."}
+      - alert: BackupUnencrypted
+        expr: max by (job, subject) (moldau_warning{rule="backup-unencrypted"})
+        for: 0m
+        labels: {severity: warning}
+        annotations: {summary: "Scheduled backups store credentials or protected records in clear text. Give them a key pair."}
       - alert: QueueAtLimit
         expr: max by (job, subject) (moldau_warning{rule="queue-at-limit"})
         for: 0m

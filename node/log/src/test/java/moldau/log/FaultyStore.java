@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import moldau.log.tier.ObjectStore;
 import moldau.log.tier.StoreFault;
 
@@ -18,6 +19,9 @@ final class FaultyStore implements ObjectStore {
     /// What was read of the objects that hold batches.
     long logBytesRead;
 
+    /// Gets the key of each upload that begins.
+    Consumer<String> beforeUpload = _ -> {};
+
     FaultyStore(long seed) {
         this.chance = new java.util.Random(seed);
     }
@@ -28,6 +32,7 @@ final class FaultyStore implements ObjectStore {
 
     @Override
     public Upload upload(String key) {
+        beforeUpload.accept(key);
         var bytes = new java.io.ByteArrayOutputStream();
         return new Upload() {
             @Override
@@ -60,6 +65,13 @@ final class FaultyStore implements ObjectStore {
     public void delete(String key) {
         mayFail();
         objects.remove(key);
+    }
+
+    @Override
+    public List<String> folders(String folder) {
+        return objects.keySet().stream()
+                .filter(key -> key.startsWith(folder) && key.indexOf('/', folder.length()) >= 0)
+                .map(key -> key.substring(0, key.indexOf('/', folder.length()) + 1)).distinct().toList();
     }
 
     @Override

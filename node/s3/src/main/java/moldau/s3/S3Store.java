@@ -19,6 +19,7 @@ import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.CompletedPart;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -209,6 +210,13 @@ final class S3Store implements ObjectStore {
         return call("list", folder, () -> client.listObjectsV2Paginator(
                 it -> it.bucket(bucket.name()).prefix(folder).delimiter("/")).contents().stream().map(S3Object::key)
                 .toList());
+    }
+
+    @Override
+    public List<String> folders(String folder) {
+        return call("list", folder, () -> client.listObjectsV2Paginator(
+                it -> it.bucket(bucket.name()).prefix(folder).delimiter("/")).commonPrefixes().stream()
+                .map(CommonPrefix::prefix).toList());
     }
 
     @Override

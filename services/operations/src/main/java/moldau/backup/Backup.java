@@ -1,8 +1,5 @@
 package moldau.backup;
 
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -39,8 +36,6 @@ public final class Backup {
     /// A quota for this client id limits the rate of backups.
     public static final String CLIENT_ID = "moldau-backup";
 
-    private static final DateTimeFormatter ID =
-            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
     static final String SCHEMAS = "_schemas";
     static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
     /// No backup has these, and metadata tells that a topic is internal only to those who may describe it.
@@ -65,12 +60,20 @@ public final class Backup {
     /// @param keep how many backups of these topics stay in the location; 0 for all
     /// @param threads how many partitions are copied at a time
     /// @param verifies whether the backup reads back all that it writes, before it counts as complete
-    public record Options(Pattern topics, boolean isFull, int keep, int threads, boolean verifies) {}
+    /// @param allowsUnencrypted whether the operator accepts a backup without a key, whatever it holds
+    public record Options(
+            Pattern topics, boolean isFull, int keep, int threads, boolean verifies, boolean allowsUnencrypted) {}
 
     private record Source(MetadataResponse.Topic topic, int number, List<DescribeConfigsResponse.Config> configs) {
         String config(String key) {
             return configs.stream().filter(each -> each.name().equals(key) && each.value() != null)
                     .map(DescribeConfigsResponse.Config::value).findFirst().orElse("");
+        }
+
+        /// @return null if the topic is not compacted
+        EarlierCopies.Compaction compaction() {
+            return !config("cleanup.policy").contains("compact") ? null : new EarlierCopies.Compaction(
+                    Long.parseLong(config("delete.retention.ms")), Long.parseLong(config("max.compaction.lag.ms")));
         }
     }
 
@@ -81,12 +84,12 @@ public final class Backup {
         this.options = options;
         this.notes = notes;
         this.startedMs = admin.links().wallMs();
-        this.id = ID.format(Instant.ofEpochMilli(startedMs));
+        this.id = BackupStore.idAt(startedMs);
     }
 
     public Manifest run() {
-        var begun = new Manifest.Summary(
-                id, admin.describeCluster().clusterId(), startedMs, startedMs, 0, 0, 0, selection());
+        var begun = new Manifest.Summary(id, admin.describeCluster().clusterId(), startedMs, startedMs, 0, 0, 0,
+                selection(), false, store.keyPair());
         try (BackupLock lock = BackupLock.take(store, id, admin.links()::wallMs)) {
             checkpoint = new Checkpoint(store, begun, admin.links()::wallMs);
             Manifest manifest;
@@ -108,14 +111,25 @@ public final class Backup {
         ClusterState state = new StateBackup(admin, notes).read();
         List<MetadataResponse.Topic> all = admin.topics();
         checkHidden(all);
+        List<Source> sources = sources(all);
+        boolean isExempt = !store.encrypts() && !options.allowsUnencrypted()
+                && new KeyRequirement(admin, store, notes).check(state, tierLeaders(sources));
         earlier = new EarlierCopies(store, checkpoint, begun, options.isFull(), all, notes);
-        List<Topic> topics = copySchemasLast(sources(all));
+        List<Topic> topics = copySchemasLast(sources);
         long bytes = topics.stream().mapToLong(Topic::bytes).sum();
         long newBytes = Manifest.files(topics).stream().filter(this::isOwn).mapToLong(RecordFile::bytes).sum();
         assert newBytes <= bytes : newBytes + " of " + bytes;
-        var summary = new Manifest.Summary(
-                id, begun.clusterId(), startedMs, admin.links().wallMs(), topics.size(), bytes, newBytes, selection());
+        var summary = new Manifest.Summary(id, begun.clusterId(), startedMs, admin.links().wallMs(), topics.size(),
+                bytes, newBytes, selection(), isExempt, begun.keyPair());
         return new Manifest(summary, topics, state.withoutOffsetsOf(createdAgain(before, all)));
+    }
+
+    /// While a partition has no leader, any broker may become it.
+    private List<Integer> tierLeaders(List<Source> sources) {
+        List<Integer> leaders = sources.stream().filter(each -> each.config("remote.storage.enable").equals("true"))
+                .flatMap(each -> each.topic.partitions().stream()).map(each -> each.leaderId()).distinct().toList();
+        return !leaders.contains(-1) ? leaders
+                : admin.describeCluster().brokers().stream().map(each -> each.brokerId()).toList();
     }
 
     private boolean isOwn(RecordFile file) {
@@ -282,9 +296,7 @@ public final class Backup {
 
     private Partition copy(Source source, TopicPartition name, long start, long end) {
         String topicId = source.topic.topicId().toString();
-        boolean isCompacted = source.config("cleanup.policy").contains("compact");
-        Partition before = earlier.toBuildOn(topicId, name, admin.links().wallMs(),
-                isCompacted ? Long.parseLong(source.config("delete.retention.ms")) : EarlierCopies.NOT_COMPACTED);
+        Partition before = earlier.toBuildOn(topicId, name, admin.links().wallMs(), source.compaction());
         String stem = BackupStore.recordFolder(id) + source.number + "-" + name.partition() + "-";
         Partition copied = new PartitionBackup(store, admin, name, source.topic.topicId(), notes,
                 part -> checkpoint.reached(topicId, name, part)).copy(stem, before, start, end);

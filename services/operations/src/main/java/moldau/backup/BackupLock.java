@@ -2,6 +2,8 @@ package moldau.backup;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
 import java.util.function.LongSupplier;
 import moldau.base.os.JobGuard;
 import moldau.base.os.Periodic;
@@ -11,15 +13,21 @@ import moldau.log.tier.StoreFault;
 ///
 /// A running backup keeps writing the time into `running/<id>`. It then looks for others, so of two that start
 /// together at least one gives up. A marker that has grown old shows what a killed backup left behind.
+///
+/// Two backups that start in the same millisecond have the same id, and would share that marker and all their files.
+/// So each first claims its id in the same way, with a file `running/<id>.<random>`.
 final class BackupLock implements AutoCloseable {
     private static final String FOLDER = "running/";
+    private static final String CLAIM = BackupStore.ID + "\\.[0-9a-f-]+";
     private static final Duration RENEW = Duration.ofSeconds(20);
     private static final long STALE_MS = 120_000;
 
     private final BackupStore store;
     private final String id;
+    private final String claim;
     private final LongSupplier wallMs;
     private final Periodic renewer;
+    private boolean ownsId;
     /// A bug in a renewal fails the backup.
     private volatile Throwable renewalBug;
     private volatile long renewedMs;
@@ -28,6 +36,7 @@ final class BackupLock implements AutoCloseable {
     private BackupLock(BackupStore store, String id, LongSupplier wallMs) {
         this.store = store;
         this.id = id;
+        this.claim = id + "." + UUID.randomUUID();
         this.wallMs = wallMs;
         // After a fault of the store the next renewal may succeed, and checkHeld notices if none does.
         var guard = new JobGuard("backup-lock", bug -> renewalBug = bug).expecting(StoreFault.class::isInstance, 0);
@@ -36,16 +45,11 @@ final class BackupLock implements AutoCloseable {
 
     static BackupLock take(BackupStore store, String id, LongSupplier wallMs) {
         var lock = new BackupLock(store, id, wallMs);
-        lock.renew();
-        lock.renewer.start();
         try {
-            for (String other : store.list(FOLDER)) {
-                if (!other.equals(id) && other.matches(BackupStore.ID)) lock.clearAway(other);
-            }
-            // A backup that is only now writing its first marker would find this one's, and give up anyway.
-            for (String other : store.listUnfinished(FOLDER)) {
-                if (!other.equals(id) && other.matches(BackupStore.ID)) store.delete(FOLDER + other);
-            }
+            lock.claimId();
+            lock.renew();
+            lock.renewer.start();
+            lock.clearAwayOthers();
             return lock;
         } catch (RuntimeException e) {
             lock.close();
@@ -53,13 +57,44 @@ final class BackupLock implements AutoCloseable {
         }
     }
 
-    private void clearAway(String other) {
-        String text = new String(store.readWhole(FOLDER + other), StandardCharsets.UTF_8).strip();
-        if (text.matches("\\d{1,18}") && wallMs.getAsLong() - Long.parseLong(text) < STALE_MS) {
-            throw BackupFailure.busy("backup " + other + " is writing to " + store + ". If it was killed, try again"
-                    + " in two minutes");
+    private void claimId() {
+        mark(claim, wallMs.getAsLong());
+        // In this order, because a backup that has this id writes its manifest before it gives up its claim.
+        boolean isTaken = store.list(FOLDER).stream().anyMatch(each -> each.startsWith(id) && !each.equals(claim))
+                || store.checkpointIds().contains(id) || store.ids().contains(id);
+        if (isTaken) throw BackupFailure.busy("another backup to " + store + " has the id " + id + ". Try again");
+        ownsId = true;
+    }
+
+    private void clearAwayOthers() {
+        List<String> others = store.list(FOLDER).stream().filter(each -> !each.startsWith(id)).toList();
+        for (String other : others) {
+            if (!other.matches(BackupStore.ID)) continue;
+            if (isFresh(other)) {
+                throw BackupFailure.busy("backup " + other + " is writing to " + store + ". If it was killed, try"
+                        + " again in two minutes");
+            }
+            release(other);
         }
-        release(other);
+        for (String other : others) {
+            if (other.matches(CLAIM) && !isFresh(other)) store.delete(FOLDER + other);
+        }
+        // A backup that is only now writing its first marker would find this one's, and give up anyway.
+        for (String other : store.listUnfinished(FOLDER)) {
+            boolean isOfBackup = other.matches(BackupStore.ID) || other.matches(CLAIM);
+            if (isOfBackup && !other.startsWith(id)) store.delete(FOLDER + other);
+        }
+    }
+
+    private boolean isFresh(String name) {
+        try {
+            String text = new String(store.readWhole(FOLDER + name), StandardCharsets.UTF_8).strip();
+            return text.matches("\\d{1,18}") && wallMs.getAsLong() - Long.parseLong(text) < STALE_MS;
+        } catch (StoreFault e) {
+            // Its backup may have ended since the listing.
+            if (store.list(FOLDER).contains(name)) throw e;
+            return false;
+        }
     }
 
     /// Removes the marker of a backup. Unless its manifest is complete, only the files of its checkpoint stay.
@@ -70,9 +105,13 @@ final class BackupLock implements AutoCloseable {
 
     private void renew() {
         long nowMs = wallMs.getAsLong();
-        store.put(FOLDER + id, (nowMs + "\n").getBytes(StandardCharsets.UTF_8));
+        mark(id, nowMs);
         hasLapsed |= renewedMs > 0 && wallMs.getAsLong() - renewedMs >= STALE_MS;
         renewedMs = nowMs;
+    }
+
+    private void mark(String name, long nowMs) {
+        store.put(FOLDER + name, (nowMs + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     /// Throws if another backup may have taken this one for dead and removed its files.
@@ -87,7 +126,9 @@ final class BackupLock implements AutoCloseable {
     public void close() {
         renewer.close();
         try {
-            if (!Thread.currentThread().isInterrupted()) release(id);
+            if (Thread.currentThread().isInterrupted()) return;
+            if (ownsId) release(id);
+            store.delete(FOLDER + claim);
         } catch (StoreFault _) {
             // The next backup finds the marker and cleans up.
         }

@@ -2,8 +2,12 @@ package moldau.backup;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import moldau.backup.Manifest.RecordFile;
+import moldau.log.tier.KeyRing;
 import moldau.log.tier.ObjectStore;
 import moldau.log.tier.StoreFault;
 
@@ -27,26 +32,47 @@ import moldau.log.tier.StoreFault;
 public final class BackupStore implements AutoCloseable {
     static final String ID = "\\d{8}T\\d{6}\\.\\d{3}Z";
 
+    private static final DateTimeFormatter ID_FORMAT =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
     private static final String MANIFESTS = "backups/";
     private static final String CHECKPOINTS = "unfinished/";
     private static final String RECORDS = "records/";
     private static final String SUFFIX = ".jsonl";
-    private static final int READ_BYTES = 4 << 20;
+    /// About 4 MiB, and whole chunks of an encrypted file.
+    private static final int READ_BYTES = 64 * RecordFileSeal.STORED_CHUNK_BYTES;
     private static final int PROBED_WHOLE_BYTES = 256 << 10;
-    private static final int SUMMARY_BYTES = 4096;
+    private static final int SUMMARY_BYTES = 32 << 10;
     private static final int MANIFEST_BYTES_MAX = 512 << 20;
 
     private final ObjectStore objects;
     private final String prefix;
     private final String location;
+    private final KeyRing keys;
+    private boolean refusesUnencrypted;
 
     /// @param objects is closed with this store
     /// @param prefix of all keys: empty, or ending with a slash
     /// @param location as messages name it
-    public BackupStore(ObjectStore objects, String prefix, String location) {
+    public BackupStore(ObjectStore objects, String prefix, String location, KeyRing keys) {
         this.objects = objects;
         this.prefix = prefix;
         this.location = location;
+        this.keys = keys;
+    }
+
+    /// The id of the key pair that protects new backups; null if they are not encrypted.
+    public String keyPair() {
+        return keys.currentId();
+    }
+
+    public boolean encrypts() {
+        return keys.encrypts();
+    }
+
+    /// Whoever can write to the location can put an unencrypted backup there. So a reader who has keys calls this, and
+    /// then gets no manifest that is not signed.
+    public void refuseUnencryptedIfKeyed() {
+        refusesUnencrypted = !keys.pairs().isEmpty();
     }
 
     /// The ids of all complete backups, the oldest first.
@@ -70,13 +96,35 @@ public final class BackupStore implements AutoCloseable {
             throw BackupFailure.notFound("there is no backup " + (id == null ? "" : id + " ") + "in " + location);
         }
         String key = manifestKey(id == null ? ids.getLast() : id);
-        return ManifestText.read(readWhole(key), nameOf(key));
+        Manifest manifest = manifestAt(key);
+        if (manifest.summary().isEncrypted() || !refusesUnencrypted) return manifest;
+        throw BackupFailure.refused("the backup file " + nameOf(key) + " is not encrypted, so your keys cannot show"
+                + " who wrote it. If you trust it, add --allow-unencrypted");
+    }
+
+    Manifest manifestAt(String key) {
+        ManifestSeal.Opened opened = sealOf(key).open(readWhole(key), true);
+        return ManifestText.read(opened.text(), nameOf(key), opened.keyPair());
+    }
+
+    private ManifestSeal sealOf(String key) {
+        return new ManifestSeal(keys, key, nameOf(key));
     }
 
     /// Reads only the beginning of the manifest.
     public Manifest.Summary summary(String id) {
-        return ManifestText.summary(bytes(objects.read(prefix + manifestKey(id), 0, SUMMARY_BYTES)),
-                nameOf(manifestKey(id)));
+        String key = manifestKey(id);
+        ManifestSeal.Opened opened = sealOf(key).open(beginning(key), false);
+        return ManifestText.summary(opened.text(), nameOf(key), opened.keyPair());
+    }
+
+    /// Needs no key, and proves nothing.
+    boolean looksEncrypted(String id) {
+        return ManifestSeal.isSealed(beginning(manifestKey(id)));
+    }
+
+    private byte[] beginning(String key) {
+        return bytes(objects.read(prefix + key, 0, SUMMARY_BYTES));
     }
 
     /// A restore takes no lock, so a schedule may prune a backup that it has just listed.
@@ -92,31 +140,46 @@ public final class BackupStore implements AutoCloseable {
     }
 
     void put(Manifest manifest) {
-        byte[] text = ManifestText.write(manifest);
-        if (text.length > MANIFEST_BYTES_MAX) {
+        byte[] stored = stored(manifestKey(manifest.summary().id()), manifest);
+        if (stored.length > MANIFEST_BYTES_MAX) {
             throw BackupFailure.refused("the manifest would be larger than " + MANIFEST_BYTES_MAX + " bytes. Divide the"
                     + " topics among several locations with --topics");
         }
-        put(manifestKey(manifest.summary().id()), text);
+        put(manifestKey(manifest.summary().id()), stored);
+    }
+
+    /// Returns the contents of the file `key`, under the current key pair if there is one.
+    byte[] stored(String key, Manifest manifest) {
+        // The secrets of encrypted files must never be stored in clear text.
+        if (manifest.summary().isEncrypted() != encrypts() || !manifest.isEncryptedAlike()) {
+            throw new IllegalStateException(key + " would mix encrypted and unencrypted files");
+        }
+        byte[] text = ManifestText.write(manifest);
+        return encrypts() ? sealOf(key).seal(text) : text;
     }
 
     /// @return empty if it cannot be read, because a checkpoint only saves time
     Optional<Manifest> checkpoint(String id) {
         try {
-            return Optional.of(ManifestText.read(readWhole(checkpointKey(id)), nameOf(checkpointKey(id))));
+            return Optional.of(manifestAt(checkpointKey(id)));
         } catch (BackupFailure _) {
             return Optional.empty();
         }
     }
 
     void putCheckpoint(Manifest checkpoint) {
-        put(checkpointKey(checkpoint.summary().id()), ManifestText.write(checkpoint));
+        String key = checkpointKey(checkpoint.summary().id());
+        put(key, stored(key, checkpoint));
     }
 
     void deleteUnfinishedManifests(String id) {
         for (String folder : List.of(MANIFESTS, CHECKPOINTS)) {
             if (listUnfinished(folder).contains(id + SUFFIX)) delete(folder + id + SUFFIX);
         }
+    }
+
+    static String idAt(long wallMs) {
+        return ID_FORMAT.format(Instant.ofEpochMilli(wallMs));
     }
 
     static String checkpointKey(String id) {
@@ -137,23 +200,35 @@ public final class BackupStore implements AutoCloseable {
     }
 
     /// Passes a record file on in pieces, and throws after the last one if the file is not what the manifest says.
+    /// Each piece of an encrypted file is authenticated before it is passed on.
     void read(RecordFile file, Consumer<ByteBuffer> to) {
         MessageDigest digest = sha256();
+        RecordFileSeal seal = file.secret() == null ? null : new RecordFileSeal(file.secret());
+        long expected = RecordFileSeal.storedBytes(file);
         long size;
         try {
-            size = read(file.key(), file.bytes(), piece -> {
+            size = read(file.key(), expected, stored -> {
+                ByteBuffer piece = seal == null ? stored : decrypt(file, seal, stored);
                 digest.update(piece.duplicate());
                 to.accept(piece);
             });
         } catch (StoreFault e) {
             throw whyUnread(file, e);
         }
-        if (size != file.bytes()) {
-            throw BackupFailure.damaged(nameOf(file.key()), size > file.bytes() ? "is longer than it was written"
-                    : "is cut short: it has " + size + " of " + file.bytes() + " bytes");
+        if (size != expected) {
+            throw BackupFailure.damaged(nameOf(file.key()), size > expected ? "is longer than it was written"
+                    : "is cut short: it has " + size + " of " + expected + " bytes");
         }
         if (!hex(digest).equals(file.sha256())) {
             throw BackupFailure.damaged(nameOf(file.key()), "is corrupt: its checksum is wrong");
+        }
+    }
+
+    private ByteBuffer decrypt(RecordFile file, RecordFileSeal seal, ByteBuffer stored) {
+        try {
+            return seal.open(stored);
+        } catch (GeneralSecurityException _) {
+            throw BackupFailure.damaged(nameOf(file.key()), "was changed or cut short: it cannot be decrypted");
         }
     }
 
@@ -163,12 +238,13 @@ public final class BackupStore implements AutoCloseable {
             read(file, _ -> {});
             return;
         }
+        long size = RecordFileSeal.storedBytes(file);
         try {
-            if (objects.read(prefix + file.key(), file.bytes() - 1, 2).remaining() == 1) return;
+            if (objects.read(prefix + file.key(), size - 1, 2).remaining() == 1) return;
         } catch (StoreFault e) {
             throw whyUnread(file, e);
         }
-        throw BackupFailure.damaged(nameOf(file.key()), "does not have its " + file.bytes() + " bytes");
+        throw BackupFailure.damaged(nameOf(file.key()), "does not have its " + size + " bytes");
     }
 
     /// A store that does not answer says nothing about the backup, which is damaged only if the file is not listed.

@@ -16,7 +16,7 @@ import moldau.client.TopicPartition;
 /// checks its files and offsets as it does those of a complete backup, so a stale checkpoint costs only time.
 final class Checkpoint {
     private static final long SAVE_MS = 20_000;
-    private static final Partition NOTHING = new Partition(0, 0, -1, 0, List.of());
+    private static final Partition NOTHING = new Partition(0, 0, -1, 0, 0, List.of());
 
     private final BackupStore store;
     private final Summary backup;
@@ -36,6 +36,7 @@ final class Checkpoint {
         this.savedMs = backup.startedMs();
         Manifest earlier = store.checkpointIds().reversed().stream().filter(id -> id.compareTo(backup.id()) < 0)
                 .flatMap(id -> store.checkpoint(id).stream())
+                .filter(each -> each.summary().isEncrypted() == backup.isEncrypted())
                 .filter(each -> backup.selection().equals(each.summary().selection())).findFirst().orElse(null);
         this.startedMs = (earlier == null ? backup : earlier.summary()).startedMs();
         if (earlier != null) earlier.topics().forEach(each -> topics.put(each.id(), each));
@@ -75,8 +76,9 @@ final class Checkpoint {
         if (!isChanged) return isSaved;
         savedMs = wallMs.getAsLong();
         long bytes = topics.values().stream().mapToLong(Topic::bytes).sum();
-        store.putCheckpoint(new Manifest(new Summary(backup.id(), backup.clusterId(), startedMs, savedMs, topics.size(),
-                bytes, bytes, backup.selection()), List.copyOf(topics.values()), ClusterState.EMPTY));
+        var summary = new Summary(backup.id(), backup.clusterId(), startedMs, savedMs, topics.size(), bytes, bytes,
+                backup.selection(), false, backup.keyPair());
+        store.putCheckpoint(new Manifest(summary, List.copyOf(topics.values()), ClusterState.EMPTY));
         isChanged = false;
         isSaved = true;
         return true;

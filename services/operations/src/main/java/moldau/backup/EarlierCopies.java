@@ -17,8 +17,6 @@ import moldau.wire.message.MetadataResponse;
 
 /// Decides what a backup need not copy again, because the last complete backup or a failed attempt has it.
 final class EarlierCopies {
-    static final long NOT_COMPACTED = -1;
-
     /// A compacted partition is copied again when its files have doubled, and have grown by at least this much.
     private static final long COMPACTED_GROWTH_BYTES = 16 << 20;
 
@@ -32,6 +30,12 @@ final class EarlierCopies {
     private long lastStartedMs;
     /// The id of the last backup of the same topics that is older than the new one; empty if there is none.
     private final String lastId;
+
+    /// The settings of a compacted topic that limit how long a copy of it can be built on.
+    ///
+    /// @param tombstoneMs `delete.retention.ms`
+    /// @param lagMsMax `max.compaction.lag.ms`
+    record Compaction(long tombstoneMs, long lagMsMax) {}
 
     /// @param begun says which backup is running, and of which topics
     /// @param isFull whether nothing of a complete backup is used
@@ -50,6 +54,11 @@ final class EarlierCopies {
         }
         Manifest last = store.manifest(lastId.isEmpty() ? ids.getLast() : lastId);
         checkCluster(last, begun.clusterId(), live);
+        if (last.summary().isEncrypted() != begun.isEncrypted()) {
+            notes.accept("All records are copied again, because the last backup is "
+                    + (begun.isEncrypted() ? "not encrypted." : "encrypted."));
+            return;
+        }
         last.topics().forEach(each -> topics.putIfAbsent(each.id(), each));
         files.addAll(last.files());
         lastStartedMs = last.summary().startedMs();
@@ -83,27 +92,29 @@ final class EarlierCopies {
         return BackupStore.writerOf(file.key()).compareTo(lastId) > 0;
     }
 
-    /// @param tombstoneMs the topic's `delete.retention.ms`, or [#NOT_COMPACTED]
+    /// @param compaction null if the topic is not compacted
     /// @return null if the partition has to be copied from its start
-    Partition toBuildOn(String topicId, TopicPartition name, long wallMs, long tombstoneMs) {
+    Partition toBuildOn(String topicId, TopicPartition name, long wallMs, Compaction compaction) {
         Partition attempt = checkpoint.of(topicId, name.partition());
         boolean isResumed = attempt != null && isNew(attempt.files().getLast())
                 && (!isFull || attempt.files().stream().allMatch(this::isNew))
-                && isCurrent(attempt, wallMs - checkpoint.startedMs(), tombstoneMs) && whatIsWrong(attempt) == null;
+                && isCurrent(attempt, checkpoint.startedMs(), wallMs, compaction) && whatIsWrong(attempt) == null;
         if (isResumed) return attempt;
         Topic topic = topics.get(topicId);
         if (topic == null || name.partition() >= topic.partitions().size()) return null;
         Partition before = topic.partitions().get(name.partition());
-        if (!isCurrent(before, wallMs - lastStartedMs, tombstoneMs)) return null;
+        if (!isCurrent(before, lastStartedMs, wallMs, compaction)) return null;
         String wrong = whatIsWrong(before);
         if (wrong != null) notes.accept(name + " is copied again, because " + wrong + ".");
         return wrong == null ? before : null;
     }
 
-    /// Compaction may have removed tombstones and markers that no backup has seen. Deleted keys would live on.
-    private static boolean isCurrent(Partition copy, long ageMs, long tombstoneMs) {
-        return tombstoneMs == NOT_COMPACTED
-                || ageMs < tombstoneMs / 2 && copy.bytes() <= 2 * copy.fullBytes() + COMPACTED_GROWTH_BYTES;
+    /// Compaction may have removed tombstones and markers that no backup has seen, so deleted keys would live on. And a
+    /// copy that only grows would keep for ever the values that the topic has a deadline to remove.
+    private static boolean isCurrent(Partition copy, long copiedMs, long wallMs, Compaction compaction) {
+        return compaction == null || wallMs - copiedMs < compaction.tombstoneMs / 2
+                && wallMs - copy.fullMs() < Math.max(compaction.lagMsMax, compaction.tombstoneMs)
+                && copy.bytes() <= 2 * copy.fullBytes() + COMPACTED_GROWTH_BYTES;
     }
 
     /// @return null if all files are there

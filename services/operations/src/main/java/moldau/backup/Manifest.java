@@ -13,9 +13,11 @@ public record Manifest(Summary summary, List<Topic> topics, ClusterState state) 
     /// @param bytes of all record files
     /// @param newBytes of the record files that this backup wrote
     /// @param selection the pattern that chose the topics, see [#selectionOf]; null in backups up to release 0.4.0
+    /// @param isExempt whether it lacks a key only because its location has had unencrypted backups since release 0.4.0
+    /// @param keyPair the id of the pair that protects it; null if it is not encrypted
     public record Summary(
             String id, String clusterId, long startedMs, long finishedMs, int topicCount, long bytes, long newBytes,
-            String selection) {
+            String selection, boolean isExempt, String keyPair) {
         static final String ALL_TOPICS = ".*";
         private static final int SELECTION_CHARS_MAX = 500;
 
@@ -25,6 +27,15 @@ public record Manifest(Summary summary, List<Topic> topics, ClusterState state) 
             MessageDigest digest = BackupStore.sha256();
             digest.update(pattern.getBytes(StandardCharsets.UTF_8));
             return "the pattern with SHA-256 " + BackupStore.hex(digest);
+        }
+
+        public boolean isEncrypted() {
+            return keyPair != null;
+        }
+
+        /// Says in words whether it is encrypted.
+        public String protection() {
+            return isEncrypted() ? "encrypted with key pair " + keyPair : "not encrypted";
         }
 
         /// Whether the backup is known to be of some topics only.
@@ -48,7 +59,8 @@ public record Manifest(Summary summary, List<Topic> topics, ClusterState state) 
 
     /// @param lastEpoch the leader epoch of the last batch, or -1. The next backup detects a log truncation by it.
     /// @param fullBytes the size when the partition was last copied from its start
-    public record Partition(long start, long end, int lastEpoch, long fullBytes, List<RecordFile> files) {
+    /// @param fullMs when that copy began; 0 if it is not known
+    public record Partition(long start, long end, int lastEpoch, long fullBytes, long fullMs, List<RecordFile> files) {
         public Partition {
             assert start >= 0 && start <= end : "a partition from " + start + " to " + end;
         }
@@ -61,10 +73,23 @@ public record Manifest(Summary summary, List<Topic> topics, ClusterState state) 
     /// A file of whole batches, as the brokers stored them.
     ///
     /// @param end the offset after its last batch
-    public record RecordFile(String key, long end, long bytes, String sha256) {}
+    /// @param bytes of the batches, before any encryption
+    /// @param sha256 of the same bytes
+    /// @param secret the file's own AES key in hexadecimal; null if it is not encrypted
+    public record RecordFile(String key, long end, long bytes, String sha256, String secret) {
+        @Override
+        public String toString() {
+            return key + " (" + bytes + " bytes, up to offset " + end + ")";
+        }
+    }
 
     public List<RecordFile> files() {
         return files(topics);
+    }
+
+    /// Whether the manifest and its files are all encrypted, or none of them is.
+    boolean isEncryptedAlike() {
+        return files().stream().allMatch(each -> (each.secret != null) == summary.isEncrypted());
     }
 
     static List<RecordFile> files(List<Topic> topics) {

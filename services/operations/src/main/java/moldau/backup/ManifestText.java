@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,11 +28,12 @@ import moldau.registry.json.JsonFields;
 import moldau.registry.json.PlainJson;
 
 /// A manifest as a file: one JSON object per line. The first line has the format's version and the summary, and the
-/// last line has the checksum of all before it.
+/// last line has the checksum of all before it. [ManifestSeal] encrypts this text.
 final class ManifestText {
-    static final int VERSION = 1;
+    static final String FORMAT = "moldau-backup";
 
-    private static final String FORMAT = "moldau-backup";
+    private static final int VERSION = 1;
+    private static final Pattern SECRET = Pattern.compile("[0-9a-f]{64}");
     private static final Pattern FILE_KEY = Pattern.compile("records/" + BackupStore.ID + "/\\w[\\w-]*\\.batches");
 
     private ManifestText() {}
@@ -40,13 +42,21 @@ final class ManifestText {
         var out = new ByteArrayOutputStream();
         Consumer<Object> line = it -> out.writeBytes((PlainJson.write(it) + "\n").getBytes(StandardCharsets.UTF_8));
         Summary it = manifest.summary();
-        line.accept(PlainJson.object("format", FORMAT, "version", VERSION, "id", it.id(), "clusterId", it.clusterId(),
-                "startedMs", it.startedMs(), "finishedMs", it.finishedMs(), "topicCount", it.topicCount(),
-                "bytes", it.bytes(), "newBytes", it.newBytes(), "selection", it.selection()));
+        line.accept(with("exempt", it.isExempt() ? true : null, PlainJson.object("format", FORMAT, "version", VERSION,
+                "id", it.id(), "clusterId", it.clusterId(), "startedMs", it.startedMs(), "finishedMs", it.finishedMs(),
+                "topicCount", it.topicCount(), "bytes", it.bytes(), "newBytes", it.newBytes(),
+                "selection", it.selection())));
         manifest.topics().forEach(each -> line.accept(json(each)));
         json(manifest.state()).forEach(line);
         out.writeBytes(checksumLine(out.toByteArray(), out.size()));
         return out.toByteArray();
+    }
+
+    /// @param value null leaves the field out
+    private static Map<String, Object> with(String name, Object value, Map<String, Object> others) {
+        var all = new LinkedHashMap<>(others);
+        if (value != null) all.put(name, value);
+        return all;
     }
 
     private static byte[] checksumLine(byte[] bytes, int length) {
@@ -60,9 +70,12 @@ final class ManifestText {
                 "configs", topic.configs(), "inherited", topic.inherited(),
                 "partitions", map(topic.partitions(), it -> PlainJson.object(
                         "start", it.start(), "end", it.end(), "lastEpoch", it.lastEpoch(), "fullBytes", it.fullBytes(),
-                        "files", map(it.files(), file -> PlainJson.object(
-                                "key", file.key(), "end", file.end(), "bytes", file.bytes(),
-                                "sha256", file.sha256())))));
+                        "fullMs", it.fullMs(), "files", map(it.files(), ManifestText::json))));
+    }
+
+    private static Object json(RecordFile file) {
+        return with("secret", file.secret(), PlainJson.object(
+                "key", file.key(), "end", file.end(), "bytes", file.bytes(), "sha256", file.sha256()));
     }
 
     private static Stream<Map<String, Object>> json(ClusterState state) {
@@ -91,7 +104,8 @@ final class ManifestText {
     /// Reads only the first line, which no checksum has confirmed then.
     ///
     /// @param file for messages
-    static Summary summary(byte[] bytes, String file) {
+    /// @param keyPair with which the text was decrypted, or null
+    static Summary summary(byte[] bytes, String file, String keyPair) {
         int end = 0;
         while (end < bytes.length && bytes[end] != '\n') end++;
         try {
@@ -99,17 +113,19 @@ final class ManifestText {
             if (!it.text("format").equals(FORMAT)) throw new IllegalArgumentException("it has another format");
             if (it.number("version") != VERSION) {
                 throw BackupFailure.refused("the backup file " + file + " has format version " + it.number("version")
-                        + ", and this release reads version " + VERSION + ". Use a newer release of Moldau");
+                        + ", and this release reads versions up to " + ManifestSeal.VERSION
+                        + ". Use a newer release of Moldau");
             }
             return new Summary(it.text("id"), it.text("clusterId"), whole(it, "startedMs"), whole(it, "finishedMs"),
-                    it.number("topicCount"), whole(it, "bytes"), whole(it, "newBytes"), it.text("selection", null));
+                    it.number("topicCount"), whole(it, "bytes"), whole(it, "newBytes"), it.text("selection", null),
+                    it.has("exempt") && it.flag("exempt"), keyPair);
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw BackupFailure.damaged(file, "does not begin like a manifest: " + e.getMessage());
         }
     }
 
-    static Manifest read(byte[] bytes, String file) {
-        Summary summary = summary(bytes, file);
+    static Manifest read(byte[] bytes, String file, String keyPair) {
+        Summary summary = summary(bytes, file, keyPair);
         int length = bytes.length - 1;
         while (length > 0 && bytes[length - 1] != '\n') length--;
         if (!Arrays.equals(checksumLine(bytes, length), Arrays.copyOfRange(bytes, length, bytes.length))) {
@@ -124,7 +140,9 @@ final class ManifestText {
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw BackupFailure.damaged(file, "is not a valid manifest: " + e.getMessage());
         }
-        return new Manifest(summary, topics, state);
+        var manifest = new Manifest(summary, topics, state);
+        if (manifest.isEncryptedAlike()) return manifest;
+        throw BackupFailure.damaged(file, "is not a valid manifest: only some of the backup is encrypted");
     }
 
     private static void add(JsonFields it, List<Topic> topics, ClusterState state) {
@@ -152,16 +170,20 @@ final class ManifestText {
     }
 
     private static Partition partition(JsonFields it) {
-        List<RecordFile> files = map(it.objects("files"), file ->
-                new RecordFile(file.text("key"), whole(file, "end"), whole(file, "bytes"), file.text("sha256")));
+        List<RecordFile> files = map(it.objects("files"), file -> new RecordFile(file.text("key"),
+                whole(file, "end"), whole(file, "bytes"), file.text("sha256"), file.text("secret", null)));
         for (RecordFile each : files) {
             // Pruning deletes these keys, so none may lead out of the backup.
             if (!FILE_KEY.matcher(each.key()).matches()) throw new IllegalArgumentException("bad key " + each.key());
+            if (each.secret() != null && !SECRET.matcher(each.secret()).matches()) {
+                throw new IllegalArgumentException("bad secret of " + each.key());
+            }
         }
         long start = whole(it, "start");
         long end = whole(it, "end");
         if (start < 0 || start > end) throw new IllegalArgumentException("a partition from " + start + " to " + end);
-        return new Partition(start, end, it.number("lastEpoch"), whole(it, "fullBytes"), files);
+        return new Partition(start, end, it.number("lastEpoch"), whole(it, "fullBytes"),
+                it.has("fullMs") ? whole(it, "fullMs") : 0, files);
     }
 
     private static Map<String, String> texts(JsonFields it) {

@@ -38,6 +38,7 @@ final class PartitionBackup {
     /// What the copy goes on from; null if it begins at the partition's start.
     private Partition continued;
     private long start;
+    private long beganMs;
     private long position;
     private int lastEpoch = -1;
     /// The high watermark of the last fetch that showed compaction. What replaced the removed records lies below it.
@@ -63,7 +64,8 @@ final class PartitionBackup {
         start = first;
         position = first;
         lastEpoch = -1;
-        continued = before != null && continues(before, end) ? before : null;
+        beganMs = admin.links().wallMs();
+        continued = before != null && continues(before, end) && !wouldCarryDeleted(before) ? before : null;
         if (continued != null) {
             before.files().stream().filter(each -> each.end() > first).forEach(files::add);
             position = before.end();
@@ -82,7 +84,14 @@ final class PartitionBackup {
         assert all.isEmpty() || all.getLast().end() <= end : name + " has " + all.getLast() + " beyond " + end;
         long bytes = all.stream().mapToLong(RecordFile::bytes).sum();
         long fullBytes = continued == null ? bytes : continued.fullBytes();
-        return new Partition(Math.min(start, end), end, lastEpoch, fullBytes, all);
+        long fullMs = continued == null ? beganMs : continued.fullMs();
+        return new Partition(Math.min(start, end), end, lastEpoch, fullBytes, fullMs, all);
+    }
+
+    /// Whether all that is left is a small file in which records were deleted. Each backup would take them over.
+    private boolean wouldCarryDeleted(Partition before) {
+        List<RecordFile> left = before.files().stream().filter(each -> each.end() > start).toList();
+        return start > before.start() && left.size() == 1 && left.getFirst().bytes() < SMALL_FILE_BYTES;
     }
 
     /// Whether the log still goes on from what the last backup has.

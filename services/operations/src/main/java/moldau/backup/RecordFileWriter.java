@@ -16,6 +16,8 @@ final class RecordFileWriter implements AutoCloseable {
     private final List<RecordFile> files = new ArrayList<>();
     private ObjectStore.Upload upload;
     private MessageDigest digest;
+    /// Of the open file; null if backups are not encrypted.
+    private String secret;
     private long bytes;
     private long end;
 
@@ -31,6 +33,8 @@ final class RecordFileWriter implements AutoCloseable {
         assert endOffset >= end : stem + " goes back from offset " + end + " to " + endOffset;
         if (upload == null) {
             upload = store.upload(key());
+            secret = store.encrypts() ? RecordFileSeal.newSecret() : null;
+            if (secret != null) upload = new RecordFileSeal(secret).around(upload);
             digest = BackupStore.sha256();
             bytes = 0;
         }
@@ -48,7 +52,7 @@ final class RecordFileWriter implements AutoCloseable {
 
     private void finishFile() {
         upload.finish();
-        files.add(new RecordFile(key(), end, bytes, BackupStore.hex(digest)));
+        files.add(new RecordFile(key(), end, bytes, BackupStore.hex(digest), secret));
         close();
     }
 

@@ -145,7 +145,7 @@ public record RestorePlan(
         var files = new ArrayList<RecordFile>(before.files());
         after.files().stream().filter(each -> each.end() >= before.end() && !before.files().contains(each))
                 .forEach(files::add);
-        return new Partition(before.start(), after.end(), after.lastEpoch(), after.fullBytes(), files);
+        return new Partition(before.start(), after.end(), after.lastEpoch(), after.fullBytes(), after.fullMs(), files);
     }
 
     /// Only these topics, and the offsets that groups have in them.

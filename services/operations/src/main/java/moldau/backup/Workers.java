@@ -10,7 +10,7 @@ import moldau.base.SteppedWorld;
 import moldau.client.Admin;
 
 /// Works on a few partitions or files at a time. Each thread holds some megabytes, so their number bounds the memory.
-final class Workers {
+public final class Workers {
     static final int COMMAND_THREADS = 4;
 
     private Workers() {}
@@ -22,7 +22,7 @@ final class Workers {
     }
 
     /// Returns when no thread works any more. After the first failure nothing new begins, and that failure is thrown.
-    static <A, B> List<B> map(List<A> all, int threads, Function<A, B> work) {
+    public static <A, B> List<B> map(List<A> all, int threads, Function<A, B> work) {
         var results = new AtomicReferenceArray<B>(all.size());
         var next = new AtomicInteger();
         var failure = new AtomicReference<Throwable>();

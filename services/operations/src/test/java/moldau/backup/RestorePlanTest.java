@@ -17,12 +17,13 @@ final class RestorePlanTest {
             topic("expired", "4", 6, 9), topic("truncated", "5", 0, 4), topic("new", "7", 0, 9));
 
     private static Manifest backup(String id, Topic... topics) {
-        return new Manifest(new Manifest.Summary(id, "cluster", 0, 0, topics.length, 0, 0, null), List.of(topics),
+        return new Manifest(new Manifest.Summary(id, "cluster", 0, 0, topics.length, 0, 0, null, false, null),
+                List.of(topics),
                 new ClusterState(List.of(), List.of(), List.of(), List.of(), List.of()));
     }
 
     private static Topic topic(String name, String id, long start, long end) {
-        return new Topic(name, id, 1, Map.of(), Map.of(), List.of(new Partition(start, end, 0, 0, List.of())));
+        return new Topic(name, id, 1, Map.of(), Map.of(), List.of(new Partition(start, end, 0, 0, 0, List.of())));
     }
 
     private static List<String> notes(RestorePlan plan, String topics) {

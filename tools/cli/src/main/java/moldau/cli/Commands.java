@@ -9,6 +9,7 @@ import java.util.SequencedMap;
 import moldau.cli.acl.AclCommand;
 import moldau.cli.analytics.AnalyticsCommand;
 import moldau.cli.backup.BackupCommand;
+import moldau.cli.backup.RekeyCommand;
 import moldau.cli.backup.RestoreCommand;
 import moldau.cli.broker.Balance;
 import moldau.cli.broker.BrokerCommand;
@@ -78,6 +79,7 @@ final class Commands {
             "balance",
             "backup create ls verify",
             "restore",
+            "rekey",
             "top",
             "history",
             "audit",
@@ -143,6 +145,7 @@ final class Commands {
             case "logout" -> LoginCommand.logOut(terminal, rest);
             case "backup" -> BackupCommand.run(terminal, rest);
             case "restore" -> RestoreCommand.run(terminal, rest);
+            case "rekey" -> RekeyCommand.run(terminal, rest);
             case "top" -> Top.run(terminal, rest);
             case "history" -> HistoryCommand.run(terminal, rest);
             case "audit" -> AuditCommand.run(terminal, rest);

@@ -288,6 +288,11 @@ public final class BrokerSettings {
             TABLE.add(ofInt("moldau.topic.undelete.min.free.percent", 10).between(0, 100).clusterWide().internal()
                     .note("When less of a disk is free, deleted topics on it are purged, the oldest first."));
 
+    /// Whoever may create a mirror must not choose which files a broker reads, so this is not dynamic.
+    public static final Setting<String> MOLDAU_MIRRORS_CREDENTIALS_DIR =
+            TABLE.add(ofString("moldau.mirrors.credentials.dir", "").internal()
+                    .note("The directory with the files that mirrors can name with `--credentials-file`."));
+
     /// The schedule of backups. A client must not choose where a node writes files, so none of these is dynamic.
     public static final Setting<String> MOLDAU_BACKUP_TO =
             TABLE.add(ofString("moldau.backup.to", "").internal()
@@ -303,7 +308,10 @@ public final class BrokerSettings {
                     .note("A regular expression for the topics of scheduled backups."));
     public static final Setting<String> MOLDAU_BACKUP_STORE_CONFIG =
             TABLE.add(ofString("moldau.backup.store.config", "").internal()
-                    .note("A properties file with the region, endpoint and keys of the backups' bucket."));
+                    .note("A properties file with the backups' encryption keys and the settings of their bucket."));
+    public static final Setting<Boolean> MOLDAU_BACKUP_ALLOW_UNENCRYPTED =
+            TABLE.add(ofBoolean("moldau.backup.allow.unencrypted", false).internal()
+                    .note("Whether the schedule may back up users and encrypted remote storage without a key."));
 
     /// Ours: see `moldau.broker.upkeep.Scrubber`.
     public static final Setting<Long> MOLDAU_SCRUB_INTERVAL_MS =

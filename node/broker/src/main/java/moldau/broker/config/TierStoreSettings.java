@@ -166,7 +166,7 @@ public final class TierStoreSettings {
                 : store.containsKey(ROOT.key()) ? Place.FOLDER : Place.NOWHERE;
     }
 
-    static void check(Settings node, List<String> complaints, List<String> warnings) {
+    public static void check(Settings node, List<String> complaints, List<String> warnings) {
         String prefix = storePrefix(node);
         if (place(node) == Place.NOWHERE) {
             boolean isWanted = node.get(TieringSettings.REMOTE_LOG_STORAGE_SYSTEM_ENABLE)
@@ -217,6 +217,13 @@ public final class TierStoreSettings {
         if (place == Place.FOLDER && ("/" + store.get(KEY_PREFIX)).matches(".*/(\\.\\.?)?/.*")) {
             all.add(KEY_PREFIX.key() + " must be a relative path inside the storage directory, such as cluster-a/.");
         }
+        all.addAll(missingKeys(store));
+        return all;
+    }
+
+    /// What the settings of encryption lack, in sentences that begin with a key.
+    public static List<String> missingKeys(Settings store) {
+        var all = new ArrayList<String>();
         if (store.get(ENCRYPTS) && !store.get(KEY_PAIRS).contains(store.find(KEY_PAIR).orElse(""))) {
             all.add(KEY_PAIR.key() + " has to name one of " + KEY_PAIRS.key() + ", or nothing can be encrypted.");
         }

@@ -1,27 +1,18 @@
 package moldau.broker.tier;
 
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import moldau.base.LogDir;
 import moldau.base.Random;
 import moldau.base.Work;
 import moldau.base.World;
-import moldau.base.fault.DiskFault;
-import moldau.base.settings.Secret;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.broker.config.NodeSettings;
-import moldau.broker.config.SettingsRefused;
 import moldau.broker.config.TierStoreSettings;
 import moldau.broker.config.TieringSettings;
-import moldau.log.tier.ChunkSeal;
-import moldau.log.tier.FolderStore;
+import moldau.log.tier.KeyRing;
 import moldau.log.tier.ObjectStore;
 import moldau.log.tier.SegmentObjects;
 import moldau.log.tier.TierReader;
@@ -62,14 +53,12 @@ public final class BrokerTier {
     private volatile Settings settings;
 
     /// @return null if the node's settings name no tier
-    /// @throws SettingsRefused if they name one that cannot be had
+    /// @throws moldau.broker.config.SettingsRefused if they name one that cannot be had
     public static BrokerTier open(World world, NodeSettings node) {
-        TierStoreSettings.Place place = TierStoreSettings.place(node.settings());
-        if (place == TierStoreSettings.Place.NOWHERE) return null;
+        if (TierStoreSettings.place(node.settings()) == TierStoreSettings.Place.NOWHERE) return null;
         Settings store = TierStoreSettings.store(node.settings());
-        SegmentObjects.Form form = form(world, store);
-        return new BrokerTier(world, node, form, place == TierStoreSettings.Place.BUCKET ? bucket(world, store)
-                : new FolderStore(world.disk(new LogDir(store.get(TierStoreSettings.ROOT)))));
+        SegmentObjects.Form form = form(store, TierStores.keys(world, store));
+        return new BrokerTier(world, node, form, TierStores.open(world, node.settings()));
     }
 
     private BrokerTier(World world, NodeSettings node, SegmentObjects.Form form, ObjectStore store) {
@@ -114,49 +103,10 @@ public final class BrokerTier {
         return world.workApart("tier-" + purpose, () -> settings.get(count));
     }
 
-    /// Opens the bucket that `store` names. Backups use it too.
-    public static ObjectStore bucket(World world, Settings store) {
-        ObjectStore.Buckets buckets = world.optionalPart("s3", ObjectStore.Buckets.class).orElseThrow(() ->
-                SettingsRefused.because("Remote storage is configured for S3, but the S3 client is not installed. Put"
-                        + " its jars in lib/s3."));
-        // Few stores beside Amazon's have a host name for each bucket.
-        boolean isPathStyle = store.isGiven(TierStoreSettings.PATH_STYLE)
-                ? store.get(TierStoreSettings.PATH_STYLE) : store.isGiven(TierStoreSettings.ENDPOINT);
-        var bucket = new ObjectStore.Bucket(store.get(TierStoreSettings.BUCKET),
-                store.get(TierStoreSettings.REGION), store.find(TierStoreSettings.ENDPOINT).orElse(null), isPathStyle,
-                store.find(TierStoreSettings.KEY_ID).map(Secret::reveal).orElse(null),
-                store.find(TierStoreSettings.KEY_SECRET).orElse(null),
-                store.find(TierStoreSettings.SESSION_TOKEN).orElse(null),
-                store.find(TierStoreSettings.CREDENTIALS_FILE).orElse(null),
-                store.find(TierStoreSettings.CREDENTIALS_PROVIDER).map(String::strip).orElse(null),
-                store.find(TierStoreSettings.STORAGE_CLASS).orElse(null), store.get(TierStoreSettings.PART_BYTES),
-                store.get(TierStoreSettings.CALL_MS), store.get(TierStoreSettings.ATTEMPT_MS));
-        try {
-            return buckets.open(bucket);
-        } catch (IllegalArgumentException e) {
-            throw SettingsRefused.because("The remote storage bucket cannot be used: " + e.getMessage());
-        }
-    }
-
-    private static SegmentObjects.Form form(World world, Settings store) {
-        var keys = new HashMap<String, KeyPair>();
-        for (String pair : store.get(TierStoreSettings.KEY_PAIRS)) {
-            try {
-                keys.put(pair, ChunkSeal.keyPair(pem(world, store, pair, "public"),
-                        pem(world, store, pair, "private")));
-            } catch (GeneralSecurityException | DiskFault | IllegalArgumentException e) {
-                throw SettingsRefused.because("The files of the remote storage key pair '" + pair + "' are not the"
-                        + " public and private key of one RSA key pair of at least 2048 bits: " + e.getMessage());
-            }
-        }
+    private static SegmentObjects.Form form(Settings store, KeyRing keys) {
         return new SegmentObjects.Form(store.get(TierStoreSettings.KEY_PREFIX),
-                store.get(TierStoreSettings.CHUNK_BYTES),
-                store.get(TierStoreSettings.COMPRESSES), store.get(TierStoreSettings.SPARES_COMPRESSED),
-                store.get(TierStoreSettings.ENCRYPTS) ? store.get(TierStoreSettings.KEY_PAIR) : null, keys);
-    }
-
-    private static String pem(World world, Settings store, String pair, String half) {
-        return new String(world.file(store.given().get(TierStoreSettings.keyFile(pair, half))), StandardCharsets.UTF_8);
+                store.get(TierStoreSettings.CHUNK_BYTES), store.get(TierStoreSettings.COMPRESSES),
+                store.get(TierStoreSettings.SPARES_COMPRESSED), keys.currentId(), keys.pairs());
     }
 
     /// The broker's, with the dynamic ones.

@@ -18,13 +18,13 @@ import javax.crypto.spec.OAEPParameterSpec;
 import javax.crypto.spec.PSource;
 import javax.crypto.spec.SecretKeySpec;
 
-/// Encrypts the chunks and indexes of one segment with AES-256-GCM, under a key of its own. That key stands in the
-/// manifest, encrypted with one of the operator's RSA keys.
+/// Encrypts the chunks of one segment, or of one file of a backup, with AES-256-GCM under a key of its own. That key
+/// stands in a manifest, protected by one of the operator's RSA keys.
 public final class ChunkSeal {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
     private static final String AES_GCM = "AES/GCM/NoPadding";
-    static final int OVERHEAD_BYTES = NONCE_BYTES + TAG_BYTES;
+    public static final int OVERHEAD_BYTES = NONCE_BYTES + TAG_BYTES;
 
     private final SecretKey key;
     private final byte[] aad;
@@ -32,7 +32,11 @@ public final class ChunkSeal {
     /// As a manifest has it.
     ///
     /// @param dataKey the id of the RSA key, a colon, and the encrypted key in Base64
-    record Wrapped(String dataKey, String aad) {}
+    public record Wrapped(String dataKey, String aad) {
+        public String pairId() {
+            return dataKey.substring(0, Math.max(0, dataKey.indexOf(':')));
+        }
+    }
 
     private ChunkSeal(SecretKey key, byte[] aad) {
         this.key = key;
@@ -65,7 +69,13 @@ public final class ChunkSeal {
         return cipher;
     }
 
-    static ChunkSeal fresh() throws GeneralSecurityException {
+    /// @param key of 32 bytes
+    /// @param aad is authenticated with each chunk, and not stored
+    public static ChunkSeal of(byte[] key, byte[] aad) {
+        return new ChunkSeal(new SecretKeySpec(key, "AES"), aad);
+    }
+
+    public static ChunkSeal fresh() throws GeneralSecurityException {
         KeyGenerator keys = KeyGenerator.getInstance("AES");
         keys.init(256);
         return new ChunkSeal(keys.generateKey(), keys.generateKey().getEncoded());
@@ -78,19 +88,18 @@ public final class ChunkSeal {
     }
 
     static ChunkSeal unwrap(Wrapped wrapped, Map<String, KeyPair> ring) throws GeneralSecurityException {
-        int colon = wrapped.dataKey.indexOf(':');
-        String id = wrapped.dataKey.substring(0, Math.max(0, colon));
+        String id = wrapped.pairId();
         if (!ring.containsKey(id)) {
             throw new GeneralSecurityException("it needs the key '" + id + "', which is not in encryption.key.pairs");
         }
         Base64.Decoder base64 = Base64.getDecoder();
         byte[] key = rsa(Cipher.DECRYPT_MODE, ring.get(id).getPrivate())
-                .doFinal(base64.decode(wrapped.dataKey.substring(colon + 1)));
-        return new ChunkSeal(new SecretKeySpec(key, "AES"), base64.decode(wrapped.aad));
+                .doFinal(base64.decode(wrapped.dataKey.substring(id.length() + 1)));
+        return of(key, base64.decode(wrapped.aad));
     }
 
     /// @return a nonce, the encrypted bytes and their tag
-    ByteBuffer seal(ByteBuffer plain) throws GeneralSecurityException {
+    public ByteBuffer seal(ByteBuffer plain) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance(AES_GCM);
         cipher.init(Cipher.ENCRYPT_MODE, key);
         cipher.updateAAD(aad);
@@ -99,7 +108,7 @@ public final class ChunkSeal {
         return sealed.flip();
     }
 
-    ByteBuffer open(ByteBuffer sealed) throws GeneralSecurityException {
+    public ByteBuffer open(ByteBuffer sealed) throws GeneralSecurityException {
         if (sealed.remaining() < OVERHEAD_BYTES) throw new GeneralSecurityException("it is truncated");
         byte[] nonce = new byte[NONCE_BYTES];
         sealed.get(nonce);

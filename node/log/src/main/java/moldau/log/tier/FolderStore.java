@@ -38,10 +38,19 @@ public final class FolderStore implements ObjectStore {
 
     @Override
     public Upload upload(String key) {
+        return begin(key, key);
+    }
+
+    @Override
+    public Upload upload(String key, String writer) {
+        return begin(key, key + "." + writer);
+    }
+
+    private Upload begin(String key, String unfinishedKey) {
         var path = new Path(key);
         return inFolder(() -> {
             make(path.parent());
-            return new FileUpload(path, disk.open(new Path(key + UNFINISHED), Disk.Mode.CREATE));
+            return new FileUpload(path, disk.open(new Path(unfinishedKey + UNFINISHED), Disk.Mode.CREATE));
         });
     }
 
@@ -139,8 +148,14 @@ public final class FolderStore implements ObjectStore {
                 .map(key -> key.substring(0, key.length() - UNFINISHED.length())).toList();
     }
 
+    @Override
+    public List<String> folders(String folder) {
+        return files(folder).stream().filter(key -> inFolder(() -> disk.isDirectory(new Path(key))))
+                .map(key -> key + "/").toList();
+    }
+
     private List<String> files(String folder) {
-        return inFolder(() -> disk.list(new Path(folder.substring(0, folder.length() - 1))).stream()
+        return inFolder(() -> disk.list(new Path(folder.replaceFirst("/$", ""))).stream()
                 .map(Path::text).toList());
     }
 

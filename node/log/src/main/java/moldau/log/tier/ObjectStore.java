@@ -10,6 +10,14 @@ public interface ObjectStore extends AutoCloseable {
     /// Nothing of the object is seen before it is finished.
     Upload upload(String key);
 
+    /// As [#upload(String)], for an object that others may be writing at the same time. One of them wins whole.
+    ///
+    /// @param writer letters, digits and hyphens that no other writer uses. An upload that was cut off is
+    ///     [unfinished][#listUnfinished] under the key, a dot and this name.
+    default Upload upload(String key, String writer) {
+        return upload(key);
+    }
+
     /// @return fewer bytes than asked for only where the object ends; from position 0 of a buffer with an array
     ByteBuffer read(String key, long position, int bytes);
 
@@ -18,6 +26,11 @@ public interface ObjectStore extends AutoCloseable {
 
     /// The keys of the objects directly in `folder`, which ends with a slash.
     List<String> list(String folder);
+
+    /// The folders directly in `folder`, each from the top and with a slash at its end.
+    ///
+    /// @param folder empty for the top
+    List<String> folders(String folder);
 
     /// As [#list], of the uploads that were begun and have not ended, if [#delete] removes them. A bucket has none of
     /// that kind: its lifecycle rule for incomplete uploads removes what a killed process leaves.

@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import moldau.base.fault.Malformed;
@@ -35,9 +37,9 @@ import moldau.wire.batch.Codec;
 public final class SegmentObjects {
     private static final String LOG = ".log";
     private static final String INDEXES = ".indexes";
-    private static final String MANIFEST = ".rsm-manifest";
+    static final String MANIFEST = ".rsm-manifest";
     private static final String BOOKMARK = "@";
-    private static final int MANIFEST_BYTES_MAX = 16 << 20;
+    static final int MANIFEST_BYTES_MAX = 16 << 20;
 
     private final ObjectStore store;
     private final Form form;
@@ -214,15 +216,24 @@ public final class SegmentObjects {
     public List<RemoteSegment> find(TieredId of, Predicate<Uuid> isKnown) {
         var found = new ArrayList<RemoteSegment>();
         String folder = form.prefix + of.folder();
-        for (String key : store.list(folder)) {
+        var keys = new LinkedHashSet<>(store.list(folder));
+        for (String key : keys) {
             String name = key.substring(folder.length());
-            if (!name.matches("\\d{20}-[\\w-]{22}\\" + MANIFEST)) continue;
+            if (!name.matches("\\d{20}-[\\w-]{22}\\" + MANIFEST) || !hasData(key, keys)) continue;
             if (isKnown.test(Uuid.parse(name.substring(21, 43)))) continue;
             RemoteSegment segment = SegmentManifest.of(store.read(key, 0, MANIFEST_BYTES_MAX)).segment();
             if (segment != null && key.equals(key(segment) + MANIFEST)) found.add(segment);
         }
         found.sort(Comparator.comparingLong(RemoteSegment::begunMs));
         return found;
+    }
+
+    /// A manifest is alone if [SegmentRekeying] wrote it back while its segment was being deleted.
+    ///
+    /// @param keys of the manifest's folder
+    static boolean hasData(String manifestKey, Set<String> keys) {
+        String stem = manifestKey.substring(0, manifestKey.length() - MANIFEST.length());
+        return keys.contains(stem + LOG) || keys.contains(stem + INDEXES);
     }
 
     private Opened open(RemoteSegment segment) {

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import moldau.backup.BackupFailure;
@@ -14,29 +15,32 @@ import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.config.TierStoreSettings;
-import moldau.broker.tier.BrokerTier;
+import moldau.broker.tier.TierStores;
 import moldau.log.tier.FolderStore;
+import moldau.log.tier.KeyRing;
 import moldau.log.tier.ObjectStore;
 
-/// Opens the directory or bucket that an operator names for backups. A bucket has the settings of remote storage.
+/// Opens the directory or bucket that an operator names for backups. A bucket and the key pairs have the settings
+/// of remote storage.
 public final class BackupLocation {
     private static final String S3 = "s3://";
 
     private BackupLocation() {}
 
     /// @param location a directory, or `s3://bucket/prefix`
-    /// @param settings of a bucket, under the keys that remote storage has after `rsm.config.`
+    /// @param settings of a bucket and of encryption, under the keys that remote storage has after `rsm.config.`
     /// @param environment gives the region and the endpoint where `settings` does not
     /// @param creates whether a missing directory is created. Its parent must exist, because it may be a mount.
     public static BackupStore open(
             World world, String location, Map<String, String> settings, Map<String, String> environment,
             boolean creates) {
         String bare = location.replaceAll("(?<=[^/:])/+$", "");
+        KeyRing keys = keys(world, parse(settings));
         if (!isBucket(bare)) {
             if (bare.isBlank() || bare.contains("://") || bare.contains("\0")) {
                 throw BackupFailure.refused("'" + location + "' is neither a directory nor s3://bucket/prefix");
             }
-            return new BackupStore(new FolderStore(world.disk(new LogDir(directory(bare, creates)))), "", bare);
+            return new BackupStore(new FolderStore(world.disk(new LogDir(directory(bare, creates)))), "", bare, keys);
         }
         String[] parts = bare.substring(S3.length()).split("/", 2);
         var all = new HashMap<>(settings);
@@ -44,32 +48,54 @@ public final class BackupLocation {
         all.putIfAbsent(TierStoreSettings.REGION.key(), Stream.of("AWS_REGION", "AWS_DEFAULT_REGION")
                 .map(environment::get).filter(it -> it != null && !it.isBlank()).findFirst().orElse("us-east-1"));
         all.computeIfAbsent(TierStoreSettings.ENDPOINT.key(), _ -> environment.get("AWS_ENDPOINT_URL"));
-        return new BackupStore(bucket(world, all), parts.length == 1 ? "" : parts[1] + "/", bare);
+        return new BackupStore(bucket(world, parse(all)), parts.length == 1 ? "" : parts[1] + "/", bare, keys);
     }
 
     static boolean isBucket(String location) {
         return location.startsWith(S3);
     }
 
-    private static ObjectStore bucket(World world, Map<String, String> texts) {
+    private static Settings parse(Map<String, String> texts) {
         for (String key : texts.keySet()) {
-            // Nobody may believe that a backup is encrypted because the file has a setting for it.
-            if (key.startsWith("storage.") && TierStoreSettings.STORE.has(key)) continue;
-            throw BackupFailure.refused("a backup's bucket has no setting '" + key + "'");
+            // Nobody may believe that a backup is compressed or encrypted because of a setting that has no effect.
+            boolean isKnown = key.matches("(storage|encryption)\\..*") && TierStoreSettings.STORE.has(key)
+                    || key.startsWith(TierStoreSettings.KEY_PAIRS.key() + ".") && key.endsWith(".key.file");
+            if (!isKnown) throw BackupFailure.refused("a backup's location has no setting '" + key + "'");
+            if (key.startsWith("encryption.") && !texts.containsKey(TierStoreSettings.ENCRYPTS.key())) {
+                throw BackupFailure.refused(key + " needs " + TierStoreSettings.ENCRYPTS.key()
+                        + ": true to encrypt new backups, or false to only read encrypted ones");
+            }
         }
-        if (texts.containsKey(TierStoreSettings.KEY_ID.key())
-                != texts.containsKey(TierStoreSettings.KEY_SECRET.key())) {
+        return switch (Settings.parse(TierStoreSettings.STORE, texts)) {
+            case Settings.Parsed.Good(Settings store) -> store;
+            case Settings.Parsed.Bad bad -> throw BackupFailure.refused(String.join(" ", bad.complaints()));
+        };
+    }
+
+    private static KeyRing keys(World world, Settings store) {
+        List<String> missing = TierStoreSettings.missingKeys(store);
+        if (!missing.isEmpty()) throw BackupFailure.refused(String.join(" ", missing));
+        try {
+            return TierStores.keys(world, store);
+        } catch (SettingsRefused e) {
+            throw refusal(e);
+        }
+    }
+
+    private static ObjectStore bucket(World world, Settings store) {
+        if (store.isGiven(TierStoreSettings.KEY_ID) != store.isGiven(TierStoreSettings.KEY_SECRET)) {
             throw BackupFailure.refused(TierStoreSettings.KEY_ID.key() + " and " + TierStoreSettings.KEY_SECRET.key()
                     + " must be set together");
         }
         try {
-            return switch (Settings.parse(TierStoreSettings.STORE, texts)) {
-                case Settings.Parsed.Good(Settings store) -> BrokerTier.bucket(world, store);
-                case Settings.Parsed.Bad bad -> throw BackupFailure.refused(String.join(" ", bad.complaints()));
-            };
+            return TierStores.bucket(world, store);
         } catch (SettingsRefused e) {
-            throw BackupFailure.refused(e.getMessage().replace("rsm.config.", "").replace("remote storage ", ""));
+            throw refusal(e);
         }
+    }
+
+    private static BackupFailure refusal(SettingsRefused e) {
+        return BackupFailure.refused(e.getMessage().replace("rsm.config.", "").replace("remote storage ", ""));
     }
 
     private static String directory(String location, boolean creates) {

@@ -75,14 +75,16 @@ public final class BackupSchedule implements AutoCloseable {
 
     /// @param backups the newest first
     /// @param failure why the last attempt of this broker failed; null if it did not
+    /// @param lacksKey whether backups go on in clear text only because they did in release 0.4.0
     public record Status(
             String location, long intervalMs, List<Manifest.Summary> backups, String failure, boolean isRunning,
-            boolean isOverdue) {
+            boolean isOverdue, boolean lacksKey) {
         public Map<String, Object> json() {
             return Map.of("location", location, "intervalMs", intervalMs, "failure", failure == null ? "" : failure,
-                    "isRunning", isRunning, "isOverdue", isOverdue, "backups", backups.stream().map(it -> Map.of(
+                    "isRunning", isRunning, "isOverdue", isOverdue, "lacksKey", lacksKey,
+                    "backups", backups.stream().map(it -> Map.of(
                             "id", it.id(), "startedMs", it.startedMs(), "topics", it.topicCount(), "bytes", it.bytes(),
-                            "newBytes", it.newBytes())).toList());
+                            "newBytes", it.newBytes(), "isEncrypted", it.isEncrypted())).toList());
         }
     }
 
@@ -167,13 +169,13 @@ public final class BackupSchedule implements AutoCloseable {
 
     private void backUp() {
         var options = new Backup.Options(Pattern.compile(settings.get(BrokerSettings.MOLDAU_BACKUP_TOPICS)), false,
-                settings.get(BrokerSettings.MOLDAU_BACKUP_KEEP), THREADS, true);
+                settings.get(BrokerSettings.MOLDAU_BACKUP_KEEP), THREADS, true, allowsUnencrypted());
         isRunning = true;
         try {
             var backup = new Backup(cluster.admin(Job.BACKUP), store, options, note -> LOG.warn("{}", note));
             Manifest.Summary done = backup.run().summary();
-            LOG.info("Wrote backup {} to {}: {} topics, {} bytes, {} of them new", done.id(), location,
-                    done.topicCount(), done.bytes(), done.newBytes());
+            LOG.info("Wrote backup {} to {}: {} topics, {} bytes, {} of them new, {}", done.id(), location,
+                    done.topicCount(), done.bytes(), done.newBytes(), done.protection());
             audit(new Resource("backup", done.id()).with("topics", done.topicCount()), Outcome.SUCCESS);
         } catch (BackupFailure e) {
             if (e.kind() != BackupFailure.Kind.BUSY) throw e;
@@ -182,6 +184,10 @@ public final class BackupSchedule implements AutoCloseable {
             // The next backup is hours away, and the client holds the buffers of its fetches.
             cluster.disconnect(Job.BACKUP);
         }
+    }
+
+    private boolean allowsUnencrypted() {
+        return settings.get(BrokerSettings.MOLDAU_BACKUP_ALLOW_UNENCRYPTED);
     }
 
     private boolean isDue() {
@@ -231,7 +237,8 @@ public final class BackupSchedule implements AutoCloseable {
 
     public Status status() {
         boolean isLate = Math.min(ageMs(), System.currentTimeMillis() - sinceMs) / 2 > intervalMs;
-        return new Status(location, intervalMs, newest, failure, isRunning, isLate);
+        boolean lacksKey = !allowsUnencrypted() && lastOfTheseTopics().filter(Manifest.Summary::isExempt).isPresent();
+        return new Status(location, intervalMs, newest, failure, isRunning, isLate, lacksKey);
     }
 
     public void tell(Readings to) {

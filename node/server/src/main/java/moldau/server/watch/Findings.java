@@ -84,7 +84,7 @@ final class Findings {
                     || !seen.groups().isWhole() && !named.contains(each.subject());
             case DISK_FILLS -> unmeasured.contains(each.id());
             case BALANCER_STALLED, BALANCE_ADVISED, STRAY_LOGS -> false;
-            case BACKUP_FAILS, CERTIFICATE_ENDS, QUEUE_AT_LIMIT, SETTING_IGNORED -> false;
+            case BACKUP_FAILS, BACKUP_UNENCRYPTED, CERTIFICATE_ENDS, QUEUE_AT_LIMIT, SETTING_IGNORED -> false;
             case MIRROR_STOPPED, MIRROR_BEHIND, AUDIT_LOG_FAILS -> false;
             case NODE_UNHEALTHY, TOPIC_NOT_CREATED, UPLOADS_FAIL, COMPACTION_STOPPED, INTERNAL_ERROR -> false;
         });
@@ -171,12 +171,19 @@ final class Findings {
 
     /// Each node reports for itself, because it may be the only one that cannot reach the location.
     static List<Warning> of(BackupSchedule.Status backups, int node) {
-        if (backups.failure() == null && !backups.isOverdue()) return List.of();
+        var found = new ArrayList<Warning>();
+        if (backups.lacksKey()) {
+            found.add(warning(WarningRule.BACKUP_UNENCRYPTED, "", node, "Backups are not encrypted",
+                    backups.location() + " gets credentials or protected records in clear text. Name a key pair in"
+                    + " moldau.backup.store.config, or set moldau.backup.allow.unencrypted=true."));
+        }
+        if (backups.failure() == null && !backups.isOverdue()) return found;
         String newest = backups.backups().isEmpty() ? "There is no complete backup in " + backups.location() + "."
                 : "The newest backup is " + backups.backups().getFirst().id() + ".";
-        return List.of(warning(WarningRule.BACKUP_FAILS, "", node,
+        found.add(warning(WarningRule.BACKUP_FAILS, "", node,
                 backups.failure() == null ? "A backup is overdue" : "Backups are failing",
                 newest + (backups.failure() == null ? "" : " The last attempt failed: " + backups.failure() + ".")));
+        return found;
     }
 
     private Warning queue(String group, List<Shortage> shortages) {

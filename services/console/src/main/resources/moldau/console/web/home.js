@@ -45,7 +45,7 @@ const warnings = (it) =>
     .map((each) => ({
       ...each,
       tone: GRAVE.includes(each.rule) ? 'bad' : 'warn',
-      href: each.group ? toGroup(each.group) : ({ 'disk-fills': 'history', 'backup-fails': 'recovery' }[each.rule] ?? 'cluster'),
+      href: each.group ? toGroup(each.group) : ({ 'disk-fills': 'history', 'backup-fails': 'recovery', 'backup-unencrypted': 'recovery' }[each.rule] ?? 'cluster'),
     }));
 
 /** Transactions that have been open for long, with the oldest first. */

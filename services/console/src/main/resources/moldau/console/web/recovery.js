@@ -68,10 +68,11 @@ const backupRow = (backup) =>
       {},
       `${counted(backup.topics, 'topic')}, ${fmt.bytes(backup.bytes)}, ${fmt.bytes(backup.newBytes)} of it new`,
     ),
+    h('span.faint', {}, backup.isEncrypted ? 'encrypted' : 'not encrypted'),
     h('span.v.soft', {}, `${span(Date.now() - backup.startedMs)} ago`),
   );
 
-function drawBackups({ denied, location, intervalMs, backups, failure, isRunning, isOverdue }) {
+function drawBackups({ denied, location, intervalMs, backups, failure, isRunning, isOverdue, lacksKey }) {
   $('schedule').textContent = location ? `every ${span(intervalMs)} to ${location}` : '';
   if (denied || !location) {
     const why = denied
@@ -79,14 +80,21 @@ function drawBackups({ denied, location, intervalMs, backups, failure, isRunning
       : 'This node has no backup schedule. Set moldau.backup.to, or run moldau backup yourself.';
     return redraw($('backups'), h('p.faint', {}, why));
   }
+  const keys = backups[0]?.isEncrypted ? ['--store-config', 'FILE'] : [];
   redraw(
     $('backups'),
     failure && h('p.warn', {}, `The last attempt failed: ${failure}.`),
     isOverdue && h('p.warn', {}, 'A backup is overdue.'),
+    lacksKey &&
+      h(
+        'p.warn',
+        {},
+        'Backups store credentials or protected records in clear text. Name a key pair in moldau.backup.store.config.',
+      ),
     isRunning && h('p.soft', {}, 'A backup is running.'),
     backups.length ? h('div', {}, backups.map(backupRow)) : h('p.faint', {}, 'There is no backup yet.'),
     backups.length > 0 &&
-      h('p.faint', {}, 'To restore: ', h('span.mono', {}, moldau('restore', location))),
+      h('p.faint', {}, 'To restore: ', h('span.mono', {}, moldau('restore', location, ...keys))),
   );
 }
 

@@ -113,6 +113,14 @@ final class SimObjectStore implements ObjectStore, ObjectStore.Buckets, RemoteSe
     }
 
     @Override
+    public List<String> folders(String folder) {
+        mayFail(Outage.READS);
+        return objects.keys().stream()
+                .filter(key -> key.startsWith(folder) && key.indexOf('/', folder.length()) >= 0)
+                .map(key -> key.substring(0, key.indexOf('/', folder.length()) + 1)).distinct().toList();
+    }
+
+    @Override
     public List<String> list(String folder) {
         mayFail(Outage.READS);
         return objects.keys().stream()

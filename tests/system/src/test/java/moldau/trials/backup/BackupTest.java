@@ -25,11 +25,16 @@ import moldau.backup.Restore;
 import moldau.backup.RestorePlan;
 import moldau.base.os.OsWorld;
 import moldau.base.settings.Secret;
+import moldau.base.settings.Settings;
+import moldau.broker.config.TierStoreSettings;
+import moldau.broker.tier.TierStores;
+import moldau.cli.local.SettingsFile;
 import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.log.tier.ObjectStore;
 import moldau.server.backup.BackupLocation;
 import moldau.trials.backup.Site.Said;
 import moldau.trials.tier.S3Server;
@@ -60,7 +65,8 @@ class BackupTest {
     @BeforeAll
     static void start() throws IOException {
         site = new Site(shared, Map.of("moldau.backup.to", shared.resolve("scheduled").toString(),
-                "moldau.backup.topics", "scheduled", "moldau.backup.interval.ms", "1000", "moldau.backup.keep", "2"));
+                "moldau.backup.topics", "scheduled", "moldau.backup.interval.ms", "1000", "moldau.backup.keep", "2",
+                "moldau.backup.allow.unencrypted", "true"));
     }
 
     @AfterAll
@@ -69,8 +75,7 @@ class BackupTest {
     }
 
     private void backUp(String topic, Object... options) {
-        site.run(Stream.concat(Stream.of("backup", "create", backups, "--topics", topic), Stream.of(options))
-                .toArray());
+        site.backUp(Stream.concat(Stream.of(backups, "--topics", topic), Stream.of(options)).toArray());
     }
 
     private Said restore(String topic, Object... options) {
@@ -118,9 +123,9 @@ class BackupTest {
     void aNewerFormatIsRefused() throws IOException {
         backUp("none");
         Path manifest = Site.files(backups, ".jsonl").getFirst();
-        Files.writeString(manifest, Files.readString(manifest).replace("\"version\":1", "\"version\":2"));
+        Files.writeString(manifest, Files.readString(manifest).replace("\"version\":1", "\"version\":3"));
 
-        assertTrue(Site.offline("backup", "verify", backups).err().contains("has format version 2"));
+        assertTrue(Site.offline("backup", "verify", backups).err().contains("has format version 3"));
     }
 
     @Test
@@ -339,7 +344,7 @@ class BackupTest {
     }
 
     private void backUpWith(String topics, Consumer<String> notes) {
-        var options = new Backup.Options(Pattern.compile(topics), false, 0, 1, false);
+        var options = new Backup.Options(Pattern.compile(topics), false, 0, 1, false, true);
         withStore(store -> new Backup(site.admin, store, options, notes).run());
     }
 
@@ -390,7 +395,8 @@ class BackupTest {
         site.run("topic", "delete", "erased", "--yes");
         Site.await("the deletion", () -> site.admin.topic("erased") == null);
 
-        assertTrue(site.say("backup", backups, "--keep", 1).err().contains("none of its topics exists any more"));
+        assertTrue(site.say("backup", backups, "--keep", 1, "--allow-unencrypted").err()
+                .contains("none of its topics exists any more"));
     }
 
     @Test
@@ -468,10 +474,16 @@ class BackupTest {
             Path config = Files.write(backups.resolve("bucket.properties"), s3.settings().entrySet().stream()
                     .map(it -> it.getKey().replace("rsm.config.", "") + "=" + it.getValue())
                     .filter(line -> line.startsWith("storage.")).toList());
-            site.run("backup", "s3://tier/prod", "--topics", "cloud", "--store-config", config);
+            site.backUp("s3://tier/prod", "--topics", "cloud", "--store-config", config);
             site.write("cloud", "three");
-            site.run("backup", "s3://tier/prod/", "--topics", "cloud", "--store-config", config, "--keep", 1);
+            site.backUp("s3://tier/prod/", "--topics", "cloud", "--store-config", config, "--keep", 1);
             site.run("restore", "s3://tier/prod", "--topics", "cloud", "--as", "cloud-back", "--store-config", config);
+            try (var world = new OsWorld(OsWorld.Options.standard().withLoops(1));
+                    ObjectStore bucket = TierStores.bucket(world, Settings.parse(
+                            TierStoreSettings.STORE, SettingsFile.read(config.toString())).orThrow())) {
+                assertEquals(List.of("prod/"), bucket.folders(""));
+                assertTrue(bucket.folders("prod/").containsAll(List.of("prod/backups/", "prod/records/")));
+            }
         }
 
         assertEquals(List.of("0 one", "1 two", "2 three"), site.values("cloud-back"));

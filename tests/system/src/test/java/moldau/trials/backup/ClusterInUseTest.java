@@ -58,7 +58,7 @@ class ClusterInUseTest {
         site.admin.users().set("leaver", ScramMechanism.SHA_512, 4096, new Secret("secret"));
         site.run("acl", "grant", "leaver", "describe", "topic", "ledger");
         Site.await("the ACL", () -> site.run("acl", "ls").contains("leaver"));
-        site.run("backup", backups, "--topics", "lost|ledger");
+        site.backUp(backups, "--topics", "lost|ledger");
         site.run("acl", "revoke", "leaver", "describe", "topic", "ledger");
         site.admin.deleteTopic("lost");
         setDefaultRetention("2592000000");
@@ -93,9 +93,9 @@ class ClusterInUseTest {
     void backupsOfOneTopicNeitherPushOutNorHideThoseOfTheCluster() {
         site.run("topic", "create", "busy", "customers");
         site.write("customers", "one");
-        site.run("backup", backups, "--keep", 2);
+        site.backUp(backups, "--keep", 2);
         Path whole = Site.files(backups, ".jsonl").getFirst();
-        for (int i = 0; i < 3; i++) site.run("backup", backups, "--topics", "busy", "--keep", 2);
+        for (int i = 0; i < 3; i++) site.backUp(backups, "--topics", "busy", "--keep", 2);
 
         assertEquals(3, Site.files(backups, ".jsonl").size());
         site.admin.deleteTopic("customers");
@@ -103,9 +103,9 @@ class ClusterInUseTest {
         assertTrue(site.say("restore", backups, "--skip-existing").err().contains("only the topics that match busy"));
         assertEquals(List.of("0 one"), site.values("customers"));
 
-        site.run("backup", backups, "--keep", 2);
+        site.backUp(backups, "--keep", 2);
         assertTrue(Files.exists(whole));
-        site.run("backup", backups, "--keep", 1);
+        site.backUp(backups, "--keep", 1);
         assertEquals(1, Site.files(backups, ".jsonl").size());
     }
 
@@ -113,10 +113,10 @@ class ClusterInUseTest {
     void aFastClockCutsNothingThatAnEarlierBackupHasAndLaterLossesAreNamed() {
         site.run("topic", "create", "clocks");
         writeAroundAFastClock();
-        site.run("backup", backups, "--topics", "clocks");
+        site.backUp(backups, "--topics", "clocks");
         writeAroundAFastClock();
         long untilMs = System.currentTimeMillis();
-        site.run("backup", backups, "--topics", "clocks");
+        site.backUp(backups, "--topics", "clocks");
 
         Said said = site.say("restore", backups, "--topics", "clocks", "--as", "clocks-back", "--until", untilMs);
 
@@ -137,12 +137,12 @@ class ClusterInUseTest {
         site.run("topic", "create", "cut-small", "cut-large");
         site.write("cut-small", "one");
         site.write("cut-large", "a".repeat(400_000));
-        site.run("backup", backups, "--topics", "cut-.*");
+        site.backUp(backups, "--topics", "cut-.*");
         for (Path each : Site.files(backups, ".batches")) {
             Files.write(each, Arrays.copyOf(Files.readAllBytes(each), (int) Files.size(each) - 1));
         }
 
-        site.run("backup", backups, "--topics", "cut-.*", "--keep", 1);
+        site.backUp(backups, "--topics", "cut-.*", "--keep", 1);
 
         assertEquals(0, Site.offline("backup", "verify", backups).exit());
     }
@@ -153,7 +153,7 @@ class ClusterInUseTest {
         site.run("topic", "create", "read");
         site.write("read", "one", "two");
         site.admin.groups().commit("reader", Map.of(partition, 1L));
-        site.run("backup", backups, "--topics", "read");
+        site.backUp(backups, "--topics", "read");
         site.admin.groups().commit("reader", Map.of(partition, 2L));
         try (Consumer consumer = Consumer.open(site.client(Map.of("group.id", "reader")))) {
             consumer.subscribe(List.of("read"));
@@ -181,15 +181,15 @@ class ClusterInUseTest {
             // A later backup does not write a file of this size again.
             site.write("holed", large, large);
             producer.send(Site.event("holed", 0, Event.NOW, "key", "aborted")).join();
-            site.run("backup", backups, "--topics", "holed");
+            site.backUp(backups, "--topics", "holed");
             producer.abortTransaction();
             Site.await("the marker", () -> end("holed") == 4);
             site.write("holed", large, large);
-            site.run("backup", backups, "--topics", "holed");
+            site.backUp(backups, "--topics", "holed");
             producer.send(Site.event("holed", 0, Event.NOW, "key", "committed")).join();
             producer.commitTransaction();
         }
-        site.run("backup", backups, "--topics", "holed");
+        site.backUp(backups, "--topics", "holed");
         Files.delete(Site.files(backups, ".batches").get(1));
 
         Said said = site.say("restore", backups, "--topics", "holed", "--as", "holed-back", "--skip-damaged");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A cluster is backed up twice under load, erased, and restored into a new one.
+/// A cluster is backed up twice under load with a key, erased, and restored into a new one.
 @Tag("long")
 @Tag("services")
 class DisasterTest {
@@ -38,6 +38,7 @@ class DisasterTest {
     @Test
     void recordsOffsetsGroupsUsersAndSchemasAreEqual() throws Exception {
         Path backups = home.resolve("backups");
+        Path keys = new KeyFiles(home).storeConfig("first");
         Map<String, Object> before;
         List<String> ordersBefore;
         String underLoad;
@@ -48,18 +49,20 @@ class DisasterTest {
             for (int round = 1; round <= 2; round++) {
                 long end = round * 60L;
                 Site.await("load", () -> load.isDone() || end(site, "payments", 0) > end);
-                site.run("backup", backups);
+                site.run("backup", backups, "--store-config", keys);
             }
             stop.set(true);
             load.join();
-            underLoad = Site.offline("backup", "ls", backups).out().lines().toList().getLast().split(" ")[0];
+            underLoad = Site.offline("backup", "ls", backups, "--store-config", keys).out().lines().toList().getLast()
+                    .split(" ")[0];
             ordersBefore = site.records("orders", "read_uncommitted");
             Site.await("remote storage", () -> Site.files(site.data.resolve("archive-0"), "0000000000.log").isEmpty());
-            site.run("backup", backups);
+            site.run("backup", backups, "--store-config", keys);
             before = everything(site);
         }
         try (var site = new Site(home.resolve("new"), Map.of())) {
-            assertTrue(site.run("restore", backups).contains("6 topics, 2 groups, 1 user, "));
+            assertTrue(site.run("restore", backups, "--store-config", keys)
+                    .contains("6 topics, 2 groups, 1 user, "));
 
             assertEquals(before, everything(site));
             // The first producer of a new cluster has the id that the first producer of the old one had.
@@ -70,11 +73,13 @@ class DisasterTest {
                     "--from-beginning").exit());
             Site.await("the restored topic in remote storage", () -> !Site.files(site.remote, ".log").isEmpty());
 
-            site.run("restore", backups, "--backup", underLoad, "--topics", "orders", "--as", "early-orders");
+            site.run("restore", backups, "--store-config", keys, "--backup", underLoad,
+                    "--topics", "orders", "--as", "early-orders");
             List<String> early = site.records("early-orders", "read_uncommitted");
             assertTrue(early.size() >= 20, early::toString);
             assertEquals(ordersBefore.subList(0, early.size()), early);
-            site.run("restore", backups, "--backup", underLoad, "--topics", "payments", "--as", "early-payments");
+            site.run("restore", backups, "--store-config", keys, "--backup", underLoad,
+                    "--topics", "payments", "--as", "early-payments");
             assertTrue(site.values("early-payments").stream().allMatch(each -> each.endsWith("committed")));
         }
     }

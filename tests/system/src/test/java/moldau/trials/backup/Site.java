@@ -10,6 +10,7 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -154,6 +155,32 @@ final class Site implements AutoCloseable {
                 if (!Files.isDirectory(directory)) return List.of();
             }
         }
+    }
+
+    /// The files below `directory` that have `text` in their path or in their contents.
+    static List<Path> search(Path directory, String text) {
+        while (true) {
+            try {
+                var found = new ArrayList<Path>();
+                for (Path each : files(directory, "")) {
+                    if (Files.isDirectory(each)) continue;
+                    String contents = new String(Files.readAllBytes(each), StandardCharsets.ISO_8859_1);
+                    if (contents.contains(text) || directory.relativize(each).toString().contains(text)) {
+                        found.add(each);
+                    }
+                }
+                return found;
+            } catch (NoSuchFileException _) {
+                // It may have been renamed, so the search begins again.
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    /// Runs a backup without a key, whichever users other tests have added.
+    void backUp(Object... words) {
+        run(Stream.concat(Stream.of("backup", "create", "--allow-unencrypted"), Stream.of(words)).toArray());
     }
 
     static void await(String what, BooleanSupplier condition) {

@@ -48,6 +48,8 @@ final class AlertRules {
                     "Logs that are not assigned to the broker take up its disk. The node's log says why they stay."),
             warning("BackupFails", 0, warned("backup-fails"),
                     "Scheduled backups fail or are overdue. The node's log says why."),
+            warning("BackupUnencrypted", 0, warned("backup-unencrypted"),
+                    "Scheduled backups store credentials or protected records in clear text. Give them a key pair."),
             warning("QueueAtLimit", 0, warned("queue-at-limit"),
                     "Share group {{ $labels.subject }} holds back due records. The node's log says why."),
             warning("MirrorStopped", 0, warned("mirror-stopped"),

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import moldau.backup.BackupStore;
 import moldau.backup.Manifest;
+import moldau.log.tier.KeyRing;
 import moldau.trials.operator.Workplace.Said;
 
 /// The operator backs one cluster up into its own location, and prunes it. Uploads fail, and files get damaged.
@@ -34,14 +35,14 @@ final class BackupSteps {
         this.site = site;
         this.location = "s3://backups/" + site;
         this.prefix = site + "/";
-        this.store = new BackupStore(at.bucket, prefix, location);
+        this.store = new BackupStore(at.bucket, prefix, location, KeyRing.NONE);
     }
 
     void backUp() {
         String topics = at.oneIn(2) ? BackupModel.ALL : at.oneOf(List.of("orders", "payments", "orders.*|audit"));
         int keep = at.oneIn(2) ? 0 : 1 + at.chance.below(2);
         boolean isFull = at.oneIn(8) || looksErased(topics) && at.oneIn(2);
-        var words = new ArrayList<>(List.of("backup", location));
+        var words = new ArrayList<>(List.of("backup", location, "--allow-unencrypted"));
         if (!topics.equals(BackupModel.ALL)) words.addAll(List.of("--topics", topics));
         if (keep > 0) words.addAll(List.of("--keep", "" + keep));
         if (isFull) words.add("--full");
@@ -73,7 +74,8 @@ final class BackupSteps {
     /// One upload fails. The same command must then succeed, and upload no file that the first attempt has finished.
     private void failAndResume(List<String> words, String topics, int keep) {
         List<String> old = at.bucket.keys(prefix + "records/");
-        var uploadsLeft = new AtomicInteger(2 + at.chance.below(3));
+        // The first two uploads take the lock.
+        var uploadsLeft = new AtomicInteger(3 + at.chance.below(3));
         at.bucket.refuse(_ -> uploadsLeft.decrementAndGet() == 0);
         Said first = at.run(site, words);
         at.bucket.refuse(_ -> false);

@@ -19,6 +19,7 @@ import moldau.backup.BackupStore;
 import moldau.backup.Manifest;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.log.tier.KeyRing;
 import moldau.server.backup.BackupLocation;
 import moldau.trials.operator.Workplace.Said;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,7 +38,7 @@ class BadDayTest {
     void start(@TempDir Path files) {
         at = new Workplace(1, files, new TreeMap<>());
         west = at.sites.getFirst();
-        store = new BackupStore(at.bucket, "west/", LOCATION);
+        store = new BackupStore(at.bucket, "west/", LOCATION, KeyRing.NONE);
         at.must(west, "topic", "create", "orders", "-p", "3");
         west.model.topics.put("orders", new TopicModel("orders", 3));
         write(west);
@@ -52,7 +53,7 @@ class BadDayTest {
 
     @Test
     void aBackupThatVerifiesCountsOnlyWhenAllOfItCanBeReadBack() {
-        var options = new Backup.Options(Pattern.compile(".*"), false, 1, 1, true);
+        var options = new Backup.Options(Pattern.compile(".*"), false, 1, 1, true, false);
         Runnable backUp = () -> new Backup(west.admin, store, options, _ -> {}).run();
         backUp.run();
         List<String> good = store.ids();

@@ -81,6 +81,13 @@ final class MemoryBucket implements ObjectStore, ObjectStore.Buckets, RemoteServ
     }
 
     @Override
+    public List<String> folders(String folder) {
+        return objects.keySet().stream()
+                .filter(key -> key.startsWith(folder) && key.indexOf('/', folder.length()) >= 0)
+                .map(key -> key.substring(0, key.indexOf('/', folder.length()) + 1)).distinct().toList();
+    }
+
+    @Override
     public List<String> list(String folder) {
         return keys(folder).stream().filter(each -> each.indexOf('/', folder.length()) < 0).toList();
     }

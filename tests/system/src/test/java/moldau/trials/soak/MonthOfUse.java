@@ -54,6 +54,7 @@ class MonthOfUse {
             rlmm.config.remote.log.metadata.topic.min.isr=1
             remote.log.manager.task.interval.ms=500
             moldau.remote.cache.bytes=1048576
+            moldau.backup.allow.unencrypted=true
             moldau.backup.to=s3://tier/backups
             moldau.backup.interval.ms=4000
             moldau.backup.keep=2

@@ -46,10 +46,12 @@ public final class BackupCommand {
                 "moldau backup create DIRECTORY|s3://BUCKET/PREFIX [--topics REGEX] [--keep 7] [--full]"))
                 .value("--topics", "regex", "back up only the topics whose whole name matches, and the schemas")
                 .value("--keep", "count", "afterwards, keep only this many of the newest backups of these topics")
-                .flag("--full", "copy all records again, instead of only the new ones"), words);
+                .flag("--full", "copy all records again, instead of only the new ones")
+                .flag(Location.ALLOW_UNENCRYPTED, "back up users and encrypted remote storage without a key"), words);
         if (given == null) return Exit.OK;
         var options = new Backup.Options(Location.pattern(given, "--topics"), given.has("--full"),
-                given.has("--keep") ? given.integer("--keep", 1, 1) : 0, THREADS, false);
+                given.has("--keep") ? given.integer("--keep", 1, 1) : 0, THREADS, false,
+                given.has(Location.ALLOW_UNENCRYPTED));
         return Location.use(terminal, given, true, store -> Session.run(terminal, given, null, cluster -> {
             var settings = new HashMap<>(cluster.settings());
             settings.replace("client.id", "moldau", Backup.CLIENT_ID);
@@ -61,10 +63,15 @@ public final class BackupCommand {
                     Location.notes(terminal).accept("No topic matches " + options.topics() + ".");
                 }
                 terminal.out().println("wrote backup " + it.id() + " to " + store + ": " + contents(done) + "; "
-                        + ProgressLine.size(it.bytes()) + ", " + ProgressLine.size(it.newBytes()) + " of it new");
+                        + ProgressLine.size(it.bytes()) + ", " + ProgressLine.size(it.newBytes()) + " of it new"
+                        + encryption(it));
             }
             return Exit.OK;
         }));
+    }
+
+    private static String encryption(Manifest.Summary backup) {
+        return backup.isEncrypted() ? "; " + Printable.escape(backup.protection()) : "";
     }
 
     private static String contents(Manifest manifest) {
@@ -87,7 +94,7 @@ public final class BackupCommand {
     }
 
     private static void listBackups(Terminal terminal, BackupStore store, boolean isJson) {
-        var table = new Table("BACKUP", "AGE", "TOOK", "TOPICS", "SIZE", "NEW", "CLUSTER");
+        var table = new Table("BACKUP", "AGE", "TOOK", "TOPICS", "SIZE", "NEW", "CLUSTER", "KEY-PAIR");
         for (String id : store.ids()) {
             Manifest.Summary it;
             try {
@@ -97,13 +104,16 @@ public final class BackupCommand {
                 continue;
             }
             if (isJson) {
-                terminal.out().println(new Json().begin().put("id", id).put("clusterId", it.clusterId())
+                Json line = new Json().begin().put("id", id).put("clusterId", it.clusterId())
                         .put("startedMs", it.startedMs()).put("finishedMs", it.finishedMs())
-                        .put("topics", it.topicCount()).put("bytes", it.bytes()).put("newBytes", it.newBytes()).end());
+                        .put("topics", it.topicCount()).put("bytes", it.bytes()).put("newBytes", it.newBytes());
+                if (it.isEncrypted()) line.put("keyPair", it.keyPair());
+                terminal.out().println(line.end());
             }
             table.row(id, Durations.text(Math.max(0, System.currentTimeMillis() - it.startedMs())),
                     Durations.text(it.finishedMs() - it.startedMs()), it.topicCount(), ProgressLine.size(it.bytes()),
-                    ProgressLine.size(it.newBytes()), Printable.escape(it.clusterId()));
+                    ProgressLine.size(it.newBytes()), Printable.escape(it.clusterId()),
+                    it.isEncrypted() ? Printable.escape(it.keyPair()) : "-");
         }
         if (!isJson) table.print(terminal.out());
     }
@@ -124,18 +134,18 @@ public final class BackupCommand {
     }
 
     private static int verify(Terminal terminal, List<String> words) {
-        Arguments given = Session.read(terminal, Location.options(
+        Arguments given = Session.read(terminal, Location.readerOptions(
                 new Grammar("moldau backup verify DIRECTORY|s3://BUCKET/PREFIX [--backup ID]").withHelp())
                 .value("--backup", "id", "the backup to check (default: the newest)"), words);
         if (given == null) return Exit.OK;
-        return Location.use(terminal, given, false, store -> {
+        return Location.read(terminal, given, store -> {
             Manifest manifest = store.manifest(given.get("--backup", null));
             try (var line = new ProgressLine(terminal, manifest.summary().bytes())) {
                 store.verify(manifest.files(), Location.progress(line));
             }
             terminal.out().println("backup " + manifest.summary().id() + " is intact: " + contents(manifest) + "; "
                     + ProgressLine.size(manifest.summary().bytes()) + " in "
-                    + Location.count(manifest.files().size(), "file"));
+                    + Location.count(manifest.files().size(), "file") + encryption(manifest.summary()));
             return Exit.OK;
         });
     }

@@ -23,19 +23,38 @@ import moldau.server.backup.BackupLocation;
 
 /// What the commands share: where the backups are, which topics are meant, and how failures are shown.
 final class Location {
-    private static final String STORE_CONFIG = "--store-config";
+    static final String STORE_CONFIG = "--store-config";
+    static final String ALLOW_UNENCRYPTED = "--allow-unencrypted";
 
     private Location() {}
 
     static Grammar options(Grammar grammar) {
-        return grammar.value(STORE_CONFIG, "file", "a properties file with the bucket's region, endpoint and keys");
+        return grammar.value(STORE_CONFIG, "file", "a properties file with the key pairs and a bucket's settings");
+    }
+
+    /// For a command that calls [#read].
+    static Grammar readerOptions(Grammar grammar) {
+        return options(grammar).flag(ALLOW_UNENCRYPTED, "accept an unencrypted backup although you have named keys");
+    }
+
+    /// As [#use], for a command that relies on what a backup holds.
+    static int read(Terminal terminal, Arguments given, ToIntFunction<BackupStore> work) {
+        return use(terminal, given, false, store -> {
+            if (!given.has(ALLOW_UNENCRYPTED)) store.refuseUnencryptedIfKeyed();
+            return work.applyAsInt(store);
+        });
     }
 
     /// Opens the directory or bucket that is the command's only word, and works with it.
     static int use(Terminal terminal, Arguments given, boolean creates, ToIntFunction<BackupStore> work) {
-        String location = given.onlyWord("a directory or s3://bucket/prefix");
-        Map<String, String> settings =
-                given.has(STORE_CONFIG) ? SettingsFile.read(given.get(STORE_CONFIG, "")) : Map.of();
+        return use(terminal, given.onlyWord("a directory or s3://bucket/prefix"), given.get(STORE_CONFIG, null),
+                creates, work);
+    }
+
+    /// @param storeConfig the path of a properties file, or null
+    static int use(
+            Terminal terminal, String location, String storeConfig, boolean creates, ToIntFunction<BackupStore> work) {
+        Map<String, String> settings = storeConfig == null ? Map.of() : SettingsFile.read(storeConfig);
         try (OsWorld own = terminal.world() != null ? null
                     : new OsWorld(OsWorld.Options.standard().withName("backup").withLoops(1));
                 BackupStore store = BackupLocation.open(

@@ -27,7 +27,7 @@ public final class RestoreCommand {
     private RestoreCommand() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Arguments given = Session.read(terminal, Location.options(Session.grammar(
+        Arguments given = Session.read(terminal, Location.readerOptions(Session.grammar(
                 "moldau restore DIRECTORY|s3://BUCKET/PREFIX [--topics REGEX [--as NAME]] [--until TIME]"))
                 .value("--topics", "regex", "restore only these topics and the groups' offsets in them")
                 .value("--as", "name", "restore the only topic under this name")
@@ -50,7 +50,7 @@ public final class RestoreCommand {
                 given.has("--replicas") ? given.small("--replicas", 1) : -1, given.pairs("--config"),
                 given.has("--skip-existing"), given.has("--cluster-state"), given.has("--skip-damaged"));
         if (given.has("--replicas") && options.replicas() < 1) throw given.grammar().misused("-r must be at least 1");
-        return Location.use(terminal, given, false, store -> {
+        return Location.read(terminal, given, store -> {
             Pattern topics = Location.pattern(given, "--topics");
             RestorePlan whole = given.has("--until") ? RestorePlan.until(store, untilMs(given), topics)
                     : given.has("--backup") ? RestorePlan.of(store, given.get("--backup", null))

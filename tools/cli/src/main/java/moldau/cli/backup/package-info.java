@@ -1,2 +1,2 @@
-/// `moldau backup` and `moldau restore`. The work is done by [moldau.backup], which nodes use too.
+/// `moldau backup`, `restore` and `rekey`. The work is done by [moldau.backup], which nodes use too.
 package moldau.cli.backup;

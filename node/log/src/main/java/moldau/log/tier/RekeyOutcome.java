@@ -1,0 +1,4 @@
+package moldau.log.tier;
+
+/// What became of a segment or a backup whose key was to be wrapped with the current key pair.
+public enum RekeyOutcome { REWRAPPED, CURRENT, UNENCRYPTED, FAILED }

@@ -1,0 +1,163 @@
+package moldau.cli.backup;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import moldau.backup.BackupRekeying;
+import moldau.backup.Workers;
+import moldau.base.Printable;
+import moldau.base.os.OsWorld;
+import moldau.base.settings.Settings;
+import moldau.broker.config.BrokerSettings;
+import moldau.broker.config.EnvironmentSettings;
+import moldau.broker.config.SettingsRefused;
+import moldau.broker.config.TierStoreSettings;
+import moldau.broker.config.TieringSettings;
+import moldau.broker.tier.TierStores;
+import moldau.cli.local.SettingsFile;
+import moldau.cli.options.Arguments;
+import moldau.cli.session.Session;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.log.tier.ObjectStore;
+import moldau.log.tier.RekeyOutcome;
+import moldau.log.tier.SegmentRekeying;
+import moldau.log.tier.StoreFault;
+
+/// `moldau rekey`: wraps the keys of remote segments and of backups with the key pair that their settings name now.
+public final class RekeyCommand {
+    private static final String BACKUPS = "--backups";
+    private static final String OFFLINE = "--offline";
+    private static final String FAILED = "M-2154 REKEY_FAILED";
+    private static final int THREADS = 8;
+    private static final int PROBLEMS_SHOWN_MAX = 20;
+
+    private final Terminal terminal;
+    private final Arguments given;
+    private final boolean isDryRun;
+    private final AtomicInteger problems = new AtomicInteger();
+
+    private RekeyCommand(Terminal terminal, Arguments given) {
+        this.terminal = terminal;
+        this.given = given;
+        this.isDryRun = given.has("--dry-run");
+    }
+
+    public static int run(Terminal terminal, List<String> words) {
+        Arguments given = Session.read(terminal, Location.options(Session.grammar(
+                "moldau rekey [SERVER.PROPERTIES] [--backups DIRECTORY|s3://BUCKET/PREFIX --store-config FILE]"))
+                .value(BACKUPS, "location", "these backups, instead of those of the node's schedule")
+                .flag(OFFLINE, "do not check that the running brokers use the new key pair")
+                .flag("--dry-run", "only count what would change"), words);
+        if (given == null) return Exit.OK;
+        given.require(BACKUPS, Location.STORE_CONFIG);
+        given.require(Location.STORE_CONFIG, BACKUPS);
+        if (given.words().isEmpty() && !given.has(BACKUPS)) {
+            throw given.grammar().misused("needs a broker's server.properties, or " + BACKUPS);
+        }
+        return new RekeyCommand(terminal, given).rekey();
+    }
+
+    private int rekey() {
+        Settings node = nodeSettings();
+        boolean hasTier = TierStoreSettings.place(node) != TierStoreSettings.Place.NOWHERE
+                && TierStoreSettings.store(node).get(TierStoreSettings.ENCRYPTS);
+        String location = given.get(BACKUPS, node.get(BrokerSettings.MOLDAU_BACKUP_TO));
+        String storeConfig = given.get(Location.STORE_CONFIG, node.get(BrokerSettings.MOLDAU_BACKUP_STORE_CONFIG));
+        boolean hasBackups = given.has(BACKUPS) || !location.isEmpty() && namesKeyPair(storeConfig);
+        if (!hasTier && !hasBackups) {
+            throw Failure.of(Exit.FAILED, FAILED, "these settings encrypt neither remote storage nor backups");
+        }
+        if (hasTier) rekeyTier(node);
+        else if (!given.words().isEmpty()) terminal.out().println("remote storage: no key pair is named");
+        if (hasBackups) rekeyBackups(location, storeConfig);
+        else terminal.out().println("backups: no key pair is named");
+        if (problems.get() == 0) return Exit.OK;
+        throw Failure.of(Exit.FAILED, FAILED, Location.count(problems.get(), "key") + " could not be wrapped. Keep the"
+                + " old key pairs, and run the command again when the cause is gone");
+    }
+
+    private static boolean namesKeyPair(String storeConfig) {
+        return !storeConfig.isEmpty() && Boolean.parseBoolean(
+                SettingsFile.read(storeConfig).getOrDefault(TierStoreSettings.ENCRYPTS.key(), "").strip());
+    }
+
+    /// A node in a container has some of its settings in variables. Which node it is does not matter here.
+    private Settings nodeSettings() {
+        var texts = new HashMap<>(
+                Map.of("node.id", "0", "process.roles", "broker", "controller.listener.names", "CONTROLLER"));
+        if (!given.words().isEmpty()) {
+            texts.putAll(SettingsFile.read(given.onlyWord("a broker's server.properties")));
+            texts.putAll(EnvironmentSettings.read(terminal.environment()));
+        }
+        var complaints = new ArrayList<String>();
+        switch (Settings.parse(BrokerSettings.TABLE, texts)) {
+            case Settings.Parsed.Good(Settings node) -> {
+                TierStoreSettings.check(node, complaints, new ArrayList<>());
+                if (complaints.isEmpty()) return node;
+            }
+            case Settings.Parsed.Bad bad -> complaints.addAll(bad.complaints());
+        }
+        throw Failure.of(Exit.FAILED, "M-2002 INVALID_SETTINGS", String.join(" ", complaints));
+    }
+
+    private void rekeyTier(Settings node) {
+        Settings settings = TierStoreSettings.store(node);
+        String pair = settings.get(TierStoreSettings.KEY_PAIR);
+        if (!given.has(OFFLINE)) {
+            String key = node.get(TieringSettings.REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX)
+                    + TierStoreSettings.KEY_PAIR.key();
+            Session.run(terminal, given, null, cluster -> checkBrokers(cluster.admin(), key, pair));
+        }
+        try (var world = new OsWorld(OsWorld.Options.standard().withName("rekey").withLoops(1));
+                ObjectStore store = TierStores.open(world, node)) {
+            var rekeying = new SegmentRekeying(store, settings.get(TierStoreSettings.KEY_PREFIX),
+                    TierStores.keys(world, settings), UUID.randomUUID().toString());
+            report("remote storage", "segment", pair, Workers.map(rekeying.partitions(), THREADS,
+                    each -> rekeying.rekey(each, isDryRun, this::problem)).stream().flatMap(List::stream).toList());
+        } catch (SettingsRefused | StoreFault e) {
+            throw Failure.of(Exit.FAILED, FAILED, "cannot use remote storage: " + e.getMessage());
+        }
+    }
+
+    /// A broker without the new pair could not read the segments any more, and would write new ones with the old pair.
+    private static int checkBrokers(Admin admin, String key, String pair) {
+        for (var broker : admin.describeCluster().brokers()) {
+            if (admin.configs(Admin.BROKER, Integer.toString(broker.brokerId()), List.of(key)).stream()
+                    .anyMatch(each -> each.value() != null && each.value().strip().equals(pair))) {
+                continue;
+            }
+            throw Failure.of(Exit.FAILED, FAILED, "broker " + broker.brokerId() + " does not show " + key + "=" + pair
+                    + ". Restart every broker with the new key pair first")
+                    .hint("if it only hides the setting", "add " + OFFLINE);
+        }
+        return Exit.OK;
+    }
+
+    private void rekeyBackups(String location, String storeConfig) {
+        Location.use(terminal, location, storeConfig, false, store -> {
+            report("backups in " + store, "backup", store.keyPair(),
+                    new BackupRekeying(store, System::currentTimeMillis, this::problem).run(isDryRun));
+            return Exit.OK;
+        });
+    }
+
+    private void problem(String text) {
+        if (problems.incrementAndGet() <= PROBLEMS_SHOWN_MAX) terminal.err().println(Printable.escape(text));
+    }
+
+    private void report(String where, String noun, String pair, List<RekeyOutcome> outcomes) {
+        terminal.out().println(where + ": " + (isDryRun ? "would move " : "moved ")
+                + Location.count(Collections.frequency(outcomes, RekeyOutcome.REWRAPPED), noun) + " to key pair "
+                + Printable.escape(pair) + "; " + Collections.frequency(outcomes, RekeyOutcome.CURRENT)
+                + " had it already, " + Collections.frequency(outcomes, RekeyOutcome.UNENCRYPTED) + " not encrypted, "
+                + Collections.frequency(outcomes, RekeyOutcome.FAILED) + " failed");
+        terminal.out().flush();
+    }
+}
