@@ -44,12 +44,17 @@ public record MirrorDefinition(
     /// Present if the brokers have ended the mirror because both clusters agreed, which a failover does not ask. It
     /// stands among the client settings for the same reason.
     public static final String ENDED_LEVEL = CLIENT + "ended.level";
+    /// The name of a file on the brokers that has all security settings for the source.
+    public static final String CREDENTIALS_FILE = CLIENT + "credentials.file";
 
     public static final List<String> EXTRAS = List.of("groups", "acls", "quotas");
     public static final long STILL_MS_DEFAULT = 5_000;
 
     private static final Set<String> SHOWN = Set.of(SOURCE, TOPICS, COPIES, THROTTLE, FAILBACK, STILL_MS, STATE);
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
+    private static final Pattern FILE_NAME = Pattern.compile("\\w[\\w.-]{0,254}");
+    /// The client settings that say nothing about the connection to the source's brokers.
+    private static final Set<String> OWN = Set.of(REGISTRY, ACCEPTS_LEFT_OUT, ENDED_LEVEL, CREDENTIALS_FILE);
     private static final List<String> RESERVED = List.of("__", "_confluent", "_redpanda");
 
     public static String key(String mirror, String field) {
@@ -158,7 +163,8 @@ public record MirrorDefinition(
         return text.isBlank() ? List.of() : List.of(text.strip().toLowerCase(Locale.ROOT).split("\\s*,\\s*"));
     }
 
-    private static List<Endpoint> endpoints(String text) {
+    /// @throws IllegalArgumentException unless it is a list of `HOST:PORT`
+    public static List<Endpoint> endpoints(String text) {
         var all = new ArrayList<Endpoint>();
         for (String each : text.strip().split("\\s*,\\s*")) {
             int colon = each.lastIndexOf(':');
@@ -178,8 +184,37 @@ public record MirrorDefinition(
 
     /// Returns the [#registry] without its user, password and query; empty if there is none that can be shown.
     public Optional<String> registryAddress() {
-        return Optional.ofNullable(registry()).map(url -> url.strip().replaceFirst("//[^/]*@", "//"))
+        return addressOf(registry());
+    }
+
+    /// As [#registryAddress], of any URL or null.
+    public static Optional<String> addressOf(String registry) {
+        return Optional.ofNullable(registry).map(url -> url.strip().replaceFirst("//[^/]*@", "//"))
                 .filter(url -> !url.isEmpty() && !url.contains("@")).map(url -> url.replaceFirst("(?s)[?#].*", ""));
+    }
+
+    public boolean hasCredentialsFile() {
+        return client.containsKey(CREDENTIALS_FILE.substring(CLIENT.length()));
+    }
+
+    /// Returns the name in [#CREDENTIALS_FILE]. Only brokers know it.
+    ///
+    /// @throws IllegalArgumentException if it could lead out of a directory, or if other settings compete with it
+    public String credentialsFile() {
+        String file = client.get(CREDENTIALS_FILE.substring(CLIENT.length()));
+        if (file == null || !FILE_NAME.matcher(file).matches()) {
+            throw new IllegalArgumentException("its credentials file must be a name without a directory");
+        }
+        for (String key : client.keySet()) {
+            if (OWN.contains(CLIENT + key)) continue;
+            throw new IllegalArgumentException("with a credentials file, " + key + " belongs in that file");
+        }
+        return file;
+    }
+
+    public MirrorDefinition withClient(Map<String, String> other) {
+        return new MirrorDefinition(
+                name, source, topics, copies, namesCopies, bytesPerSecond, isFailback, stillMs, version, phase, other);
     }
 
     public boolean acceptsLeftOut() {

@@ -24,10 +24,14 @@ import moldau.state.cluster.Sorted;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorProgress;
 import moldau.wire.mirror.MirrorReport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Everything about mirrors on one event loop. It does nothing while the cluster has no mirror.
 public final class MirrorLoop implements Component {
+    private static final Logger LOG = LoggerFactory.getLogger(MirrorLoop.class);
     private static final long TICK_NANOS = 250_000_000L;
+    private static final String UNUSABLE = "the client settings cannot be used: ";
 
     private final Parts parts;
     private final Shard shard;
@@ -37,9 +41,13 @@ public final class MirrorLoop implements Component {
     private final Map<String, MirrorManager> managers = new TreeMap<>();
     private final GuardedJob job;
     private final AbandonedTopics abandoned;
+    private final CredentialFiles files;
     /// Why the security settings of a mirror cannot be used.
     private final Map<String, String> unusable = new TreeMap<>();
     private Sorted<String, String> settings = Sorted.empty();
+    /// As the metadata has them.
+    private Map<String, MirrorDefinition> stored = Map.of();
+    /// With the settings of their credentials files, which must never be stored.
     private Map<String, MirrorDefinition> mirrors = Map.of();
     /// Null until it is needed.
     private TargetCluster target;
@@ -59,6 +67,7 @@ public final class MirrorLoop implements Component {
         this.assigned = assigned;
         this.job = new GuardedJob(shard, "mirroring", this::forget, () -> tickIn(0));
         this.abandoned = new AbandonedTopics(shard, job);
+        this.files = new CredentialFiles(parts.world(), shard, parts.node());
     }
 
     /// The next tick connects again. Every round and every fetch begins from what the two clusters have.
@@ -93,16 +102,30 @@ public final class MirrorLoop implements Component {
     private void apply(ClusterDelta delta) {
         Sorted<String, String> now = delta.after().config(ConfigResource.ALL_BROKERS);
         if (now != settings) {
-            mirrors = MirrorDefinition.all(now.toMap());
+            stored = MirrorDefinition.all(now.toMap());
             settings = now;
-            unusable.clear();
-            parts.board().keepThrottles(mirrors.keySet());
-            if (parts.managesHere()) parts.board().postRegistries(mirrors.values());
-            fetchers.entrySet().removeIf(each -> !adopts(each.getValue(), mirrors.get(each.getKey())));
+            parts.board().keepThrottles(stored.keySet());
+            if (parts.managesHere()) parts.board().postRegistries(stored.values());
+            redefine();
         }
         if (!delta.configs().isEmpty()) led.values().forEach(MirroredPartition::wake);
         if (parts.managesHere()) abandoned.applied(delta);
         if (!mirrors.isEmpty() || abandoned.needsTicks()) tickIn(0);
+    }
+
+    /// After a change of the metadata or of a credentials file.
+    private void redefine() {
+        unusable.clear();
+        mirrors = new TreeMap<>(stored);
+        mirrors.replaceAll((name, mirror) -> {
+            try {
+                return mirror.hasCredentialsFile() ? files.fill(mirror) : mirror;
+            } catch (IllegalArgumentException wrong) {
+                if (mirror.phase().copies()) unusable.put(name, UNUSABLE + wrong.getMessage());
+                return mirror;
+            }
+        });
+        fetchers.entrySet().removeIf(each -> !adopts(each.getValue(), mirrors.get(each.getKey())));
     }
 
     private static boolean adopts(SourceFetcher fetcher, MirrorDefinition changed) {
@@ -121,6 +144,7 @@ public final class MirrorLoop implements Component {
 
     private void tick() {
         if (target == null) target = new TargetCluster(parts.self(), shard, parts.controller());
+        files.refresh(stored.values(), job, this::redefine);
         led.values().removeIf(each -> !each.isCurrent());
         var progress = new ArrayList<MirrorProgress>(led.size());
         for (MirroredPartition each : List.copyOf(led.values())) {
@@ -158,8 +182,11 @@ public final class MirrorLoop implements Component {
         if (unusable.containsKey(mirror.name())) return null;
         try {
             return new SourceCluster(parts.world(), shard.loop(), mirror, shard.containment().ofLinks());
-        } catch (IllegalArgumentException | UncheckedIOException wrong) {
-            unusable.put(mirror.name(), "the client settings cannot be used: " + wrong.getMessage());
+        } catch (IllegalArgumentException | UncheckedIOException | DiskFault wrong) {
+            // The reason may quote the file, which only the broker's operator may see.
+            if (mirror.hasCredentialsFile()) LOG.error("Mirror {}: {}{}", mirror.name(), UNUSABLE, wrong.getMessage());
+            unusable.put(mirror.name(), UNUSABLE + (mirror.hasCredentialsFile()
+                    ? "the log of broker " + parts.self().id() + " says why" : wrong.getMessage()));
             return null;
         }
     }

@@ -96,6 +96,7 @@ public final class MirrorRules {
             try {
                 MirrorDefinition wanted = MirrorDefinition.parse(each.getKey(), each.getValue());
                 Pattern.compile(wanted.topics());
+                if (wanted.hasCredentialsFile()) wanted.credentialsFile();
                 // A broker would otherwise present its own key to any source.
                 if (wanted.client().keySet().stream().anyMatch(key -> key.endsWith("store.location"))) {
                     return "A mirror cannot use a keystore or truststore file of the brokers. Give it as PEM text.";

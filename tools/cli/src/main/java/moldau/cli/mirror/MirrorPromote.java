@@ -85,7 +85,8 @@ final class MirrorPromote {
     private Admin connect(MirrorDefinition mirror) {
         String why = "add " + SOURCE_CONFIG + " with the settings for the source";
         try {
-            if (given.has(SOURCE_CONFIG) || !mirror.client().containsKey(SourceOptions.PROTOCOL)) {
+            boolean isOpen = !mirror.client().containsKey(SourceOptions.PROTOCOL) && !mirror.hasCredentialsFile();
+            if (given.has(SOURCE_CONFIG) || isOpen) {
                 return SourceOptions.open(admin, mirror.sourceText(), SourceOptions.client(given, SOURCE_CONFIG));
             }
         } catch (Failure unreachable) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import moldau.base.Printable;
+import moldau.broker.config.BrokerSettings;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.quota.QuotaCommand;
@@ -22,11 +23,16 @@ import moldau.wire.mirror.MirrorPhase;
 
 /// `moldau mirror create` and `alter`.
 final class MirrorSetup {
+    private static final String FILE = "--credentials-file";
+    private static final String CONFIG = "--command-config";
+
     private MirrorSetup() {}
 
     private static Grammar grammar(String usage) {
         return SourceOptions.grammar(usage)
                 .value("--from", "host:port,...", "brokers of the source cluster")
+                .value(FILE, "name", "a file in the brokers' moldau.mirrors.credentials.dir with the source's TLS and"
+                        + " SASL settings; --command-config is then not stored")
                 .value("--topics", "regex", "the topics to copy, by their whole names (default: all but internal ones)")
                 .value("--copy", "list", "what to copy beside the topics: some of groups,acls,quotas, or none"
                         + " (default: all three, but in a cluster in use no quotas, and only the topics' own ACLs)")
@@ -55,7 +61,7 @@ final class MirrorSetup {
                 store(cluster.admin(), name, fields, true);
                 return dryRun(terminal, given, cluster.admin(), wanted, "create", wanted.registry());
             }
-            connect(given, cluster.admin(), wanted).close();
+            check(given, cluster.admin(), wanted);
             store(cluster.admin(), name, fields, false);
             terminal.out().println("created mirror " + name + " from " + Printable.escape(wanted.sourceText()));
             terminal.out().println("  watch it: moldau mirror status " + name);
@@ -72,9 +78,10 @@ final class MirrorSetup {
             MirrorStatus status = MirrorCommand.active(cluster.admin(), name);
             MirrorDefinition was = status.definition();
             Map<String, String> changes = fields(given);
-            if (changes.isEmpty() && !given.has("--command-config")) throw grammar.misused("needs something to change");
+            if (changes.isEmpty() && !given.has(CONFIG)) throw grammar.misused("needs something to change");
             var after = new TreeMap<>(MirrorDefinition.fields(MirrorStatus.settings(cluster.admin())).get(name));
-            if (given.has("--command-config")) {
+            boolean replacesCredentials = given.has(CONFIG) || given.has(FILE);
+            if (replacesCredentials) {
                 for (String key : was.client().keySet()) {
                     String field = MirrorDefinition.CLIENT + key;
                     if (!field.equals(MirrorDefinition.REGISTRY)) changes.putIfAbsent(field, null);
@@ -87,8 +94,12 @@ final class MirrorSetup {
                 return dryRun(terminal, given, cluster.admin(), wanted, "change",
                         given.has("--schemas-from") ? wanted.registry() : status.registry());
             }
-            if (given.has("--command-config")) connect(given, cluster.admin(), wanted).close();
+            if (replacesCredentials) check(given, cluster.admin(), wanted);
             store(cluster.admin(), name, changes, false);
+            if (was.hasCredentialsFile() && !wanted.hasCredentialsFile()) {
+                terminal.err().println("note: the credentials are stored in the cluster's metadata now, because " + FILE
+                        + " was not given");
+            }
             terminal.out().println("changed mirror " + name);
             return Exit.OK;
         });
@@ -108,10 +119,12 @@ final class MirrorSetup {
         }
         if (given.has("--schemas-from")) {
             String url = given.get("--schemas-from", "");
-            new RegistryClient(new RemoteRegistry(url)).level("");
+            // A password that only the brokers have cannot be tried here.
+            if (!given.has(FILE)) new RegistryClient(new RemoteRegistry(url)).level("");
             fields.put(MirrorDefinition.REGISTRY, url);
         }
-        SourceOptions.client(given).forEach((key, value) -> fields.put(MirrorDefinition.CLIENT + key, value));
+        if (given.has(FILE)) fields.put(MirrorDefinition.CREDENTIALS_FILE, given.get(FILE, ""));
+        else SourceOptions.client(given).forEach((key, value) -> fields.put(MirrorDefinition.CLIENT + key, value));
         return fields;
     }
 
@@ -134,6 +147,24 @@ final class MirrorSetup {
             MirrorCommand.printDryRun(terminal, changes);
             for (String each : found.lines()) MirrorCommand.say(terminal, each);
             return found.isComplete() ? Exit.OK : Exit.FAILED;
+        }
+    }
+
+    /// Tries what can be tried before the mirror is stored.
+    private static void check(Arguments given, Admin target, MirrorDefinition mirror) {
+        if (given.has(FILE)) requireDirectory(target);
+        if (!given.has(FILE) || given.has(CONFIG)) connect(given, target, mirror).close();
+    }
+
+    private static void requireDirectory(Admin target) {
+        String key = BrokerSettings.MOLDAU_MIRRORS_CREDENTIALS_DIR.key();
+        for (var broker : target.describeCluster().brokers()) {
+            if (target.configs(Admin.BROKER, Integer.toString(broker.brokerId()), List.of(key)).stream()
+                    .anyMatch(each -> each.value() != null && !each.value().isEmpty())) {
+                continue;
+            }
+            throw Failure.of(Exit.FAILED, MirrorCommand.FAILED, "broker " + broker.brokerId() + " has no " + key)
+                    .hint("on every broker", "set it to the directory of the file, and restart");
         }
     }
 

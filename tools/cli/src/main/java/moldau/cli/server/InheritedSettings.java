@@ -39,7 +39,8 @@ final class InheritedSettings {
             + "|(offsets|share|transaction)\\..*\\.(replication\\.factor|min\\.isr)");
     /// These work only together with files or values that a broker does not reveal.
     private static final Pattern NAMED = Pattern.compile("authorizer\\.class\\.name|super\\.users|moldau\\.plugins"
-            + "|allow\\.everyone\\.if\\.no\\.acl\\.found|.*\\.policy\\.class\\.name|delegation\\.token\\.secret\\.key");
+            + "|allow\\.everyone\\.if\\.no\\.acl\\.found|.*\\.policy\\.class\\.name|delegation\\.token\\.secret\\.key"
+            + "|moldau\\.mirrors\\.credentials\\.dir");
     private static final Pattern PATH = Pattern.compile("rsm\\.config\\.(storage\\.root|.*\\.file)");
     private static final String STORE = "rsm.config.";
     private static final String CREDENTIALS = STORE + "storage.aws.";
