@@ -1,11 +1,14 @@
 package moldau.trials.wire;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import moldau.wire.Uuid;
+import moldau.wire.message.EnvelopeRequest;
 import moldau.wire.message.ReadShareGroupStateResponse;
 import moldau.wire.record.ShareSnapshotValue;
+import org.apache.kafka.common.message.EnvelopeRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +27,17 @@ class OwnTagsTest {
         assertEquals(7, theirs.startOffset());
         assertEquals(3, theirs.deliveryCompleteCount());
         assertEquals(10, theirs.stateBatches().getFirst().lastOffset());
+    }
+
+    @Test
+    void anEnvelopeWithGroups() throws Exception {
+        byte[] address = {10, 0, 0, 7};
+        var ours = EnvelopeRequest.DEFAULT.withClientHostAddress(address).withGroups(List.of("billing"))
+                .withGroupsUnknown(true);
+
+        var theirs = (EnvelopeRequestData) Apache.of("EnvelopeRequest").read(Ours.write(ours, 0), 0);
+
+        assertArrayEquals(address, theirs.clientHostAddress());
     }
 
     @Test
