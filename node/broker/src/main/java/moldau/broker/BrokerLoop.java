@@ -22,6 +22,7 @@ import moldau.broker.api.WriteTxnMarkers;
 import moldau.broker.config.BrokerLogSettings;
 import moldau.broker.config.Configs;
 import moldau.broker.config.ConsumerGroupConfigs;
+import moldau.broker.config.FastFailover;
 import moldau.broker.config.GroupCoordinatorSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.ReplicationSettings;
@@ -57,6 +58,8 @@ import moldau.broker.replica.CopyRules;
 import moldau.broker.replica.Fetchers;
 import moldau.broker.replica.Mending;
 import moldau.broker.replica.Proposals;
+import moldau.broker.replica.SlowNodes;
+import moldau.broker.replica.WaitingWrites;
 import moldau.broker.share.DeadLetterSender;
 import moldau.broker.share.LogEnds;
 import moldau.broker.share.QueueRoom;
@@ -114,7 +117,8 @@ final class BrokerLoop {
                     LogOpener opener,
             CheckpointWriter checkpoints, CleanerSlots cleaners, BrokerTier tier, List<Local> locals,
                     WriteTxnMarkers markers,
-            ShareSessions shareSessions, QueueRoom queueRoom, RefusedTopics refusedTopics, MirrorBoard mirrors) {}
+            ShareSessions shareSessions, QueueRoom queueRoom, RefusedTopics refusedTopics, MirrorBoard mirrors,
+            SlowNodes slowNodes) {}
 
     /// @param settings hears of every change of the cluster before what copies does: throttles and the like
     BrokerLoop(Common common, int index, Component settings) {
@@ -258,10 +262,15 @@ final class BrokerLoop {
         var fetchers = new Fetchers(self, shard, assigned, rules, () -> Math.ceilDiv(
                 configs.layers(shard.image()).effective().get(ReplicationSettings.NUM_REPLICA_FETCHERS), loops));
         components.add(fetchers);
-        var proposals = new Proposals(
-                node.nodeId(), shard, needs.controller(), needs.brokerEpoch(), rules.lagMsMax());
+        var proposals = new Proposals(new BrokerIncarnation(node.nodeId(), needs.brokerEpoch()), shard,
+                needs.controller(), rules.lagMsMax(), common.slowNodes().brokers());
         shard.joins(proposals);
         components.add(proposals);
+        if (FastFailover.isOn(node.settings())) {
+            var waiting = new WaitingWrites(shard, common.slowNodes(), proposals, needs.mayBeDeposed());
+            shard.oversight(waiting);
+            components.add(waiting);
+        }
         return fetchers;
     }
 

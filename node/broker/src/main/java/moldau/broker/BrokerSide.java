@@ -54,6 +54,7 @@ import moldau.broker.partition.Throttles;
 import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
 import moldau.broker.quota.HostRates;
+import moldau.broker.replica.SlowNodes;
 import moldau.broker.share.QueueRoom;
 import moldau.broker.share.ShareSessions;
 import moldau.broker.storage.AssignedPartitions;
@@ -164,13 +165,15 @@ final class BrokerSide {
         this.shareSessions =
                 new ShareSessions(settings.get(ShareGroupSettings.GROUP_SHARE_MAX_SHARE_SESSIONS), world.random(),
                         world.loops().data(0).memoryShares().sessions());
+        var slowNodes = new SlowNodes(node.nodeId(), settings, world.clock(), needs.failovers());
+        ownWatch.limpsWhen(slowNodes::limping);
         var common = new BrokerLoop.Common(world, node, needs, directories, this.shards, opener,
                 new CheckpointWriter(dirs, world.work(), shards[0].loop(), (directory, why) -> {
                     if (why instanceof DiskFault) failures.directoryFailed(directory, why);
                     else needs.containment().report(Containment.Part.JOB, "checkpoint in " + directory, why);
                 }),
                 new CleanerSlots(), tier, locals, markers, shareSessions,
-                queueRoom, refusedTopics, mirrors);
+                queueRoom, refusedTopics, mirrors, slowNodes);
         for (int i = 0; i < shards.length; i++) {
             var loop = new BrokerLoop(common, i, followingSettings(i));
             loops.add(loop);

@@ -63,6 +63,11 @@ final class Appends {
             refuse(part, partition, Errors.NOT_ENOUGH_REPLICAS, null);
             return;
         }
+        if (shard.oversight().isCutOff(partition)) {
+            refused.cutOff(partition);
+            refuse(part, partition, Errors.NOT_LEADER_OR_FOLLOWER, "the leader is cut off from the cluster");
+            return;
+        }
         part.startOffset(partition.log().earliestOffset());
         if (!hasSchemas && schemas.guards(partition)) {
             schemas.admit(part, partition, records, admitted -> append(part, topic, admitted, true));

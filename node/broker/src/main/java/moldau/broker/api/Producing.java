@@ -261,6 +261,7 @@ final class Producing implements Shard.Written {
                 refuse(Errors.KAFKA_STORAGE_ERROR, "the disk is full or has failed");
             } else if (wantsAll()) {
                 awaitsReplicas = lastOffset >= partition.log().highWatermark();
+                partition.shard().oversight().awaited(partition, lastOffset + 1);
                 partition.whenCommitted(lastOffset + 1, this);
             } else {
                 done(this);
@@ -277,6 +278,11 @@ final class Producing implements Shard.Written {
         public void failed(short why) {
             error = why;
             done(this);
+        }
+
+        @Override
+        public boolean isProducer() {
+            return true;
         }
 
         @Override

@@ -91,6 +91,8 @@ final class PartitionLog<R> implements RecordLog<R> {
     private Appended written(long lastOffset) {
         partition.shard().writeGathered();
         if (partition.isGone()) return new Appended.Failed(Refusal.STORAGE);
-        return lastOffset < partition.log().endOffset() ? new Appended.At(lastOffset) : noSpace();
+        if (lastOffset >= partition.log().endOffset()) return noSpace();
+        partition.shard().oversight().awaited(partition, lastOffset + 1);
+        return new Appended.At(lastOffset);
     }
 }

@@ -213,7 +213,7 @@ public final class Fetch {
         return new Reading.Reader(follower, body.replicaState().replicaEpoch(), mayAskFollowers,
                 choice.sendsToFollowers(),
                 choose ? new Nearby(choice.self(), body.rackId(), choice.chooser(), request) : null,
-                follower < 0 ? request.readable() : null);
+                follower < 0 ? request.readable() : null, body.maxWaitMs());
     }
 
     /// What the answer speaks of: all of it, or what is news since the last one.

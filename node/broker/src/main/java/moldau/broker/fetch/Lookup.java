@@ -73,6 +73,7 @@ final class Lookup {
             var replica = new Leading.Follower(
                     terms.follower(), terms.reader().brokerEpoch(), asked.followerStartOffset);
             try {
+                partition.leading().askedBy(terms.follower(), terms.deadlineNanos(), terms.reader().waitMs());
                 partition.fetchedBy(replica, asked.fetchOffset);
             } catch (RuntimeException | Error failure) {
                 shard.broken(partition, failure);

@@ -59,9 +59,10 @@ final class Reading implements Guard {
     /// @param servesHighWatermark consumers read from followers, which want to know how far at once
     /// @param nearby picks the replica a consumer should ask instead; null if none is asked for
     /// @param readable what it may read; null: all
+    /// @param waitMs how long it is willing to wait
     record Reader(
             int replica, long brokerEpoch, boolean mayAskFollowers, boolean servesHighWatermark,
-            Nearby nearby, Request.Readable readable) {}
+            Nearby nearby, Request.Readable readable, int waitMs) {}
 
     interface Done {
         /// All findings are in; slices now belong to the receiver.

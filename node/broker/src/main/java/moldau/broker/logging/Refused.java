@@ -23,6 +23,14 @@ public final class Refused {
         }
     }
 
+    /// @param partition one of those that cannot be written to
+    public void cutOff(Object partition) {
+        if (seldom.isDue("cut off")) {
+            LOG.warn("Writes to {} and other replicated partitions are rejected: this broker hears neither the"
+                    + " controller nor an in-sync follower, so another broker may be the leader by now", partition);
+        }
+    }
+
     public void notInSync(Object partition) {
         if (seldom.isDue("in sync " + partition)) {
             LOG.warn("Writes to {} with acks=all are rejected: it has fewer in-sync replicas than min.insync.replicas",

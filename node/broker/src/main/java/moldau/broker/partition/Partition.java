@@ -67,11 +67,6 @@ public final class Partition {
     private TopicMirror mirror;
     private boolean isRestoring;
 
-    /// Told of every move of the high watermark: the coordinator that lives on this partition.
-    public interface CommitListener {
-        void committed(long highWatermark);
-    }
-
     public Partition(TopicPartition name, Uuid topicId, LogDir directory, Log log, Rules rules, Shard shard) {
         this.name = name;
         this.topicId = topicId;
@@ -235,6 +230,11 @@ public final class Partition {
         waiters.fail(Errors.NOT_LEADER_OR_FOLLOWER);
         startWaiters.fail(Errors.NOT_LEADER_OR_FOLLOWER);
         watchers.news();
+    }
+
+    /// Tells the producers that wait to look for another leader, although this one has not heard of any.
+    public void sendProducersAway() {
+        waiters.failProducers(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
     /// Follows in a new epoch; not while we lead.

@@ -44,6 +44,7 @@ public final class Shard {
     private ClusterImage image = ClusterImage.EMPTY;
     private long imageEnd;
     private Joins joins = (_, _) -> {};
+    private Oversight oversight = Oversight.NONE;
     private Suspicions scrubbing;
     private Consumer<Partition> starts = each -> each.startCheckpointed(each.log().startOffset());
     private Function<Partition, Tier> tiers = _ -> Tier.NONE;
@@ -191,6 +192,15 @@ public final class Shard {
     /// Who cares for followers that come into sync; before anything is fetched.
     public void joins(Joins joins) {
         this.joins = joins;
+    }
+
+    public Oversight oversight() {
+        return oversight;
+    }
+
+    /// Who watches the writes that wait for replicas; before anything is appended.
+    public void oversight(Oversight oversight) {
+        this.oversight = oversight;
     }
 
     /// As [#scrubbing(Suspicions)].

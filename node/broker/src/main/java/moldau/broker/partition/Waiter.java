@@ -7,4 +7,9 @@ public interface Waiter {
 
     /// It never will be, for the reason given by an error code.
     void failed(short error);
+
+    /// Whether it stands for a client's Produce request.
+    default boolean isProducer() {
+        return false;
+    }
 }

@@ -1,6 +1,7 @@
 package moldau.broker.partition;
 
 import java.util.ArrayDeque;
+import java.util.List;
 
 /// Those who wait until the high watermark of one partition has passed an offset: `acks=all`.
 ///
@@ -43,6 +44,13 @@ final class Waiters {
     void fail(short error) {
         Waiting first;
         while ((first = queue.pollFirst()) != null) first.waiter.failed(error);
+    }
+
+    /// The broker's own writes go on waiting, because they would only be repeated here.
+    void failProducers(short error) {
+        List<Waiting> producers = queue.stream().filter(each -> each.waiter.isProducer()).toList();
+        queue.removeIf(each -> each.waiter.isProducer());
+        for (Waiting each : producers) each.waiter.failed(error);
     }
 
     boolean isEmpty() {

@@ -10,8 +10,10 @@ import moldau.broker.partition.Component;
 import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
+import moldau.broker.storage.BrokerIncarnation;
 import moldau.replication.isr.Leading;
 import moldau.replication.isr.Proposal;
+import moldau.replication.isr.SlowBrokers;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterDelta;
 import moldau.wire.Errors;
@@ -34,6 +36,7 @@ public final class Proposals implements Shard.Joins, Component {
     private final ControllerChannel controller;
     private final LongSupplier brokerEpoch;
     private final long lagMsMax;
+    private final SlowBrokers slow;
     private final GuardedJob job;
     private List<Open> open = new ArrayList<>();
     private boolean underWay;
@@ -49,12 +52,13 @@ public final class Proposals implements Shard.Joins, Component {
 
     /// @param lagMsMax `replica.lag.time.max.ms`
     public Proposals(
-            int nodeId, Shard shard, ControllerChannel controller, LongSupplier brokerEpoch, long lagMsMax) {
-        this.nodeId = nodeId;
+            BrokerIncarnation self, Shard shard, ControllerChannel controller, long lagMsMax, SlowBrokers slow) {
+        this.nodeId = self.nodeId();
         this.shard = shard;
         this.controller = controller;
-        this.brokerEpoch = brokerEpoch;
+        this.brokerEpoch = self.brokerEpoch();
         this.lagMsMax = lagMsMax;
+        this.slow = slow;
         this.job = new GuardedJob(shard, "ISR changes", () -> underWay = false, this::proposeAgain);
     }
 
@@ -87,8 +91,21 @@ public final class Proposals implements Shard.Joins, Component {
     @Override
     public void ready(Partition partition, int follower) {
         Leading leading = partition.leading();
-        if (!stopped && isEligible(follower, leading.brokerEpochOf(follower))) {
+        if (!stopped && isEligible(follower, leading.brokerEpochOf(follower))
+                && leading.mayJoin(follower, slow, shard.clock().nowMs())) {
             add(partition, leading, leading.join(follower));
+        }
+    }
+
+    /// Proposes the in-sync replicas without a suspect, wherever enough others are left.
+    void leaveOut(int suspect) {
+        long nowMs = shard.clock().nowMs();
+        for (Partition each : shard.partitions()) {
+            if (!each.isLeader() || !each.leading().replicas().isInSync(suspect)) continue;
+            shard.guard(each).run(() -> {
+                Proposal proposal = each.leading().leaveOut(suspect, slow, nowMs);
+                if (proposal != null) add(each, each.leading(), proposal);
+            });
         }
     }
 
@@ -220,6 +237,7 @@ public final class Proposals implements Shard.Joins, Component {
                 shard.traffic().inSyncChanged(before, leading.replicas().isr().length);
             }
             case Errors.INELIGIBLE_REPLICA, Errors.OPERATION_NOT_ATTEMPTED -> {
+                leading.delayJoins(one.proposal(), shard.clock().nowMs());
                 if (leading.refused(one.proposal())) one.partition().inSyncChanged();
             }
             // The controller knows better: its metadata will come, and until then both sets count.

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class ReadingTest {
     private static final long PATIENCE_NANOS = 10_000_000_000L;
     private static final long SECOND = 1_000_000_000L;
-    private static final Reading.Reader CONSUMER = new Reading.Reader(-1, -1, false, false, null, null);
+    private static final Reading.Reader CONSUMER = new Reading.Reader(-1, -1, false, false, null, null, 0);
 
     /// A broker that leads all partitions, and who reads them.
     private static final class Broker extends TwoLoops {

@@ -24,6 +24,7 @@ public final class Leading {
 
     private final int epoch;
     private final long startOffset;
+    private final CopyTimes times = new CopyTimes(this);
     private Durability durability;
 
     private Replicas replicas;
@@ -190,6 +191,19 @@ public final class Leading {
         return of == null ? -1 : of.brokerEpoch;
     }
 
+    /// Whether a follower that [#isReadyToJoin] is wanted: it is not suspected, and was not refused a moment ago.
+    public boolean mayJoin(int id, SlowBrokers slow, long nowMs) {
+        return !times.keepsOut(id, slow, nowMs) && nowMs >= progressOf(id).joinsFromMs;
+    }
+
+    /// The controller has refused a proposal, perhaps because it suspects the new member. Writes wait for a follower
+    /// whenever it is proposed, so the attempts become rarer.
+    public void delayJoins(Proposal refused, long nowMs) {
+        for (Progress each : progress) {
+            if (refused.has(each.id) && !replicas.isInSync(each.id)) each.refused(nowMs);
+        }
+    }
+
     /// Proposes a follower that [#isReadyToJoin] for the in-sync replicas; from now on it counts.
     public Proposal join(int id) {
         assert isReadyToJoin(id) : id;
@@ -207,6 +221,36 @@ public final class Leading {
         int[] isr = Arrays.stream(replicas.isr())
                 .filter(id -> !isLagging(id, nowMs, lagMsMax)).toArray();
         return isr.length == replicas.isr().length ? null : propose(isr);
+    }
+
+    /// Proposes the in-sync replicas without one of [SlowBrokers#suspects]; it counts until the controller agrees.
+    ///
+    /// @return null if it may stay, or a proposal is under way
+    public Proposal leaveOut(int id, SlowBrokers slow, long nowMs) {
+        if (proposal != null || !replicas.isInSync(id) || !times.keepsOut(id, slow, nowMs)) return null;
+        return propose(Arrays.stream(replicas.isr()).filter(each -> each != id).toArray());
+    }
+
+    /// How long the replicas take for the writes.
+    public CopyTimes times() {
+        return times;
+    }
+
+    /// A follower's fetch is about to be read, for the first time or again. Before [#fetched].
+    ///
+    /// @param request any number that differs between its successive requests
+    /// @param waitMs how long the fetch may wait for records
+    public void askedBy(int id, long request, int waitMs) {
+        if (progressOf(id) instanceof Progress it) it.asks(request, waitMs);
+    }
+
+    /// Whether there are in-sync followers, and none of them is known to have followed us for `silenceMs`. One of them
+    /// may be the leader by now.
+    public boolean isDeserted(long nowMs, long silenceMs) {
+        for (Progress each : progress) {
+            if (each.counts && each.id != replicas.self() && !each.hasLeft(nowMs, silenceMs)) return false;
+        }
+        return replicas.isr().length > 1;
     }
 
     private Proposal propose(int[] isr) {
@@ -320,7 +364,17 @@ public final class Leading {
         return true;
     }
 
-    private Progress progressOf(int id) {
+    /// How much of the log a replica has stored as the topic demands.
+    long storedEndOf(Progress replica) {
+        if (replica.id != replicas.self()) return replica.endOffset;
+        return durability == Durability.FSYNC ? syncedEnd : endOffset;
+    }
+
+    Progress[] progress() {
+        return progress;
+    }
+
+    Progress progressOf(int id) {
         for (Progress each : progress) if (each.id == id) return each;
         return null;
     }

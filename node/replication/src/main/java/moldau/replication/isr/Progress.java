@@ -5,8 +5,10 @@ package moldau.replication.isr;
 final class Progress {
     private static final int REPEATS = 4;
     private static final int REPEATS_MANY = 64;
+    private static final long JOIN_PAUSE_MS_MAX = 1_000;
 
     final int id;
+    final CopyTime time = new CopyTime();
     /// Whether it holds back the high watermark: in sync, or proposed to be (maximal ISR, KIP-497).
     boolean counts;
     /// All before is in its log; [Leading#UNKNOWN] before its first fetch.
@@ -18,6 +20,16 @@ final class Progress {
     long toldHighWatermark = Leading.UNKNOWN;
     /// When it was level with the leader last.
     long caughtUpMs;
+    /// Whether a fetch has shown it level since it was last away.
+    boolean hasCaughtUp;
+    /// When it was last known to follow this leader.
+    private long followedMs;
+    /// How long its fetches may wait for records.
+    private int waitMs;
+    /// It is not proposed for the ISR before this.
+    long joinsFromMs = CopyTime.NEVER;
+    private long joinPauseMs;
+    private long request = Leading.UNKNOWN;
     private long fetchedMs = Leading.UNKNOWN;
     /// The leader's end at that time.
     private long fetchedEnd = Leading.UNKNOWN;
@@ -27,19 +39,47 @@ final class Progress {
     Progress(int id, long caughtUpMs) {
         this.id = id;
         this.caughtUpMs = caughtUpMs;
+        this.followedMs = caughtUpMs;
+    }
+
+    /// A request may have waited in a socket while the leader was paused and deposed. It proves only that the follower
+    /// took the response to the one before.
+    void asks(long request, int waitMs) {
+        if (request != this.request && fetchedEnd != Leading.UNKNOWN) followedMs = fetchedMs;
+        this.request = request;
+        this.waitMs = waitMs;
+    }
+
+    /// The follower of a quiet partition confirms one long poll with the next, and is given the time for that.
+    boolean hasLeft(long nowMs, long silenceMs) {
+        return nowMs - followedMs >= Math.max(silenceMs, 3L * waitMs);
+    }
+
+    /// When its latest fetch was read; [CopyTime#NEVER] before the first.
+    long fetchedMs() {
+        return fetchedEnd == Leading.UNKNOWN ? CopyTime.NEVER : fetchedMs;
     }
 
     void fetched(long offset, long leaderEnd, long nowMs) {
         if (offset >= leaderEnd) {
             caughtUpMs = nowMs;
+            hasCaughtUp = true;
         } else if (fetchedEnd != Leading.UNKNOWN && offset >= fetchedEnd) {
             // It has reached where we were when it fetched last: it was level at that moment.
             caughtUpMs = Math.max(caughtUpMs, fetchedMs);
+            hasCaughtUp = true;
         }
         repeats = offset == endOffset && offset < fetchedEnd ? repeats + 1 : 0;
         endOffset = offset;
         fetchedEnd = leaderEnd;
         fetchedMs = nowMs;
+    }
+
+    /// The controller has not let it join the ISR.
+    void refused(long nowMs) {
+        boolean isAgain = nowMs - joinsFromMs <= 2 * JOIN_PAUSE_MS_MAX;
+        joinPauseMs = isAgain ? Math.min(JOIN_PAUSE_MS_MAX, 2 * joinPauseMs + 1) : 0;
+        joinsFromMs = nowMs + joinPauseMs;
     }
 
     boolean asksAgain() {

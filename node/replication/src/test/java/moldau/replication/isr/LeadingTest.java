@@ -67,6 +67,64 @@ class LeadingTest {
     }
 
     @Test
+    void aFetchThatWaitedWhileTheLeaderWasPausedDoesNotShowThatItStillLeads() {
+        Leading leading = three(THREE);
+        ask(leading, 2, 1, 100);
+        ask(leading, 2, 2, 200);
+        assertFalse(leading.isDeserted(200, 1_500));
+
+        ask(leading, 2, 3, 9_000);
+        ask(leading, 2, 3, 9_010);
+        assertTrue(leading.isDeserted(9_020, 1_500));
+
+        ask(leading, 2, 4, 9_020);
+        assertFalse(leading.isDeserted(9_020, 1_500));
+    }
+
+    @Test
+    void aFollowerWithLongPollsHasLongerToShowThatItFollows() {
+        Leading leading = three(THREE);
+
+        leading.askedBy(2, 1, 5_000);
+
+        assertFalse(leading.isDeserted(14_000, 1_500));
+        assertTrue(leading.isDeserted(15_000, 1_500));
+    }
+
+    @Test
+    void onlyAnInSyncReplicaCouldHaveTakenOver() {
+        Leading leading = three(THREE);
+        ask(leading, 3, 1, 9_000);
+        ask(leading, 3, 2, 9_010);
+
+        assertTrue(leading.isDeserted(9_020, 1_500));
+        assertFalse(alone(Durability.REPLICATED).isDeserted(9_020, 1_500));
+    }
+
+    @Test
+    void aFollowerThatTheControllerKeepsRefusingIsProposedLessOften() {
+        Leading leading = three(THREE);
+        var slow = new SlowBrokers(new SlowBrokers.Limits(1, 0, 30_000));
+        leading.fetched(follower(3), 10, 0);
+        int proposals = 0;
+
+        for (long nowMs = 0; nowMs < 20_000; nowMs++) {
+            if (!leading.mayJoin(3, slow, nowMs)) continue;
+            Proposal proposal = leading.join(3);
+            leading.delayJoins(proposal, nowMs);
+            leading.refused(proposal);
+            proposals++;
+        }
+
+        assertEquals(29, proposals);
+    }
+
+    private static void ask(Leading leading, int id, long request, long nowMs) {
+        leading.askedBy(id, request, 500);
+        leading.fetched(follower(id), 10, nowMs);
+    }
+
+    @Test
     void aFollowerKnowsTheStartOnlyWhenItHasSaidSo() {
         Leading leading = three(THREE);
 

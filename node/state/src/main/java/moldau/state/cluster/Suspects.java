@@ -3,7 +3,6 @@ package moldau.state.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import moldau.state.Decision;
@@ -156,8 +155,6 @@ final class Suspects {
                     || evidence.symptom() != Symptom.DEAD && testimonies.isTroubled(each, accused, image, nowMs);
             if (isIll) ill.add(each);
         }
-        boolean isOneRack = accused.rack() != null && 2 * ill.size() <= serving
-                && ill.stream().allMatch(each -> Objects.equals(each.rack(), accused.rack()));
-        return ill.size() > Math.max(1, serving / 3) && !isOneRack;
+        return !Minority.is(ill, serving);
     }
 }

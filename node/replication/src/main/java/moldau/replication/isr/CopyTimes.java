@@ -1,0 +1,124 @@
+package moldau.replication.isr;
+
+/// Compares how long the replicas of one partition take to store the writes that somebody waits for.
+///
+/// A replica is late only beside an in-sync follower that is much quicker. If all are slow, the cause is the load or
+/// the leader. It is taken for the leader if no follower even fetches, because busy followers do.
+public final class CopyTimes {
+    /// A follower that has not fetched in this epoch may still be opening its log, and gets so many times as long.
+    private static final int NEWCOMER_TIMES = 10;
+    /// A replica that has lacked a write for so long cannot stand in for a slow one.
+    private static final long STUCK_MS = 2_000;
+    private static final int IN_SYNC_MIN = 2;
+
+    private final Leading leading;
+    private long awaitedOffset;
+    private long awaitedMs;
+    private boolean isTiming;
+
+    CopyTimes(Leading leading) {
+        this.leading = leading;
+    }
+
+    /// Somebody waits until all before `endOffset` is committed.
+    ///
+    /// @return true if the caller has to start calling [#look]
+    public boolean awaited(long endOffset, long nowMs) {
+        if (endOffset <= awaitedOffset || leading.replicas().replicas().length == 1) return false;
+        awaitedOffset = endOffset;
+        awaitedMs = nowMs;
+        boolean begins = !isTiming;
+        isTiming = true;
+        return begins;
+    }
+
+    /// Adds to the survey who was late and who was in time since the last look.
+    ///
+    /// @return whether there is a write to look at again
+    public boolean look(CopySurvey survey) {
+        isTiming = false;
+        for (Progress each : leading.progress()) {
+            if (isTimed(each, survey)) {
+                each.time.look(leading.storedEndOf(each), awaitedOffset, awaitedMs, survey.nowMs());
+            } else {
+                each.time.skip(awaitedOffset);
+            }
+            isTiming |= each.time.isRunning();
+        }
+        for (Progress each : leading.progress()) compare(each, survey);
+        lookAtLeader(survey);
+        return isTiming;
+    }
+
+    /// A follower is timed outside the ISR too, to see whether writes would wait for it. That begins when it has
+    /// caught up: a replica that is new, or has been away, or is stuck for good, says nothing about its broker.
+    private boolean isTimed(Progress replica, CopySurvey survey) {
+        if (replica.counts) return true;
+        long nowMs = survey.nowMs();
+        boolean isAway = nowMs - replica.fetchedMs() >= STUCK_MS && !survey.isSuspect(replica.id);
+        if (isAway || nowMs - replica.caughtUpMs > survey.lagMsMax()) replica.hasCaughtUp = false;
+        return replica.hasCaughtUp;
+    }
+
+    private void compare(Progress replica, CopySurvey survey) {
+        long peerMs = Long.MAX_VALUE;
+        for (Progress each : leading.progress()) {
+            if (each != replica && isInSyncFollower(each)) peerMs = Math.min(peerMs, each.time.paceMs());
+        }
+        if (peerMs == Long.MAX_VALUE) return;
+        CopyTime time = replica.time;
+        CopySurvey.Tally tally = survey.of(replica.id);
+        if (time.hasFinishedInTime()) tally.inTime(time.tookMs());
+        if (time.waitedMs() > Math.max(patienceMs(replica, tally), Slowness.FAR_TIMES * peerMs)) {
+            time.late(survey.nowMs());
+            tally.late(time.waitedMs());
+            if (replica.counts) tally.heldUp(new CopySurvey.Holdup(time.waitedMs(), peerMs));
+        }
+    }
+
+    private void lookAtLeader(CopySurvey survey) {
+        CopySurvey.Tally tally = survey.ofAllFollowers();
+        long nowMs = survey.nowMs();
+        long leastMs = Long.MAX_VALUE;
+        boolean areAllSilent = true;
+        for (Progress each : leading.progress()) {
+            if (!isInSyncFollower(each)) continue;
+            CopyTime time = each.time;
+            if (time.hasFinishedInTime() && time.tookMs() <= tally.patienceMs()) survey.served(each.id, time.tookMs());
+            if (Math.min(time.waitedMs(), nowMs - each.fetchedMs()) > patienceMs(each, tally)) time.silentMs = nowMs;
+            // Late fetches of different followers do not arrive at the same moment.
+            areAllSilent &= time.isRunning() && nowMs - time.silentMs <= tally.patienceMs();
+            leastMs = Math.min(leastMs, time.paceMs());
+        }
+        if (!areAllSilent) return;
+        for (Progress each : leading.progress()) if (isInSyncFollower(each)) survey.silent(each.id, leastMs);
+    }
+
+    private long patienceMs(Progress replica, CopySurvey.Tally tally) {
+        boolean isNewcomer = replica.id != leading.replicas().self() && replica.endOffset == Leading.UNKNOWN;
+        return tally.patienceMs() * (isNewcomer ? NEWCOMER_TIMES : 1);
+    }
+
+    private boolean isInSyncFollower(Progress replica) {
+        return replica.counts && replica.id != leading.replicas().self();
+    }
+
+    /// The leader itself was paused, so the followers' fetches may be waiting to be read.
+    public void restart(long nowMs) {
+        awaitedMs = nowMs;
+        for (Progress each : leading.progress()) each.time.restart(nowMs);
+    }
+
+    /// Decides whether a follower has to leave the ISR, or stay out of it. A suspicion never costs durability: two
+    /// replicas, and `min.insync.replicas`, must be left that store the writes (I99).
+    public boolean keepsOut(int follower, SlowBrokers slow, long nowMs) {
+        Progress of = leading.progressOf(follower);
+        if (of == null) return false;
+        int others = 0;
+        for (Progress each : leading.progress()) {
+            if (each != of && leading.replicas().isInSync(each.id) && each.time.waitedMs() < STUCK_MS) others++;
+        }
+        return others >= Math.max(IN_SYNC_MIN, leading.replicas().minIsr())
+                && slow.keepsOut(follower, of.time.lateMs, nowMs);
+    }
+}

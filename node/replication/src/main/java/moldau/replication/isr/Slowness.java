@@ -1,0 +1,85 @@
+package moldau.replication.isr;
+
+/// How much one broker has held up writes lately, and what it usually takes for one.
+///
+/// The time in which late writes wait for it adds to a debt, and the time in which it stores all writes promptly pays
+/// that off. A single hiccup is therefore forgiven, and a broker that is slow most of the time is not.
+final class Slowness {
+    /// Shorter waits come from garbage collections, lost packets and busy cores.
+    static final long LATE_MS_MIN = 500;
+    /// A write is late if it takes so many times as long as at a peer, and as usual.
+    static final int FAR_TIMES = 4;
+    static final long DEBT_MS_MAX = 2_500;
+    /// The usual time follows about so many surveys.
+    private static final int USUAL_SURVEYS = 16;
+
+    private double usualMs;
+    private long debtMs;
+    /// The time before this has been added to the debt, or taken off.
+    private long settledMs = CopyTime.NEVER;
+    private long lateMs = CopyTime.NEVER;
+    private long ailingMs = CopyTime.NEVER;
+    private long widelyAilingMs = CopyTime.NEVER;
+    private CopySurvey.Holdup holdup = CopySurvey.Holdup.NONE;
+
+    /// @param usualMs what is assumed until writes have shown better
+    Slowness(long usualMs) {
+        this.usualMs = usualMs;
+    }
+
+    long patienceMs() {
+        return Math.max(LATE_MS_MIN, (long) (FAR_TIMES * usualMs));
+    }
+
+    void add(CopySurvey.Tally tally, long nowMs) {
+        if (tally.usualMs() >= 0) usualMs += (tally.usualMs() - usualMs) / USUAL_SURVEYS;
+        if (tally.hasLate()) {
+            late(tally, nowMs);
+        } else if (tally.hasInTime() && nowMs - lateMs > patienceMs()) {
+            // Sooner after a late write, the next one cannot be known to be late yet.
+            debtMs = Math.max(0, debtMs - Math.max(0, nowMs - settledMs));
+            settledMs = nowMs;
+        }
+    }
+
+    private void late(CopySurvey.Tally tally, long nowMs) {
+        holdup = debtMs == 0 ? tally.holdup() : holdup.orWorse(tally.holdup());
+        // Writes that wait at the same time count once.
+        long addedMs = Math.min(tally.waitedMs(), Math.max(0, nowMs - lateMs));
+        debtMs = Math.min(DEBT_MS_MAX, debtMs + addedMs);
+        lateMs = Math.max(lateMs, nowMs);
+        settledMs = lateMs;
+        if (debtMs < DEBT_MS_MAX / 2) return;
+        ailingMs = lateMs;
+        if (tally.isWidelyLate()) widelyAilingMs = lateMs;
+    }
+
+    void forgive() {
+        debtMs = 0;
+    }
+
+    /// Whether it has been late for long enough, still was a moment ago, and has held up a write.
+    boolean isSlow(long nowMs) {
+        return debtMs == DEBT_MS_MAX && isAiling(nowMs) && holdup != CopySurvey.Holdup.NONE;
+    }
+
+    /// Whether it is slow, or at least half way there.
+    boolean isAiling(long nowMs) {
+        return debtMs > 0 && nowMs - ailingMs <= DEBT_MS_MAX;
+    }
+
+    /// When it last had a late write that was more than a hiccup.
+    long ailingMs() {
+        return ailingMs;
+    }
+
+    /// When that last held for many partitions.
+    long widelyAilingMs() {
+        return widelyAilingMs;
+    }
+
+    /// The longest wait of a write for it since it was last free of debt.
+    CopySurvey.Holdup holdup() {
+        return holdup;
+    }
+}
