@@ -19,6 +19,7 @@ public final class Fabric {
     private final Universe universe;
     private final Map<String, SimListener> listeners = new TreeMap<>();
     private final Set<String> cuts = new TreeSet<>();
+    private final Map<String, Long> lags = new TreeMap<>();
     private final List<SimConnection> open = new ArrayList<>();
     private final Chance delays;
     private final Chance ties;
@@ -45,8 +46,15 @@ public final class Fabric {
         cuts.remove(from.name() + '>' + to.name());
     }
 
+    /// What is sent from now on takes `nanos` longer from `from` to `to`; 0 ends that.
+    public void lag(SimHost from, SimHost to, long nanos) {
+        if (nanos == 0) lags.remove(from.name() + '>' + to.name());
+        else lags.put(from.name() + '>' + to.name(), nanos);
+    }
+
     public void healAll() {
         cuts.clear();
+        lags.clear();
     }
 
     /// Breaks all connections between two hosts; what was under way or unread is lost.
@@ -68,12 +76,13 @@ public final class Fabric {
     }
 
     boolean isCut(SimHost from, SimHost to) {
-        return from != to && cuts.contains(from.name() + '>' + to.name());
+        return from != to && !cuts.isEmpty() && cuts.contains(from.name() + '>' + to.name());
     }
 
     long delay(SimHost from, SimHost to) {
         long typical = universe.weather().wireNanos();
-        return delays.tail(from == to ? Math.min(typical, 20_000) : typical);
+        long lag = lags.isEmpty() ? 0 : lags.getOrDefault(from.name() + '>' + to.name(), 0L);
+        return lag + delays.tail(from == to ? Math.min(typical, 20_000) : typical);
     }
 
     /// Number of a new connection, for its own streams of chance.

@@ -7,6 +7,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import moldau.base.LogDir;
+import moldau.base.Loops;
 import moldau.base.MemoryBudget;
 
 /// A machine: its disks, its clock, and the one process that may run on it.
@@ -29,6 +30,8 @@ public final class SimHost {
     private long sentBytes;
     private int timesSlower = 1;
     private int timesSlowerDisks = 1;
+    private long diskLagNanos;
+    private long loopStalledUntilNanos;
 
     SimHost(Universe universe, String name, int number) {
         this.universe = universe;
@@ -147,6 +150,23 @@ public final class SimHost {
         pausedUntilNanos = Math.max(pausedUntilNanos, universe.nowNanos() + nanos);
     }
 
+    /// One event loop of its process does nothing for so long, while the others go on.
+    ///
+    /// @param index of the loop, modulo how many there are; the controller's is the last
+    public void stallLoop(int index, long nanos) {
+        if (life == null) return;
+        long untilNanos = universe.nowNanos() + nanos;
+        Loops loops = life.loops();
+        int at = index % (loops.count() + 1);
+        ((SimLoop) (at == loops.count() ? loops.controller() : loops.data(at))).stallUntil(untilNanos);
+        loopStalledUntilNanos = Math.max(loopStalledUntilNanos, untilNanos);
+    }
+
+    /// Whether one of its event loops does nothing now.
+    public boolean hasStalledLoop() {
+        return universe.nowNanos() < loopStalledUntilNanos;
+    }
+
     /// Nothing is done for jobs that block for so long; loops go on.
     public void stallFor(long nanos) {
         stalledUntilNanos = Math.max(stalledUntilNanos, universe.nowNanos() + nanos);
@@ -164,6 +184,15 @@ public final class SimHost {
     /// From now on jobs that block take so many times as long.
     public void slowDownDisks(int times) {
         timesSlowerDisks = times;
+    }
+
+    /// From now on each job that blocks takes `nanos` longer.
+    public void lagDisks(long nanos) {
+        diskLagNanos = nanos;
+    }
+
+    long diskLagNanos() {
+        return diskLagNanos;
     }
 
     /// Over all its connections, in all its lives.

@@ -33,6 +33,7 @@ final class SimLoop implements Loop {
     private final ArrayDeque<SimTimer> overdue = new ArrayDeque<>();
     private ByteBuffer shared;
     private long busyNanos;
+    private long stalledUntilNanos;
     private ArrayList<Task> turnEnd = new ArrayList<>();
     private final ArrayList<SimConnection> unsent = new ArrayList<>();
 
@@ -56,6 +57,14 @@ final class SimLoop implements Loop {
 
     long id() {
         return id;
+    }
+
+    void stallUntil(long nanos) {
+        stalledUntilNanos = Math.max(stalledUntilNanos, nanos);
+    }
+
+    long stalledUntilNanos() {
+        return stalledUntilNanos;
     }
 
     SimWorld world() {

@@ -72,7 +72,9 @@ final class SimWork implements Work {
         Universe universe = world.universe();
         long stalledUntil = service == null ? world.host().stalledUntilNanos() : service.stalledUntilNanos();
         long typical = service == null ? world.host().workNanos() : service.delayNanos();
-        long at = Math.max(universe.nowNanos(), stalledUntil) + chance.tail(typical);
+        // A job waits twice: before it happens, and before it is answered.
+        long lag = service == null ? world.host().diskLagNanos() / 2 : 0;
+        long at = Math.max(universe.nowNanos(), stalledUntil) + lag + chance.tail(typical);
         universe.add(at, chance.bits(), world, null, task);
     }
 }

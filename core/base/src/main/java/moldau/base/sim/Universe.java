@@ -66,6 +66,12 @@ public final class Universe {
             task = null;
         }
 
+        /// It cannot happen while its host is paused, or its loop is stalled.
+        private long heldUntilNanos() {
+            if (world == null) return 0;
+            return Math.max(world.host().pausedUntilNanos(), loop == null ? 0 : loop.stalledUntilNanos());
+        }
+
         boolean isCancelled() {
             return task == null;
         }
@@ -204,8 +210,8 @@ public final class Universe {
         while (!heap.isEmpty() && heap.peek().atNanos <= endNanos) {
             Happening next = heap.poll();
             if (next.task == null || (next.world != null && !next.world.isAlive())) continue;
-            if (next.world != null && next.world.host().pausedUntilNanos() > next.atNanos) {
-                next.atNanos = next.world.host().pausedUntilNanos();
+            if (next.heldUntilNanos() > next.atNanos) {
+                next.atNanos = next.heldUntilNanos();
                 heap.add(next);
                 continue;
             }

@@ -122,7 +122,8 @@ final class Cluster {
             settings.put("moldau.scrub.interval.ms", SCRUB_MS);
             settings.put("moldau.scrub.bytes.per.second", SCRUB_BYTES_PER_SECOND);
         }
-        if (shape.isTended() || shape.isTransacting() || shape.hasFocus()) settings.putAll(UPKEEP);
+        boolean hasUpkeep = shape.hasFocus() && !shape.focus().hasDefaultTimeouts();
+        if (shape.isTended() || shape.isTransacting() || hasUpkeep) settings.putAll(UPKEEP);
         if (shape.isTransacting()) {
             settings.put("transaction.state.log.num.partitions", "2");
             settings.put("transaction.state.log.replication.factor", "" + storage.replicas());
@@ -134,7 +135,7 @@ final class Cluster {
             settings.put("moldau.topic.undelete.hours", "1");
             settings.put("moldau.topic.undelete.min.free.percent", "0");
         }
-        profile.tempo(seed).into(settings);
+        profile.tempo(seed).into(settings, seed);
         return settings;
     }
 

@@ -165,5 +165,6 @@ final class DiskHarm {
         if (lostPages) machine.cutPower();
         else if (isSick) machine.end();
         machine.host().slowDownDisks(1);
+        machine.host().lagDisks(0);
     }
 }

@@ -28,6 +28,11 @@ public record Fault(int number, FaultKind kind, long atNanos, long lastsNanos, i
     private static final int FLOODS_FROM = 1_100_000;
     private static final int FLOOD_EVERY_MS = 8000;
     private static final int FLOODED_ONE_IN = 25;
+    private static final int LIMPS_FROM = 1_150_000;
+    private static final int LIMP_EVERY_MS = 6000;
+    private static final int LIMPING_ONE_IN = 4;
+    /// It takes seconds to notice that a node is slow.
+    private static final int LIMP_LASTS_MS = 5000;
     private static final int TENDING_FROM = 1_200_000;
     private static final int RETIRE_EVERY_MS = 6000;
     private static final int RETIRED_ONE_IN = 3;
@@ -76,6 +81,13 @@ public record Fault(int number, FaultKind kind, long atNanos, long lastsNanos, i
         var kinds = new ArrayList<FaultKind>();
         for (FaultKind each : FaultKind.STRAINS) if (chance.below(3) > 0) kinds.add(each);
         return drawn(seed, "strain", STRAINS_FROM, kinds, 1000 << chance.below(4), troubles, untilNanos);
+    }
+
+    /// What makes the machines of some seeds limp, numbered so that no other changes its number.
+    static List<Fault> limps(long seed, long untilNanos) {
+        if (new Chance(seed, "limps", 0).below(LIMPING_ONE_IN) > 0) return List.of();
+        var troubles = new Profile.Troubles(FaultKind.LIMPS, LIMP_EVERY_MS, LIMP_LASTS_MS, 0, List.of(), 0);
+        return drawn(seed, "limp", LIMPS_FROM, troubles.kinds(), troubles.everyMs(), troubles, untilNanos);
     }
 
     /// The changes of who votes, numbered so that no other changes its number.

@@ -125,7 +125,20 @@ public enum FaultKind {
     /// A batch is large, and compresses fiftyfold.
     LARGE_BATCH("F97", 1, On.CLUSTER),
     /// All clocks leap forward, by up to days.
-    LEAP_CLOCKS("F98", 1, On.CLUSTER);
+    LEAP_CLOCKS("F98", 1, On.CLUSTER),
+    /// All that a machine sends to the others, or all that it gets from them, is about a second late. This and the
+    /// next ones are drawn apart, see [LimpHarm].
+    DELAY("F99", 3, On.MACHINE),
+    /// No other machine hears a machine, or it hears none of them; clients hear all.
+    ISOLATE_ONE_WAY("F100", 2, On.MACHINE),
+    /// A machine and the brokers do not hear each other, except for the active controller.
+    CUT_FROM_BROKERS("F101", 2, On.MACHINE),
+    /// One event loop of a node does nothing for a while, and the others go on.
+    HANG_LOOP("F102", 2, On.MACHINE),
+    /// One event loop of a node runs for only a moment each second.
+    LIMP_LOOP("F103", 1, On.MACHINE),
+    /// Everything that a machine asks of its disks takes about a second.
+    LIMP_DISK("F104", 2, On.MACHINE);
 
     /// What is drawn for [Profile.Shape#isChanging] clusters only, with draws of its own.
     static final List<FaultKind> CHANGES = List.of(RECREATE, REASSIGN, MOVE, LOSE_DISK, OLD_DISK);
@@ -136,6 +149,10 @@ public enum FaultKind {
     /// What wears machines, their ways and their clients out, in a third of the seeds, with draws of its own.
     static final List<FaultKind> STRAINS = List.of(CRASH_LOOP, SLOW_DOWN, SLOW_DISK, SWIZZLE, RESET_ALL,
             FREEZE_CLOCK, LITTER, IDLE);
+
+    /// What makes a machine slow, or fail on one side only, in a quarter of the seeds, with draws of its own.
+    static final List<FaultKind> LIMPS =
+            List.of(DELAY, ISOLATE_ONE_WAY, CUT_FROM_BROKERS, HANG_LOOP, LIMP_LOOP, LIMP_DISK);
 
     /// What operators do to the topic they tend, in [Profile.Shape#isTended] clusters, with draws of its own.
     static final List<FaultKind> TENDING = List.of(DELETE_RECORDS, TUNE, GROW, REPLICATE, ELECT, RENEW, ADJUST);
@@ -170,7 +187,8 @@ public enum FaultKind {
     /// Whether it has draws of its own, so that no other changes with it.
     boolean isDrawnApart() {
         return APART.contains(this) || CHANGES.contains(this) || SICKNESSES.contains(this)
-                || STRAINS.contains(this) || TENDING.contains(this) || OF_SERVICES.contains(this);
+                || STRAINS.contains(this) || TENDING.contains(this) || OF_SERVICES.contains(this)
+                || LIMPS.contains(this);
     }
 
     On on() {

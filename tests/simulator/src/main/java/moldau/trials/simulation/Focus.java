@@ -15,7 +15,16 @@ public enum Focus {
     /// Settings take any values, clients are faulty or come in crowds, and nodes have little memory.
     WILD,
     /// As [#WILD] with the usual settings, on a cluster whose counters are near their limits and whose clocks leap.
-    OLD;
+    OLD,
+    /// A healthy cluster with default timeouts has one fault, and writes must go on soon.
+    FAILOVER,
+    /// The same cluster has only hiccups, which must change no leader.
+    JITTERY;
+
+    /// Whether its runs are drawn by [FailoverProfile].
+    boolean hasDefaultTimeouts() {
+        return this == FAILOVER || this == JITTERY;
+    }
 
     /// Whether its runs have a [moldau.trials.wild.Wilderness].
     boolean isWild() {

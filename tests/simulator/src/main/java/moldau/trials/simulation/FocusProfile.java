@@ -26,12 +26,14 @@ final class FocusProfile {
 
     static Profile.Shape shape(Focus focus, long seed) {
         if (focus.isWild()) return WildProfile.shape(focus, seed);
+        if (focus.hasDefaultTimeouts()) return FailoverProfile.shape(focus, seed);
         if (focus != Focus.FILLING) return new Profile.Shape(1, 3, false, 1, false, false, false, false, focus);
         int brokers = 1 + new Chance(seed, "focus", 0).below(2);
         return new Profile.Shape(1, brokers, true, 2, true, true, true, false, focus);
     }
 
     static Profile drawn(long seed, Profile.Shape shape) {
+        if (shape.focus().hasDefaultTimeouts()) return FailoverProfile.drawn(seed, shape);
         Profile like = EverythingProfile.drawn(seed, shape);
         Profile.Storage of = like.storage();
         var storage = new Profile.Storage(1, 1, of.replicas(), of.inSyncMin(), true, of.segmentBytes(), of.segmentMs());
@@ -50,6 +52,7 @@ final class FocusProfile {
     }
 
     static void settings(long seed, Profile profile, Map<String, String> into) {
+        if (profile.shape().focus().hasDefaultTimeouts()) return;
         EverythingProfile.settings(seed, profile.storage(), into);
         switch (profile.shape().focus()) {
             // Leadership soon returns to a broker that was restarted, whatever it runs as.
@@ -65,12 +68,13 @@ final class FocusProfile {
                 if (restarts(seed) == Restarts.NEVER) into.put("cordoned.log.dirs", Machine.paths(1));
             }
             case WILD, OLD -> Wilderness.settings(seed, into);
-            case NONE -> { }
+            case NONE, FAILOVER, JITTERY -> { }
         }
     }
 
     /// The faults of a seed, in any order.
     static List<Fault> faults(long seed, Profile profile) {
+        if (profile.shape().focus().hasDefaultTimeouts()) return FailoverProfile.faults(seed, profile);
         Profile.Troubles troubles = profile.troubles();
         long nanos = profile.seconds() * SECOND - CALM_NANOS;
         Focus focus = profile.shape().focus();

@@ -21,6 +21,7 @@ final class Harm {
     private final HostHarm hosts;
     private final LifeHarm lives;
     private final DiskHarm disks;
+    private final LimpHarm limps;
     private final Flood flood;
     private final Operators operators;
     private final Scenarios scenarios;
@@ -40,6 +41,7 @@ final class Harm {
         this.hosts = new HostHarm(aftermath);
         this.lives = new LifeHarm(stage, cluster, budget, aftermath, operators.operator());
         this.disks = new DiskHarm(stage, budget, aftermath);
+        this.limps = new LimpHarm(stage, cluster, aftermath);
         this.flood = new Flood(stage);
         this.ambush = new Ambush(universe, lives::strike);
     }
@@ -86,6 +88,8 @@ final class Harm {
             case SWIZZLE -> network.swizzle(fault, machine);
             case RESET_ALL -> network.resetAll(machine);
             case AMBUSH -> ambush.lie(fault, machine);
+            case DELAY, ISOLATE_ONE_WAY, CUT_FROM_BROKERS, HANG_LOOP, LIMP_LOOP, LIMP_DISK ->
+                    limps.happen(fault, machine);
             case CUT_POWER, STOP, RETIRE, CRASH_LOOP -> {
                 return lives.happen(fault, machine);
             }

@@ -26,6 +26,7 @@ public record Plan(long seed, Profile profile, List<Fault> faults, long untilNan
         faults.addAll(Fault.exiles(seed, profile, untilNanos));
         faults.addAll(Fault.sicknesses(seed, profile.troubles(), untilNanos));
         faults.addAll(Fault.strains(seed, profile.troubles(), untilNanos));
+        faults.addAll(Fault.limps(seed, untilNanos));
         faults.addAll(Fault.retirements(seed, profile, untilNanos));
         faults.addAll(Fault.rots(seed, profile, untilNanos));
         faults.addAll(Fault.floods(seed, profile.troubles(), untilNanos));

@@ -38,7 +38,7 @@ final class Presidents {
             boolean isOver = epoch >= 0 && epoch < newest;
             if (!isOver) {
                 overdueMs.remove(each.id());
-            } else if (!each.host().isPaused()) {
+            } else if (!each.host().isPaused() && !each.host().hasStalledLoop()) {
                 long overdue = overdueMs.merge(each.id(), passedMs, Long::sum);
                 stage.reached().saw("a leader of the quorum was outvoted and did not know");
                 stage.verdict().check(overdue <= boundMs, "I46", each + " still leads the quorum in epoch "

@@ -170,6 +170,7 @@ public record Profile(
 
     /// How soon its nodes lose patience.
     Tempo tempo(long seed) {
+        if (shape.focus().hasDefaultTimeouts()) return Tempo.DEFAULT;
         if (shape.hasFocus()) return FocusProfile.tempo(seed);
         return shape.isEverything() ? EverythingProfile.tempo(seed) : Tempo.drawn(seed, weather);
     }

@@ -17,6 +17,8 @@ final class Scenarios implements FocusScenario {
             case BACKLOGGED -> List.of(new WaitingJobs(stage, cluster), new ThrottledReplica(stage, cluster, replicas));
             case FILLING -> List.of(new TopicChurn(stage, cluster));
             case WILD, OLD -> List.of(new WildScenario(stage, cluster, replicas, accounts));
+            case FAILOVER -> List.of(new ResumedWrites(stage, cluster));
+            case JITTERY -> List.of(new SteadyLeaders(stage, cluster));
         };
     }
 

@@ -18,6 +18,9 @@ import moldau.base.sim.Weather;
 /// @param segmentMs `metadata.log.segment.ms` if there are snapshots
 record Tempo(int lagMs, int fetchMs, int electionMs, int requestMs, int sessionMs, int snapshotBytes,
         int segmentMs) {
+    /// What nodes do if nothing is set.
+    static final Tempo DEFAULT = new Tempo(30_000, 2000, 1000, 2000, 9000, 0, 0);
+    private static final int SLOW_FAILOVER_ONE_IN = 4;
     private static final int SESSION_HEARTBEATS = 4;
     private static final int SNAPSHOTS_KEPT = 4;
     private static final int METADATA_SEGMENT_MS = 2000;
@@ -41,7 +44,11 @@ record Tempo(int lagMs, int fetchMs, int electionMs, int requestMs, int sessionM
         return weather.pieceBytesMax() == 0 ? 0 : Profile.Load.patienceMs(weather);
     }
 
-    void into(Map<String, String> settings) {
+    void into(Map<String, String> settings, long seed) {
+        if (equals(DEFAULT)) return;
+        // Timeouts that are set are waited for, unless fast failover is asked for by name.
+        boolean isFast = new Chance(seed, "fast failover", 0).below(SLOW_FAILOVER_ONE_IN) > 0;
+        settings.put("moldau.fast.failover", "" + isFast);
         settings.put("replica.lag.time.max.ms", "" + lagMs);
         settings.put("controller.quorum.fetch.timeout.ms", "" + fetchMs);
         settings.put("controller.quorum.election.timeout.ms", "" + electionMs);

@@ -3,6 +3,7 @@ package moldau.trials.simulation;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import moldau.base.sim.SimHost;
 import moldau.base.sim.SimWorld;
@@ -23,7 +24,8 @@ final class TopicWriter {
     private final SimHost host;
     private SimWorld world;
     private Producer producer;
-    private int unheard;
+    /// When each record was sent that is not acknowledged, by its number.
+    private final TreeMap<Long, Long> unheard = new TreeMap<>();
     private boolean hasSentAll;
 
     TopicWriter(Stage stage, String topic, int batchBytes) {
@@ -56,18 +58,23 @@ final class TopicWriter {
         var to = new TopicPartition(topic, partition);
         long number = stage.ledger().sending(to, 0);
         byte[] keyBytes = key == null ? null : key.getBytes(StandardCharsets.US_ASCII);
-        unheard++;
+        unheard.put(number, stage.universe().nowNanos());
         producer.send(new Event(topic, partition, Event.NOW, keyBytes, Tag.of(number, to, valueBytes), headers))
                 .whenComplete((sent, failure) -> {
-                    unheard--;
+                    unheard.remove(number);
                     if (failure == null) stage.ledger().acknowledged(number, sent.offset());
                     else stage.verdict().broken("client", host + " could not write record " + number + ": " + failure);
                 });
         return number;
     }
 
+    /// When the oldest record was sent that is not acknowledged; `otherwise` if there is none.
+    long oldestUnheardNanos(long otherwise) {
+        return unheard.isEmpty() ? otherwise : unheard.firstEntry().getValue();
+    }
+
     /// Whether it has sent its last record, and all are acknowledged.
     boolean isDone() {
-        return hasSentAll && unheard == 0;
+        return hasSentAll && unheard.isEmpty();
     }
 }

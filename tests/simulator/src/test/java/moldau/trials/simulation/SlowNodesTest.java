@@ -1,0 +1,263 @@
+package moldau.trials.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+import moldau.base.sim.Fabric;
+import moldau.base.sim.SimHost;
+import moldau.base.sim.Universe;
+import moldau.base.sim.Weather;
+import moldau.broker.logging.LogLevels;
+import moldau.broker.logging.LogProvider;
+import moldau.client.net.Links;
+import moldau.state.cluster.PartitionImage;
+import moldau.wire.Errors;
+import moldau.wire.batch.BatchBuilder;
+import moldau.wire.batch.Head;
+import moldau.wire.message.ProduceRequest;
+import moldau.wire.message.ProduceResponse;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// What partition leaders do about slow followers, and when they are slow or cut off themselves. One controller and
+/// three brokers have their default timeouts, and the time is virtual.
+class SlowNodesTest {
+    private static final long MILLISECOND = 1_000_000L;
+    private static final long SECOND = 1000 * MILLISECOND;
+    private static final int ALL = -1;
+    private static final short BY_NAME = 12;
+    private static final Disguise SLOW_FAILOVER = () -> Map.of("moldau.fast.failover", "false");
+
+    private final Universe universe = new Universe(3, Weather.CALM);
+    private final Fabric fabric = universe.fabric();
+    private Cluster cluster;
+    private Links links;
+    private Machine leader;
+    private Machine follower;
+
+    @BeforeAll
+    static void quiet() {
+        LogProvider.install();
+        LogLevels.ofProcess().silence();
+    }
+
+    private void start(int partitions, int replicas, Disguise settings) {
+        var shape = new Profile.Shape(1, 3, false, 1, false, false, false, false, Focus.FAILOVER);
+        Profile like = Profile.drawn(1, shape);
+        var storage = new Profile.Storage(1, partitions, replicas, 1, true, 1 << 20, 600_000);
+        var profile = new Profile(shape, storage, like.load(), like.troubles(), Weather.CALM, 1);
+        Stage stage = Stage.of(universe, Plan.of(1, profile), Cluster.bootstrap(shape), Trace.NONE);
+        cluster = new Cluster(stage);
+        cluster.machines().forEach(each -> each.restartAs(settings, false));
+        await(() -> cluster.machines().stream().allMatch(Machine::isReady));
+        new Founder(stage).start();
+        links = stage.links(universe.host("writer").boot(1));
+        universe.run(FailoverProfile.WARM_NANOS);
+        leader = cluster.machine(partition(0).leader());
+        follower = cluster.machine(partition(0).replicas().get(replicas - 1));
+        longestWaitMs(0, 3);
+    }
+
+    private void start() {
+        start(1, 3, Disguise.NONE);
+    }
+
+    @Test
+    void aFollowerThatItsLeaderCannotReachLeavesTheIsrAndComesBackLaterEachTime() {
+        start();
+        var outMs = new ArrayList<Long>();
+        for (int i = 0; i < 2; i++) {
+            fabric.cut(leader.host(), follower.host());
+            assertTrue(longestWaitMs(0, 4) < 3_000);
+            assertFalse(partition(0).isr().has(follower.id()));
+
+            fabric.healAll();
+            long healedNanos = universe.nowNanos();
+            await(() -> partition(0).isr().has(follower.id()));
+            outMs.add((universe.nowNanos() - healedNanos) / MILLISECOND);
+        }
+
+        assertTrue(outMs.get(0) > 4_500 && outMs.get(0) < 6_500, outMs::toString);
+        assertTrue(outMs.get(1) > 9_500 && outMs.get(1) < 11_500, outMs::toString);
+        assertEquals(leader.id(), partition(0).leader());
+    }
+
+    @Test
+    void aFollowerWithoutFastFailoverKeepsKafkasTimeout() {
+        start();
+        follower.restartAs(SLOW_FAILOVER, true);
+        universe.run(FailoverProfile.WARM_NANOS);
+        assertEquals(3, partition(0).isr().size());
+
+        follower.host().lagDisks(SECOND);
+        longestWaitMs(0, 10);
+
+        assertEquals(3, partition(0).isr().size());
+    }
+
+    @Test
+    void aLagTimeThatTheUserHasSetIsWaitedFor() {
+        start(1, 3, () -> Map.of("replica.lag.time.max.ms", "60000"));
+
+        follower.host().lagDisks(SECOND);
+        longestWaitMs(0, 10);
+
+        assertEquals(3, partition(0).isr().size());
+    }
+
+    @Test
+    void aLeaderWithALimpingDiskHandsOver() {
+        start();
+
+        leader.host().lagDisks(SECOND);
+        longestWaitMs(0, 4);
+
+        assertNotEquals(leader.id(), partition(0).leader());
+        assertTrue(longestWaitMs(0, 1) < 100);
+    }
+
+    @Test
+    void aLeaderStaysWhenItsFollowersAreTheOnesThatAreSilent() {
+        start();
+
+        others(cluster.brokers()).forEach(each -> each.pause(7 * SECOND));
+        produce(leader, 0, ALL);
+        universe.run(6 * SECOND);
+
+        assertEquals(leader.id(), partition(0).leader());
+        assertEquals(3, partition(0).isr().size());
+        assertEquals(Errors.NONE, answer(produce(leader, 0, ALL)));
+    }
+
+    @Test
+    void anIsolatedLeaderStopsAcknowledgingAndSendsWaitingProducersAway() {
+        start();
+
+        isolateLeader();
+        assertEquals(Errors.NONE, answer(produce(leader, 0, 1)));
+        long isolatedNanos = universe.nowNanos();
+
+        assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, answer(produce(leader, 0, ALL)));
+        assertTrue(universe.nowNanos() - isolatedNanos < 2 * SECOND);
+        assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, answer(produce(leader, 0, 1)));
+    }
+
+    @Test
+    void aLeaderThatWasDeposedWhilePausedAcknowledgesNothingThatWaitedInItsSockets() {
+        start();
+
+        leader.host().pause(5 * SECOND);
+        var waiting = produce(leader, 0, 1);
+        universe.run(4 * SECOND);
+
+        assertNotEquals(leader.id(), partition(0).leader());
+        assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, answer(waiting));
+    }
+
+    @Test
+    void anIsolatedLeaderGoesOnWhereNobodyCouldTakeOver() {
+        start(1, 1, Disguise.NONE);
+
+        isolateLeader();
+        universe.run(15 * SECOND);
+
+        assertEquals(Errors.NONE, answer(produce(leader, 0, ALL)));
+    }
+
+    @Test
+    void anIsolatedLeaderGoesOnWithoutFastFailover() {
+        start(1, 3, SLOW_FAILOVER);
+
+        isolateLeader();
+        universe.run(15 * SECOND);
+
+        assertEquals(Errors.NONE, answer(produce(leader, 0, 1)));
+    }
+
+    @Test
+    void aControllerThatIsAwayStopsNoWrites() {
+        start();
+
+        cluster.president().end();
+
+        for (long quietMs = 0; quietMs < 2_500; quietMs += 130) {
+            universe.run(quietMs * MILLISECOND);
+            assertEquals(Errors.NONE, answer(produce(leader, 0, 1)));
+            assertEquals(Errors.NONE, answer(produce(leader, 0, ALL)));
+        }
+    }
+
+    /// Each write goes to another partition, so no partition could notice the slow broker by itself.
+    @Test
+    @Tag("long")
+    void writesToThousandsOfPartitionsAreQuickAgainWithinFiveSeconds() {
+        int partitions = 3_000;
+        start(partitions, 3, Disguise.NONE);
+        Machine slow = follower;
+
+        slow.host().lagDisks(SECOND);
+        longestWaitMs(1, 5);
+
+        assertTrue(IntStream.range(0, partitions).noneMatch(each -> partition(each).isr().has(slow.id())));
+        long waitMs = longestWaitMs(1_000, 10);
+        assertTrue(waitMs < 100, waitMs + " ms");
+    }
+
+    private void isolateLeader() {
+        others(cluster.machines()).forEach(each -> fabric.cutBothWays(leader.host(), each));
+    }
+
+    private List<SimHost> others(List<Machine> machines) {
+        return machines.stream().filter(each -> each != leader).map(Machine::host).toList();
+    }
+
+    private PartitionImage partition(int index) {
+        return cluster.image().topic(Stage.topic(0)).partition(index);
+    }
+
+    /// Writes twenty times a second with `acks=all`, to one partition after the other, and waits for all responses.
+    private long longestWaitMs(int firstPartition, int seconds) {
+        int count = cluster.image().topic(Stage.topic(0)).partitionCount();
+        var waits = new ArrayList<CompletableFuture<Long>>();
+        for (int i = 0; i < 20 * seconds; i++) {
+            int index = (firstPartition + i) % count;
+            long sentNanos = universe.nowNanos();
+            waits.add(produce(cluster.machine(partition(index).leader()), index, ALL)
+                    .thenApply(_ -> universe.nowNanos() - sentNanos));
+            universe.run(SECOND / 20);
+        }
+        await(() -> waits.stream().allMatch(CompletableFuture::isDone));
+        return waits.stream().mapToLong(CompletableFuture::join).max().orElseThrow() / MILLISECOND;
+    }
+
+    private CompletableFuture<Short> produce(Machine broker, int partition, int acks) {
+        var builder = new BatchBuilder();
+        builder.begin();
+        builder.append(-1, null, new byte[1]);
+        ByteBuffer batch = builder.build(Head.DEFAULT);
+        var records = new ProduceRequest.Partition(partition, ByteBuffer.allocate(batch.remaining()).put(batch).flip());
+        var request = ProduceRequest.DEFAULT.withAcks((short) acks).withTimeoutMs(25_000).withTopicData(List.of(
+                ProduceRequest.Topic.DEFAULT.withName(Stage.topic(0)).withPartitionData(List.of(records))));
+        return links.ask(cluster.endpoint(broker), request, BY_NAME).thenApply(response ->
+                ((ProduceResponse) response).responses().getFirst().partitionResponses().getFirst().errorCode());
+    }
+
+    private short answer(CompletableFuture<Short> error) {
+        await(error::isDone);
+        return error.join();
+    }
+
+    private void await(BooleanSupplier done) {
+        assertTrue(universe.runUntil(done, 60 * SECOND));
+    }
+}
