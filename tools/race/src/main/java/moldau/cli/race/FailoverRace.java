@@ -15,7 +15,7 @@ final class FailoverRace {
     private static final String TOPIC = "failover";
     private static final int WARM_UP_MS = 10_000;
     private static final int PROBE_MS = 100;
-    private static final long PATIENCE_NANOS = 120_000_000_000L;
+    private static final long PATIENCE_NANOS = 180_000_000_000L;
     /// A late follower stays in Apache Kafka's ISR for ever.
     private static final int LATE_SECONDS = 15;
 
@@ -175,7 +175,7 @@ final class FailoverRace {
         for (Running each : loads) {
             while (!Boolean.parseBoolean(each.ask(question))) {
                 if (System.nanoTime() - beganNanos > PATIENCE_NANOS) {
-                    throw new IOException(each.client.name + " did not go on within two minutes");
+                    throw new IOException(each.client.name + " did not go on within three minutes");
                 }
                 Thread.sleep(PROBE_MS);
             }

@@ -14,6 +14,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /// Writes, commits offsets and commits transactions at fixed rates with default settings, while the race makes a node
@@ -120,7 +121,19 @@ final class Outage implements Load {
     }
 
     private void commit(KafkaConsumer<String, String> consumer) {
-        consumer.commitSync(Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(0)));
+        patiently(() -> consumer.commitSync(Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(0))));
+    }
+
+    /// A client that asks a silent node twice runs into the timeout of its call, which may then be repeated.
+    private static void patiently(Runnable call) {
+        while (true) {
+            try {
+                call.run();
+                return;
+            } catch (TimeoutException e) {
+                e.printStackTrace();
+            }
+        }
     }
 
     /// A transaction that the cluster aborts is repeated, as an application would, and its wait goes on meanwhile.
@@ -129,11 +142,11 @@ final class Outage implements Load {
             transactional.beginTransaction();
             try {
                 transactional.send(new ProducerRecord<>(topic, Math.max(0, ledPartitions.nextSetBit(0)), null, ""));
-                transactional.commitTransaction();
+                patiently(transactional::commitTransaction);
                 return;
             } catch (KafkaException e) {
                 e.printStackTrace();
-                transactional.abortTransaction();
+                patiently(transactional::abortTransaction);
             }
         }
     }
