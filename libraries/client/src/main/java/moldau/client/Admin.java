@@ -14,6 +14,7 @@ import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.client.config.AdminSettings;
 import moldau.client.config.IgnoredClientSettings;
+import moldau.client.net.BrokerRole;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.conversation.Link;
@@ -40,6 +41,7 @@ import moldau.wire.message.ListConfigResourcesResponse;
 import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
 import moldau.wire.message.MetadataResponse;
+import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 
 /// Administers a cluster: topics, settings and offsets. [#groups] administers groups. Every method blocks until the
@@ -393,7 +395,7 @@ public final class Admin implements AutoCloseable {
                 topics.add(new ListOffsetsRequest.Topic(each.topic(), List.of(
                         new ListOffsetsRequest.Partition(each.partition(), -1, wanted.get(each)))));
             }
-            answers.add(links.ask(links.broker(leader), ListOffsetsRequest.DEFAULT
+            answers.add(askLeader(leader, partitions, ListOffsetsRequest.DEFAULT
                     .withReplicaId(-1).withIsolationLevel(isolation).withTopics(topics)
                     .withTimeoutMs((int) links.timeoutMs())));
         });
@@ -435,7 +437,7 @@ public final class Admin implements AutoCloseable {
             }
             var request = DeleteRecordsRequest.DEFAULT
                     .withTopics(topics).withTimeoutMs((int) links.timeoutMs());
-            var answer = (DeleteRecordsResponse) links.await(links.ask(links.broker(leader), request));
+            var answer = (DeleteRecordsResponse) links.await(askLeader(leader, partitions, request));
             for (var topic : answer.topics()) {
                 for (var row : topic.partitions()) {
                     found.put(new TopicPartition(topic.name(), row.partitionIndex()), row);
@@ -443,6 +445,10 @@ public final class Admin implements AutoCloseable {
             }
         });
         return found;
+    }
+
+    private CompletableFuture<Response> askLeader(int leader, List<TopicPartition> partitions, Request request) {
+        return links.ask(BrokerRole.leader(links.broker(leader), leader, partitions), request, Short.MAX_VALUE);
     }
 
     private Map<Integer, List<TopicPartition>> byLeader(Iterable<TopicPartition> partitions) {

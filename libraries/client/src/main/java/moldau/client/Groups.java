@@ -10,6 +10,7 @@ import java.util.function.Function;
 import moldau.base.Endpoint;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.client.engine.group.GroupBytes;
+import moldau.client.net.BrokerRole;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.AlterShareGroupOffsetsResponse;
@@ -383,7 +384,15 @@ public final class Groups {
             String group, Request request, short versionMax, Class<A> type) {
         long deadlineMs = links.nowMs() + links.timeoutMs();
         while (true) {
-            A answer = type.cast(links.await(links.ask(links.coordinator(group), request, versionMax)));
+            Endpoint at = links.coordinator(group);
+            A answer;
+            try {
+                answer = type.cast(links.await(links.ask(BrokerRole.groupCoordinator(at, group), request, versionMax)));
+            } catch (Unreachable silent) {
+                boolean isOver = silent.isInterruption() || links.nowMs() >= deadlineMs;
+                if (isOver || links.coordinator(group).equals(at)) throw silent;
+                continue;
+            }
             boolean again = moves(error(answer)) && links.nowMs() < deadlineMs;
             if (!again || !links.pause()) return answer;
         }

@@ -143,6 +143,13 @@ public final class Link {
         }
     }
 
+    /// Takes back a request that has not been sent. Its reply is then never called.
+    ///
+    /// @return false if it is too late for that
+    public boolean withdraw(Reply reply) {
+        return waiting.removeIf(each -> each.reply == reply);
+    }
+
     /// Whether it is not too early to connect again. Callable from any thread.
     public boolean mayConnect() {
         return way.clock().nowNanos() >= againNanos;

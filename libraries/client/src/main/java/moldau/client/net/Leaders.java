@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import moldau.base.Endpoint;
 import moldau.client.TopicPartition;
 import moldau.wire.Errors;
@@ -31,6 +32,8 @@ public final class Leaders {
     private volatile Consumer<String> clusterListener = _ -> { };
     private volatile double drawnMs = Double.NaN;
     private volatile String clusterId;
+    /// The last response to the question of a [#role], which many requests share. On the loop.
+    private Response lastOfRole;
 
     /// @param error why there is nothing to know of it; [Errors#NONE] if there is
     /// @param leaders by partition; [#NOBODY] where there is none
@@ -92,6 +95,35 @@ public final class Leaders {
     /// Where a broker listens; null if it is not known.
     public Endpoint endpoint(int broker) {
         return picture.brokers().get(broker);
+    }
+
+    /// Who leads a partition; [#NOBODY] if that is not known.
+    public int leader(TopicPartition partition) {
+        Topic topic = topic(partition.topic());
+        return topic == null ? NOBODY : topic.leader(partition.partition());
+    }
+
+    /// Whether the partition's leader listens at that address.
+    public boolean isLedAt(TopicPartition partition, Endpoint at) {
+        return at.equals(endpoint(leader(partition)));
+    }
+
+    /// The role of a broker that is asked about partitions. While it is overdue, all topics are refreshed, so that
+    /// nothing more is sent to a broker that has been replaced.
+    ///
+    /// @param hasMoved is asked on the loop, when the response is in the picture
+    public BrokerRole role(Endpoint at, Predicate<MetadataResponse> hasMoved) {
+        return new BrokerRole(at, () -> BrokerRole.metadataOf(picture.topics().keySet()), response -> {
+            if (response != lastOfRole) draw(response);
+            lastOfRole = response;
+            return hasMoved.test((MetadataResponse) response);
+        }, true);
+    }
+
+    /// The role of the leader of partitions. It has moved when one of them has.
+    public BrokerRole leaderRole(int broker, List<TopicPartition> partitions) {
+        Endpoint at = endpoint(broker);
+        return role(at, _ -> partitions.stream().anyMatch(each -> !isLedAt(each, at)));
     }
 
     /// Where to ask when any broker will do: those that are known, then the bootstrap servers, unless
@@ -170,6 +202,7 @@ public final class Leaders {
         if (picture.isNewerThan(answer)) behind++;
         picture = picture.after(answer);
         brokers = answer.brokers();
+        links.entrances().learn(answer);
         drawnMs = links.nowMs();
     }
 }

@@ -1,7 +1,6 @@
 package moldau.client.net;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +48,8 @@ public final class Links implements AutoCloseable {
     public static final String NODE_PASS = "moldau.internal.node.pass";
 
     private static final long RETRY_MS = 50;
+    private static final String FETCH_WAY = " fetch";
+    private static final String SHARE_WAY = " share";
     /// A client whose calls are not to wait at all has to wait for its own loop to let go.
     private static final long CLOSE_MS_LEAST = 30_000;
 
@@ -64,15 +65,17 @@ public final class Links implements AutoCloseable {
     private final long timeoutMs;
     private int requestTimeoutMs = 30_000;
     private Patience patience = Patience.STANDARD;
+    private boolean searchesEagerly = true;
     /// Changed on the loop, read by any thread.
-    private final ConcurrentSkipListMap<String, Link> links = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<String, WatchedLink> links = new ConcurrentSkipListMap<>();
+    private final OverdueWatch overdue = new OverdueWatch(this, links.values());
+    private final Entrances entrances = new Entrances(this);
     private final ConcurrentLinkedQueue<Runnable> steps = new ConcurrentLinkedQueue<>();
     private final LinkTally tally = new LinkTally();
     private final SpareArrays spares = new SpareArrays();
     private final Security security = new Security();
     private Network network;
     private String nodePass;
-    private volatile MetadataResponse brokers;
     /// What a broker last said of the cluster's features.
     private volatile ApiVersionsResponse greeting = ApiVersionsResponse.DEFAULT;
     private volatile boolean closed;
@@ -135,6 +138,7 @@ public final class Links implements AutoCloseable {
         Links links = new Links(world, lent == null, bootstrap, toControllers, clientId, timeoutMs);
         links.requestTimeoutMs = settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS);
         links.patience = Patience.of(settings);
+        links.searchesEagerly = !Patience.setsBackoffs(settings);
         links.nodePass = settings.given().get(NODE_PASS);
         try {
             links.network = links.security.network(world, settings);
@@ -171,6 +175,11 @@ public final class Links implements AutoCloseable {
     /// How long to wait for what, and when to begin anew.
     public Patience patience() {
         return patience;
+    }
+
+    /// Whether the client looks for a new leader sooner than its backoffs say. It does unless the user has set them.
+    public boolean searchesEagerly() {
+        return searchesEagerly;
     }
 
     /// Whether the client has failed for good, and the futures that fail with it.
@@ -247,14 +256,32 @@ public final class Links implements AutoCloseable {
     /// @param admits is given the size of the response, on the loop; see [Link.Reply#admits]
     public CompletableFuture<Response> ask(
             Endpoint at, Request request, short versionMax, long timeoutMs, IntPredicate admits) {
+        return ask(at, null, request, new Terms(versionMax, timeoutMs, admits));
+    }
+
+    /// Asks a leader or a coordinator, and fails with [Unreachable] if it is silent and has been replaced.
+    public CompletableFuture<Response> ask(BrokerRole role, Request request, short versionMax) {
+        return ask(role, request, versionMax, requestTimeoutMs, _ -> true);
+    }
+
+    /// As above, with a timeout and a limit of memory.
+    public CompletableFuture<Response> ask(
+            BrokerRole role, Request request, short versionMax, long timeoutMs, IntPredicate admits) {
+        return ask(role.at(), role, request, new Terms(versionMax, timeoutMs, admits));
+    }
+
+    private record Terms(short versionMax, long timeoutMs, IntPredicate admits) {}
+
+    private CompletableFuture<Response> ask(Endpoint at, BrokerRole role, Request request, Terms terms) {
         CompletableFuture<Response> answer = failure.future();
         if (answer.isDone()) return answer;
-        if (closed) {
-            answer.completeExceptionally(new Unreachable("the client is closed"));
+        // New metadata can take a broker away between a caller's look at the leader and its look at the address.
+        if (closed || at == null) {
+            answer.completeExceptionally(new Unreachable(closed ? "the client is closed" : "the broker is not known"));
             return answer;
         }
         long askedNanos = nowNanos();
-        inOrder(() -> link(at, way(request)).ask(request, versionMax, timeoutMs, new Link.Reply() {
+        var reply = new Link.Reply() {
             @Override
             public void answered(Response response, int version) {
                 if (response != null) tally.answered(nowNanos() - askedNanos);
@@ -269,9 +296,14 @@ public final class Links implements AutoCloseable {
 
             @Override
             public boolean admits(int bytes) {
-                return admits.test(bytes);
+                return terms.admits.test(bytes);
             }
-        }));
+        };
+        inOrder(() -> {
+            WatchedLink link = link(at, way(request));
+            link.ask(request, terms.versionMax, terms.timeoutMs, role, reply);
+            if (role != null) overdue.watch(link);
+        });
         return answer;
     }
 
@@ -291,51 +323,63 @@ public final class Links implements AutoCloseable {
         };
     }
 
-    /// Asks one after the other until one answers, those last that have told us to wait or whose connection has
-    /// just broken.
+    /// Asks one after the other until one answers, those last that are overdue, have told us to wait, or whose
+    /// connection has just broken. See [FirstAnswer].
     ///
     /// @return exceptionally with what the last one came to
     public CompletableFuture<Response> askSomebody(Request request, List<Endpoint> candidates) {
         CompletableFuture<Response> done = failure.future();
-        askSomebody(request, soonestFirst(candidates), 0, done);
+        FirstAnswer.of(this, request, candidates).whenComplete((first, why) -> {
+            if (why == null) done.complete(first.response());
+            else done.completeExceptionally(why);
+        });
         return done;
     }
 
-    private void askSomebody(
-            Request request, List<Endpoint> candidates, int index, CompletableFuture<Response> done) {
-        ask(candidates.get(index), request).whenComplete((response, why) -> {
-            if (why == null) done.complete(response);
-            else if (index + 1 < candidates.size()) askSomebody(request, candidates, index + 1, done);
-            else done.completeExceptionally(why);
-        });
-    }
-
-    private List<Endpoint> soonestFirst(List<Endpoint> candidates) {
+    List<Endpoint> promptFirst(List<Endpoint> candidates) {
         var now = new ArrayList<Endpoint>();
         var later = new ArrayList<Endpoint>();
-        for (Endpoint each : candidates) {
-            Link link = links.get(each.toString());
-            (link == null || link.mayConnect() && !link.isHeld() ? now : later).add(each);
-        }
+        for (Endpoint each : candidates) (isPrompt(each) ? now : later).add(each);
         now.addAll(later);
         return now;
+    }
+
+    /// An overdue fetch speaks against its broker too. A rebalance is slow for other reasons.
+    private boolean isPrompt(Endpoint at) {
+        WatchedLink plain = links.get(at.toString());
+        return (plain == null || plain.isPrompt()) && !isOverdue(at + FETCH_WAY) && !isOverdue(at + SHARE_WAY);
+    }
+
+    private boolean isOverdue(String key) {
+        return links.get(key) instanceof WatchedLink link && link.overdueNanos() <= nowNanos();
+    }
+
+    /// How long a broker may take for a response before another is asked.
+    long patienceNanos(Endpoint at) {
+        WatchedLink link = links.get(at.toString());
+        return link == null ? WatchedLink.PATIENCE_NANOS_MIN : link.patienceNanos();
+    }
+
+    Entrances entrances() {
+        return entrances;
     }
 
     /// A broker answers the requests of a connection in turn. Those that it may hold back for long go
     /// another way than heartbeats, commits and all that wants an answer now.
     private static String way(Request request) {
         return switch (request) {
-            case FetchRequest _ -> " fetch";
-            case ShareFetchRequest _, ShareAcknowledgeRequest _ -> " share";
+            case FetchRequest _ -> FETCH_WAY;
+            case ShareFetchRequest _, ShareAcknowledgeRequest _ -> SHARE_WAY;
             case JoinGroupRequest _, SyncGroupRequest _ -> " group";
             default -> "";
         };
     }
 
-    private Link link(Endpoint at, String way) {
-        return links.computeIfAbsent(at + way, _ -> new Link(
+    private WatchedLink link(Endpoint at, String way) {
+        return links.computeIfAbsent(at + way, _ -> new WatchedLink(at, new Link(
                 new Link.Way(network, loop, world.clock(), clientId, requestTimeoutMs),
-                new ClientManner(patience, world.random(), tally, spares, this::greeted, nodePass), at));
+                new ClientManner(patience, world.random(), tally, spares, this::greeted, nodePass), at),
+                world.clock()));
     }
 
     private void greeted(ApiVersionsResponse answer) {
@@ -356,35 +400,22 @@ public final class Links implements AutoCloseable {
 
     <A extends Response> A askBootstrap(Request request, Class<A> type) {
         long deadlineMs = nowMs() + timeoutMs;
-        Unreachable last = null;
-        do {
-            for (Endpoint each : soonestFirst(entrances())) {
-                try {
-                    return type.cast(await(ask(each, request), deadlineMs));
-                } catch (Unreachable unreachable) {
-                    last = unreachable;
-                }
+        while (true) {
+            try {
+                return type.cast(entrances.ask(request, deadlineMs));
+            } catch (Unreachable unreachable) {
+                // Refused at once by everybody: a short command should say so rather than wait.
+                boolean goesOn = nowMs() + RETRY_MS < deadlineMs && !bootstrap.isEmpty() && pause(unreachable);
+                if (!goesOn) throw new Unreachable(unreachable.getMessage());
             }
-            // Refused at once by everybody: a short command should say so rather than wait.
-        } while (nowMs() + RETRY_MS < deadlineMs && pause(last));
-        throw new Unreachable(last == null ? "no bootstrap server given" : last.getMessage());
-    }
-
-    /// The bootstrap servers, then the other brokers that have been heard of: a client outlives the former. One that
-    /// may not begin anew keeps to the latter, since the old addresses may be another cluster's by now.
-    private List<Endpoint> entrances() {
-        MetadataResponse known = brokers;
-        if (known == null) return bootstrap;
-        var all = new LinkedHashSet<>(patience.beginsAnew() || known.brokers().isEmpty() ? bootstrap : List.of());
-        for (var each : known.brokers()) all.add(new Endpoint(each.host(), each.port()));
-        return List.copyOf(all);
+        }
     }
 
     /// Asks who the brokers are, without waiting for it.
     public void learnBrokers() {
         if (controllers != null || bootstrap.isEmpty()) return;
         askSomebody(MetadataRequest.DEFAULT.withTopics(List.of()), bootstrap)
-                .thenAccept(answer -> brokers = (MetadataResponse) answer);
+                .thenAccept(answer -> entrances.learn((MetadataResponse) answer));
     }
 
     /// Waits a little before something is tried again.
@@ -448,7 +479,7 @@ public final class Links implements AutoCloseable {
                 .withTopics(topics == null ? null : topics.stream()
                         .map(name -> MetadataRequest.Topic.DEFAULT.withName(name)).toList());
         MetadataResponse now = askAny(request, MetadataResponse.class);
-        brokers = now;
+        entrances.learn(now);
         return now;
     }
 
@@ -457,8 +488,10 @@ public final class Links implements AutoCloseable {
     public Endpoint broker(int id) {
         if (controllers != null) return controllers.at(id);
         for (int tries = 0; tries < 2; tries++) {
-            MetadataResponse known = brokers == null || tries > 0 ? metadata(List.of(), false) : brokers;
-            for (var each : known.brokers()) if (each.nodeId() == id) return new Endpoint(each.host(), each.port());
+            if (tries > 0 || entrances.brokers().isEmpty()) metadata(List.of(), false);
+            for (var each : entrances.brokers()) {
+                if (each.nodeId() == id) return new Endpoint(each.host(), each.port());
+            }
         }
         throw new Unreachable("broker " + id + " is not in the cluster");
     }
@@ -494,7 +527,7 @@ public final class Links implements AutoCloseable {
         // Any request makes the link ask first; a cluster is described by controllers, too.
         await(ask(at, DescribeClusterRequest.DEFAULT));
         CompletableFuture<Map<Api, ApiVersionsResponse.ApiVersion>> found = failure.future();
-        loop.insist(() -> found.complete(link(at, "").versions()));
+        loop.insist(() -> found.complete(link(at, "").link.versions()));
         return await(found);
     }
 
@@ -504,7 +537,7 @@ public final class Links implements AutoCloseable {
         closed = true;
         try {
             if (loop.post(() -> {
-                for (Link each : links.values()) each.close();
+                for (WatchedLink each : links.values()) each.link.close();
                 done.complete(null);
             })) await(done, nowMs() + Math.max(timeoutMs, CLOSE_MS_LEAST));
         } catch (KafkaException failed) {

@@ -17,6 +17,13 @@ public record Patience(
     static final Patience STANDARD = new Patience(new Backoff(50, 1_000), new Backoff(100, 1_000),
             new Backoff(10_000, 30_000), 540_000, true, 300_000);
 
+    /// Whether the user has set a backoff.
+    static boolean setsBackoffs(Settings s) {
+        return s.isGiven(ConnectionSettings.RETRY_BACKOFF_MS) || s.isGiven(ConnectionSettings.RETRY_BACKOFF_MAX_MS)
+                || s.isGiven(ConnectionSettings.RECONNECT_BACKOFF_MS)
+                || s.isGiven(ConnectionSettings.RECONNECT_BACKOFF_MAX_MS);
+    }
+
     static Patience of(Settings s) {
         return new Patience(
                 new Backoff(s.get(ConnectionSettings.RECONNECT_BACKOFF_MS),

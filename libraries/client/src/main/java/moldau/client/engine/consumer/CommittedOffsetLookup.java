@@ -42,7 +42,7 @@ public final class CommittedOffsetLookup {
                 context.inbox().add(() -> failed(missing, unfound));
                 return;
             }
-            context.links().ask(at, request, OffsetCommitter.BY_NAME_MAX).whenComplete((answer, why) -> {
+            context.links().ask(coordinator.role(at), request, OffsetCommitter.BY_NAME_MAX).whenComplete((answer, why) -> {
                 if (why instanceof Unreachable) coordinator.forget(at);
                 context.inbox().add(why != null ? () -> failed(missing, why)
                         : () -> answered(at, missing, (OffsetFetchResponse) answer));

@@ -287,7 +287,8 @@ public final class OffsetCommitter {
         long sentMs = links.nowMs();
         OffsetCommitRequest request = request(commit, identity);
         boolean hasIds = request.topics().size() == commit.topicIds.size();
-        links.ask(at, request, hasIds ? Short.MAX_VALUE : BY_NAME_MAX).whenComplete((answer, why) -> {
+        short versionMax = hasIds ? Short.MAX_VALUE : BY_NAME_MAX;
+        links.ask(coordinator.role(at), request, versionMax).whenComplete((answer, why) -> {
             if (why == null) context.observer().took(Timed.COMMIT, links.nowMs() - sentMs);
             answered(at, commit, identity, why == null ? refusal(commit, (OffsetCommitResponse) answer)
                     : new Refusal(CoordinatorFinder.unchecked(why), false));

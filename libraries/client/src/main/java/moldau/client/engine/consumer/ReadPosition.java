@@ -29,6 +29,8 @@ public final class ReadPosition {
     long notBeforeMs;
     /// Requests that failed since the last that did not.
     int failures;
+    /// Who led the partition when it was last asked for.
+    int askedLeader = NOBODY;
     /// A replica that its leader says is nearer, to be read from until `nearUntilMs` (KIP-392).
     int near = NOBODY;
     long nearUntilMs;

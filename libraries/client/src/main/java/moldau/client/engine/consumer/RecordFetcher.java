@@ -30,8 +30,10 @@ import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.ConsumerInbox;
 import moldau.client.engine.ConsumerObserver;
 import moldau.client.engine.consumer.StartLookup.LookUp;
+import moldau.client.net.BrokerRole;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
+import moldau.client.net.SearchPace;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Records;
@@ -64,6 +66,7 @@ public final class RecordFetcher {
     private final String reset;
     private final TruncationCheck truncation;
     private final StartLookup starts;
+    private final SearchPace pace;
     private final TreeMap<TopicPartition, ReadPosition> readings = new TreeMap<>();
     /// A copy for other threads.
     private volatile Map<TopicPartition, ReadPosition> assigned = Map.of();
@@ -93,6 +96,7 @@ public final class RecordFetcher {
         this.reset = settings.get(ConsumerSettings.AUTO_OFFSET_RESET);
         this.truncation = new TruncationCheck(context, this, !reset.equals("none"));
         this.starts = new StartLookup(context, this);
+        this.pace = new SearchPace(links);
         this.bounded = handedOut instanceof HandedOut.AsRecords<?>(BoundedShape<?> shape)
                 ? new BoundedFetching(shape, readings.values(), links.random()) : null;
     }
@@ -301,6 +305,7 @@ public final class RecordFetcher {
         var doubts = new LinkedHashMap<Integer, List<TruncationCheck.Doubt>>();
         var unknown = new ArrayList<String>();
         for (ReadPosition each : readings.values()) {
+            if (nowMs < each.notBeforeMs && each.failures > 0) searchDuringBackoff(each, nowMs, unknown);
             if (nowMs < each.notBeforeMs || each.doubt != null) continue;
             boolean lookUp = !each.hasPosition() && each.beginAt != null && !each.asking;
             boolean isHearsay = each.hasPosition() && !each.isSure();
@@ -312,6 +317,7 @@ public final class RecordFetcher {
                 continue;
             }
             int epoch = topic.epochs()[each.partition.partition()];
+            if (!underWay.contains(each.askedLeader)) each.askedLeader = leader;
             // The topic was found to be a new one just now: its beginning is looked up by the next call.
             if (!lookUp && !each.hasPosition()) continue;
             if (lookUp) {
@@ -328,6 +334,19 @@ public final class RecordFetcher {
         lookUps.forEach(starts::ask);
         doubts.forEach(truncation::ask);
         if (bounded == null || bounded.drain()) fetches.forEach(this::fetch);
+    }
+
+    /// A backoff spares the broker that has failed, so it ends when the partition has another leader.
+    private void searchDuringBackoff(ReadPosition reading, long nowMs, List<String> unknown) {
+        if (!links.searchesEagerly()) return;
+        int leader = leaders.leader(reading.partition);
+        String topic = reading.partition.topic();
+        if (leader != Leaders.NOBODY && leader != reading.askedLeader) {
+            reading.askedLeader = leader;
+            reading.notBeforeMs = nowMs;
+        } else if (pace.searchesDuringBackoff(reading.failures) && !unknown.contains(topic)) {
+            unknown.add(topic);
+        }
     }
 
     /// Whether a partition is to be read from another replica than its leader, which is asked again in
@@ -376,7 +395,7 @@ public final class RecordFetcher {
         pictureAsked = true;
         leaders.refresh(topics).whenComplete((_, failure) -> inbox.add(() -> {
             pictureAsked = false;
-            pictureNotBeforeMs = links.nowMs() + backoffMs;
+            pictureNotBeforeMs = links.nowMs() + (failure == null ? pace.pauseMs(backoffMs) : backoffMs);
             if (failure != null && failure.getCause() instanceof Refused refused) throw refused;
             for (String each : topics) {
                 Leaders.Topic topic = leaders.topic(each);
@@ -410,17 +429,24 @@ public final class RecordFetcher {
             return;
         }
         long sentMs = links.nowMs();
-        links.ask(leaders.endpoint(broker), request, versionMax)
+        links.ask(role(broker, wanted), request, versionMax)
                 .whenComplete((answer, failure) -> {
                     long tookMs = links.nowMs() - sentMs;
                     inbox.addForPoll(() -> fetched(broker, wanted, (FetchResponse) answer, failure, tookMs));
                 });
     }
 
+    /// Any in-sync replica may be read from (KIP-392).
+    private BrokerRole role(int broker, List<WantedOffset> wanted) {
+        return leaders.role(leaders.endpoint(broker), metadata -> BrokerRole.holdsForAny(metadata,
+                wanted.stream().map(each -> each.of).toList(),
+                each -> each.leaderId() != broker && !each.isrNodes().contains(broker)));
+    }
+
     private void fetchBounded(int broker, List<WantedOffset> wanted, FetchRequest request, short versionMax) {
         FetchClaims.Claim claim = bounded.claim();
         int timeoutMs = settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS);
-        links.ask(leaders.endpoint(broker), request, versionMax, timeoutMs, claim).whenComplete((answer, failure) -> {
+        links.ask(role(broker, wanted), request, versionMax, timeoutMs, claim).whenComplete((answer, failure) -> {
             claim.keep((FetchResponse) answer);
             inbox.addForPoll(() -> {
                 FetchResponse kept = claim.open();

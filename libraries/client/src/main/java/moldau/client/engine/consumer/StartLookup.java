@@ -3,7 +3,6 @@ package moldau.client.engine.consumer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import moldau.base.Endpoint;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -35,10 +34,10 @@ final class StartLookup {
             rows.add(new ListOffsetsRequest.Topic(partition.topic(), List.of(
                     new ListOffsetsRequest.Partition(partition.partition(), each.currentEpoch, each.beginAt))));
         }
-        Endpoint at = context.leaders().endpoint(broker);
+        var leader = context.leaders().leaderRole(broker, missing.stream().map(it -> it.reading.partition).toList());
         var request = ListOffsetsRequest.DEFAULT.withReplicaId(-1).withIsolationLevel(fetcher.isolation())
                 .withTopics(rows).withTimeoutMs((int) context.links().timeoutMs());
-        context.links().ask(at, request).whenComplete((answer, failure) ->
+        context.links().ask(leader, request, Short.MAX_VALUE).whenComplete((answer, failure) ->
                 context.inbox().add(() -> lookedUp(missing, answer, failure)));
     }
 

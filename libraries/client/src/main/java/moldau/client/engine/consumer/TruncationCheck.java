@@ -53,7 +53,8 @@ final class TruncationCheck {
         }
         var topics = new ArrayList<OffsetForLeaderEpochRequest.Topic>();
         byTopic.forEach((topic, rows) -> topics.add(new OffsetForLeaderEpochRequest.Topic(topic, rows)));
-        context.links().ask(context.leaders().endpoint(broker), new OffsetForLeaderEpochRequest(CONSUMER, topics))
+        var leader = context.leaders().leaderRole(broker, doubts.stream().map(it -> it.reading().partition).toList());
+        context.links().ask(leader, new OffsetForLeaderEpochRequest(CONSUMER, topics), Short.MAX_VALUE)
                 .whenComplete((answer, failure) -> context.inbox().add(() -> {
                     List<Doubt> open = doubts.stream().filter(this::isOpen).toList();
                     if (failure == null) answered(open, (OffsetForLeaderEpochResponse) answer);

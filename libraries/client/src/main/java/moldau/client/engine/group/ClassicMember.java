@@ -314,7 +314,7 @@ public final class ClassicMember implements GroupMember {
         Endpoint at = coordinator;
         long sentMs = links.nowMs();
         CompletableFuture<Response> noted = links.failure().future();
-        links.ask(at, request, Short.MAX_VALUE, timeoutMs).whenComplete((answer, why) -> {
+        links.ask(finder.role(at), request, Short.MAX_VALUE, timeoutMs, _ -> true).whenComplete((answer, why) -> {
             if (why != null || CoordinatorFinder.hasMoved(error(answer))) finder.forget(at);
             if (why != null) {
                 noted.completeExceptionally(why);
@@ -518,8 +518,7 @@ public final class ClassicMember implements GroupMember {
                 memberId = ((JoinGroupResponse) links.await(unread, deadlineMs)).memberId();
             }
             if (memberId.isEmpty()) return;
-            LeaveGroupRequest farewell = farewell(memberId, "unsubscribed");
-            links.await(links.ask(links.await(finder.find(), deadlineMs), farewell), deadlineMs);
+            finder.tell(farewell(memberId, "unsubscribed"), deadlineMs);
         } catch (Unreachable | Refused e) {
             // It will be missed, which is the same, only later.
         }

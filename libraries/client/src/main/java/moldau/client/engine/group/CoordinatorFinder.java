@@ -6,9 +6,13 @@ import moldau.base.Endpoint;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.engine.ConsumerContext;
+import moldau.client.net.BrokerRole;
+import moldau.client.net.Links;
 import moldau.wire.Errors;
 import moldau.wire.message.FindCoordinatorRequest;
 import moldau.wire.message.FindCoordinatorResponse;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
 
 /// Knows where a consumer's group is coordinated, for heartbeats and commits alike. It never blocks and needs no
 /// poll, so a coordinator that moves while records are worked on is found again. Callable from any thread.
@@ -35,12 +39,12 @@ public final class CoordinatorFinder {
         if (search == null) {
             search = context.links().failure().future();
             long nowMs = context.links().nowMs();
-            context.after(nowMs < notBeforeMs ? notBeforeMs - nowMs : 0, this::ask);
+            context.after(nowMs < notBeforeMs ? notBeforeMs - nowMs : 0, this::search);
         }
         return search;
     }
 
-    private void ask() {
+    private void search() {
         var request = FindCoordinatorRequest.DEFAULT.withCoordinatorKeys(List.of(context.groupId()));
         context.links().askSomebody(request, context.leaders().endpoints())
                 .whenComplete((answer, failure) -> heard((FindCoordinatorResponse) answer, failure));
@@ -66,6 +70,34 @@ public final class CoordinatorFinder {
         if (answer.coordinators().isEmpty()) return new Refused(Errors.COORDINATOR_NOT_AVAILABLE, subject, null);
         var row = answer.coordinators().getFirst();
         return row.errorCode() == Errors.NONE ? null : new Refused(row.errorCode(), subject, row.errorMessage());
+    }
+
+    /// The broker at `at` as the group's coordinator.
+    public BrokerRole role(Endpoint at) {
+        return BrokerRole.groupCoordinator(at, context.groupId());
+    }
+
+    /// Asks the coordinator at `at`, until it answers or has been replaced.
+    public CompletableFuture<Response> ask(Endpoint at, Request request) {
+        return context.links().ask(role(at), request, Short.MAX_VALUE);
+    }
+
+    /// Sends a member's last request, and once more if the coordinator was silent and there is a new one. Blocks.
+    ///
+    /// @throws Unreachable if no coordinator has answered
+    /// @throws Refused if none can be found
+    public void tell(Request farewell, long deadlineMs) {
+        Links links = context.links();
+        Endpoint at = links.await(find(), deadlineMs);
+        try {
+            links.await(ask(at, farewell), deadlineMs);
+        } catch (Unreachable silent) {
+            if (silent.isInterruption() || links.nowMs() >= deadlineMs) throw silent;
+            forget(at);
+            Endpoint next = links.await(find(), deadlineMs);
+            if (next.equals(at)) throw silent;
+            links.await(ask(next, farewell), deadlineMs);
+        }
     }
 
     /// The broker at `at` is silent or does not coordinate the group. One that was found since stays known.

@@ -116,7 +116,7 @@ public final class HeartbeatSender<Q extends Request> {
         synchronized (schedule) {
             Q request = schedule.beat(nowMs);
             if (request == null) return;
-            links.ask(at, request).whenComplete((answer, why) -> {
+            coordinator.ask(at, request).whenComplete((answer, why) -> {
                 if (why == null) answered(at, request, answer, nowMs);
                 else unanswered(at, request, why);
             });
@@ -153,7 +153,7 @@ public final class HeartbeatSender<Q extends Request> {
         failure = null;
         if (farewell == null || links.failure().hasHappened()) return;
         try {
-            links.await(links.ask(links.await(coordinator.find(), deadlineMs), farewell), deadlineMs);
+            coordinator.tell(farewell, deadlineMs);
         } catch (Unreachable | Refused _) {
             // The coordinator removes the member when its session ends, which is the same, only later.
         }

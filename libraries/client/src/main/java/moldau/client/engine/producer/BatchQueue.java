@@ -126,6 +126,10 @@ final class BatchQueue {
         return underWay > 0 && (broker != lastBroker || wasLastRetry);
     }
 
+    boolean wentLastTo(int broker) {
+        return broker == lastBroker;
+    }
+
     /// Takes out the first ready batch, which is sent to `broker` now.
     void leaveFor(int broker) {
         wasLastRetry = ready.removeFirst().tries > 0;

@@ -7,12 +7,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import moldau.base.Endpoint;
-import moldau.base.Saturating;
 import moldau.client.Refused;
 import moldau.client.engine.producer.ProduceRequests.Leaving;
+import moldau.client.net.BrokerRole;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
+import moldau.client.net.SearchPace;
 import moldau.wire.Errors;
 
 /// The loop's side of a producer: which batches leave when, and who hears what became of them.
@@ -40,6 +42,7 @@ final class BatchSender {
     private final BatchSettlement settlement;
     /// Requests that are not answered, by broker.
     private final Map<Integer, List<Leaving>> underWay = new HashMap<>();
+    private final SearchPace pace;
     private boolean pictureAsked;
     private int pictureFailures;
 
@@ -51,6 +54,7 @@ final class BatchSender {
         this.limits = limits;
         this.gathered = gathered;
         this.observer = observer;
+        this.pace = new SearchPace(links);
         this.alarm = new SenderAlarm(links.loop(), this::turn);
         this.ids = new ProducerIdRequests(links, leaders, gathered, identity, alarm);
         this.requests = new ProduceRequests(links, leaders, limits, identity, observer);
@@ -75,10 +79,27 @@ final class BatchSender {
             finished = gathered.takeFinished();
         }
         for (Leaving each : leaving) {
-            requests.send(each).thenAccept(outcomes -> answered(each, outcomes)).exceptionally(alarm::raise);
+            requests.send(each, role(each)).thenAccept(outcomes -> answered(each, outcomes)).exceptionally(alarm::raise);
         }
         tell(finished);
         afterwards.forEach(Runnable::run);
+    }
+
+    /// A leader that has been replaced may have stored and replicated a batch before it fell silent. Only an idempotent
+    /// producer can send that batch again without a duplicate, so any other waits for the answer or the timeout.
+    private BrokerRole role(Leaving leaving) {
+        BrokerRole role = leaders.role(leaving.at(), _ -> hasMoved(leaving));
+        return limits.idempotent() ? role : role.unrepeatable();
+    }
+
+    /// Without sequences, a request that is given up alone would fall behind the later ones.
+    private boolean hasMoved(Leaving leaving) {
+        Predicate<ProducerBatch> isElsewhere = each -> !leaders.isLedAt(each.lane.at(), leaving.at());
+        synchronized (gathered) {
+            alarm.wake();
+            return limits.idempotent() ? leaving.batches().stream().anyMatch(isElsewhere)
+                    : underWayTo(leaving.broker()).stream().allMatch(it -> it.batches().stream().allMatch(isElsewhere));
+        }
     }
 
     /// Without the lock: what follows is the program's.
@@ -107,6 +128,7 @@ final class BatchSender {
                 ProducerBatch first = lane.ready.peekFirst();
                 if (first == null) continue;
                 nextNanos = Math.min(nextNanos, first.bornNanos + limits.deliveryNanos() - nowNanos);
+                if (first.notBeforeNanos - nowNanos > 0) departures.searchDuringBackoff(first);
                 if (!lane.mayLeave(nowNanos)) {
                     long waitNanos = first.notBeforeNanos - nowNanos;
                     if (waitNanos > 0) nextNanos = Math.min(nextNanos, waitNanos);
@@ -160,6 +182,14 @@ final class BatchSender {
             this.nowNanos = nowNanos;
         }
 
+        /// A backoff spares the broker that has failed, so it ends when the partition has another leader.
+        void searchDuringBackoff(ProducerBatch batch) {
+            if (!links.searchesEagerly() || !batch.seeksLeader) return;
+            int leader = leaders.leader(batch.lane.at());
+            if (leader != Leaders.NOBODY && leader != batch.broker) batch.notBeforeNanos = nowNanos;
+            else if (pace.searchesDuringBackoff(batch.tries)) leaderless.add(batch.lane.topic());
+        }
+
         /// @param batch the first of its partition
         void offer(ProducerBatch batch, Leaders.Topic topic, boolean isNumberable) {
             BatchQueue lane = batch.lane;
@@ -171,6 +201,8 @@ final class BatchSender {
             }
             if (!isNumberable || underWayTo(leader).size() >= limits.underWayMax()) return;
             if (limits.keepsOrder() && lane.wouldOvertake(leader)) return;
+            // A batch that waits for a silent leader would be retried behind all that the new leader got meanwhile.
+            if (limits.mayRetry() && lane.underWay > 0 && !lane.wentLastTo(leader)) return;
             // Here it can still grow, go to another leader, or time out without being written.
             if (requests.heldNanos(leader, nowNanos) > 0) return;
             long size = sizes.getOrDefault(leader, 0L);
@@ -184,6 +216,7 @@ final class BatchSender {
             if (limits.idempotent()) identity.number(lane, batch);
             batch.isUncertain = batch.hasSequence();
             batch.tries++;
+            batch.broker = leader;
             batch.isUnderWay = true;
         }
     }
@@ -237,14 +270,21 @@ final class BatchSender {
         pictureAsked = true;
         leaders.refresh(List.copyOf(topics)).whenComplete((_, failure) -> {
             pictureFailures = failure == null ? 1 : pictureFailures + 1;
-            long pauseNanos = links.patience().retry().nanos(pictureFailures, links.random());
-            links.loop().at(Saturating.plus(links.nowNanos(), pauseNanos), () -> {
+            long backoffMs = links.patience().retry().ms(pictureFailures, links.random());
+            if (failure == null && links.searchesEagerly()) wake();
+            links.loop().at(links.nanosIn(failure == null ? pace.pauseMs(backoffMs) : backoffMs), () -> {
                 synchronized (gathered) {
                     pictureAsked = false;
                     alarm.wake();
                 }
             });
         });
+    }
+
+    private void wake() {
+        synchronized (gathered) {
+            alarm.wake();
+        }
     }
 
     /// Why a batch is not written yet; empty while nothing is wrong. Under the lock.

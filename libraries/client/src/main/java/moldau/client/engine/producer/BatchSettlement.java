@@ -48,6 +48,8 @@ final class BatchSettlement {
         boolean isLate = batch.bornNanos + limits.deliveryNanos() - nowNanos <= 0;
         if (!again || isLate || batch.tries > limits.retries()) return true;
         batch.notBeforeNanos = nowNanos + links.patience().retry().nanos(batch.tries, links.random());
+        batch.seeksLeader = outcome.error() == Errors.NETWORK_EXCEPTION
+                || outcome.error() == Errors.NOT_LEADER_OR_FOLLOWER;
         batch.lane.again(batch);
         observer.retried(batch.lane.topic(), batch.count());
         return false;

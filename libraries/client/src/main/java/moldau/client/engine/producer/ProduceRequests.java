@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import moldau.base.Endpoint;
+import moldau.client.net.BrokerRole;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Uuid;
@@ -54,7 +55,7 @@ final class ProduceRequests {
     }
 
     /// @return an outcome for each batch; never exceptionally
-    CompletableFuture<List<BatchOutcome>> send(Leaving leaving) {
+    CompletableFuture<List<BatchOutcome>> send(Leaving leaving, BrokerRole role) {
         long sentNanos = links.nowNanos();
         var topics = new LinkedHashMap<String, List<ProduceRequest.Partition>>();
         for (ProducerBatch batch : leaving.batches) {
@@ -76,7 +77,7 @@ final class ProduceRequests {
         var request = ProduceRequest.DEFAULT.withTransactionalId(identity.transactionalId)
                 .withAcks(limits.acks()).withTimeoutMs(limits.requestTimeoutMs()).withTopicData(rows);
         observer.requestSent();
-        return links.ask(leaving.at, request, versionMax)
+        return links.ask(role, request, versionMax)
                 .handle((response, failure) -> outcomes(leaving, (ProduceResponse) response, failure, sentNanos));
     }
 

@@ -47,6 +47,9 @@ final class ProducerBatch {
     boolean isUncertain;
     /// How many of its tries a broker has refused before writing anything.
     int triesUnwritten;
+    /// The broker that got its last try, and whether that try failed in a way that a new leader would cure.
+    int broker;
+    boolean seeksLeader;
     long notBeforeNanos;
     /// Why it was not written when it was last tried; null if nobody has said no.
     RuntimeException failure;

@@ -57,6 +57,11 @@ record SendLimits(
         return idempotent || underWayMax == 1;
     }
 
+    /// Whether a batch that a broker has got can be sent again.
+    boolean mayRetry() {
+        return acks != 0 && retries > 0;
+    }
+
     /// As Kafka: idempotence that nobody asked for gives way to who wants fewer acks or no retries, and so plainly
     /// wants less. More requests in flight are a wish for speed, which must not cost the order unnoticed.
     private static boolean isIdempotent(Settings s, short acks) {

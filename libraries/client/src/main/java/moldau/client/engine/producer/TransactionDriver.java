@@ -9,7 +9,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import moldau.base.Saturating;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.consumer.ConsumerGroupMetadata;
@@ -20,6 +19,7 @@ import moldau.client.engine.producer.TransactionEffect.DropRecords;
 import moldau.client.engine.producer.TransactionEffect.Renumber;
 import moldau.client.engine.producer.TransactionEffect.Return;
 import moldau.client.net.Links;
+import moldau.client.net.SearchPace;
 import moldau.wire.Errors;
 
 /// Runs a [TransactionMachine] in a producer: hands it the program's calls and has their threads wait, and carries out
@@ -29,7 +29,7 @@ import moldau.wire.Errors;
 /// and then what they began goes on.
 public final class TransactionDriver {
     /// The markers of the transaction before are being written: they take no longer.
-    private static final long CONCURRENT_NANOS = 20_000_000;
+    private static final long CONCURRENT_MS = 20;
 
     /// Both are -1 before the producer is initialized.
     public record ProducerEpoch(long producerId, short epoch) {}
@@ -41,6 +41,7 @@ public final class TransactionDriver {
     private final ProducerIdentity identity;
     private final SenderAlarm alarm;
     private final long blockMs;
+    private final SearchPace pace;
     /// Results are kept as long as the machine or a thread holds their call, which may be repeated.
     private final Map<Call, CompletableFuture<TransactionFailure>> results = new WeakHashMap<>();
     /// Threads that wait for the beginning or the end of a transaction.
@@ -58,6 +59,7 @@ public final class TransactionDriver {
         this.identity = identity;
         this.alarm = alarm;
         this.blockMs = blockMs;
+        this.pace = new SearchPace(links);
     }
 
     public void init() {
@@ -216,9 +218,15 @@ public final class TransactionDriver {
             ask(ask);
             return;
         }
-        long pauseNanos = ask.after() == Errors.CONCURRENT_TRANSACTIONS ? CONCURRENT_NANOS
-                : links.patience().retry().nanos(++failures, links.random());
-        links.loop().at(Saturating.plus(links.nowNanos(), pauseNanos), () -> ask(ask));
+        links.loop().at(links.nanosIn(pauseMs(ask.after())), () -> ask(ask));
+    }
+
+    private long pauseMs(short error) {
+        if (error == Errors.CONCURRENT_TRANSACTIONS) return CONCURRENT_MS;
+        long backoffMs = links.patience().retry().ms(++failures, links.random());
+        boolean isFailover = error == Errors.NETWORK_EXCEPTION || error == Errors.NOT_COORDINATOR
+                || error == Errors.COORDINATOR_NOT_AVAILABLE || error == Errors.COORDINATOR_LOAD_IN_PROGRESS;
+        return isFailover ? pace.pauseMs(backoffMs) : backoffMs;
     }
 
     private void ask(Ask ask) {

@@ -21,6 +21,7 @@ import moldau.client.engine.producer.TransactionEffect.CommitOffsets;
 import moldau.client.engine.producer.TransactionEffect.End;
 import moldau.client.engine.producer.TransactionEffect.NextEpoch;
 import moldau.client.engine.producer.TransactionEffect.TakeOver;
+import moldau.client.net.BrokerRole;
 import moldau.client.net.Leaders;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
@@ -69,6 +70,10 @@ final class TransactionRequests {
 
     /// What has a coordinator.
     private record Key(byte type, String name) {
+        BrokerRole coordinatorAt(Endpoint at) {
+            return BrokerRole.coordinator(at, type, name);
+        }
+
         @Override
         public String toString() {
             return (type == GROUP ? "group " : "transactional id ") + name;
@@ -92,7 +97,7 @@ final class TransactionRequests {
         Key key = ask.question() instanceof CommitOffsets offsets
                 ? new Key(GROUP, offsets.group().groupId()) : new Key(TRANSACTION, id);
         return coordinator(key)
-                .thenCompose(at -> links.ask(at, request(ask), versionMax(ask)))
+                .thenCompose(at -> links.ask(key.coordinatorAt(at), request(ask), versionMax(ask)))
                 .thenCompose(response -> lacksTopic(ask, response) ? checkSources(ask, response, key)
                         : CompletableFuture.completedFuture(read(response, key)))
                 .exceptionally(thrown -> failed(thrown, key));

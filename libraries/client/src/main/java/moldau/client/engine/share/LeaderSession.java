@@ -18,6 +18,7 @@ import moldau.client.config.ConnectionSettings;
 import moldau.client.config.ConsumerSettings;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.group.CoordinatorFinder;
+import moldau.client.net.BrokerRole;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.message.Request;
@@ -174,12 +175,12 @@ final class LeaderSession<R> {
                                         List.of(it.type())))
                                 .toList())));
         int during = life;
-        if (closes) lose();
         var heard = new CompletableFuture<Void>();
         ask(request, (answer, failure) -> {
             acknowledged(during, (ShareAcknowledgeResponse) answer, failure, sent);
             heard.complete(null);
         });
+        if (closes) lose();
         return heard;
     }
 
@@ -245,8 +246,17 @@ final class LeaderSession<R> {
         // It may have to wait for a fetch that the broker holds back.
         long timeoutMs = (long) context.settings().get(ConnectionSettings.REQUEST_TIMEOUT_MS)
                 + context.settings().get(ConsumerSettings.FETCH_MAX_WAIT_MS);
-        context.links().ask(endpoint, request, Short.MAX_VALUE, timeoutMs, listener::admits)
+        context.links().ask(role(), request, Short.MAX_VALUE, timeoutMs, listener::admits)
                 .whenComplete((answer, failure) -> context.inbox().add(() -> heard.accept(answer, failure)));
+    }
+
+    /// Giving up a request ends the session, whose records are then delivered again. So a broker that still leads one
+    /// of the partitions is waited for, and meanwhile the others are fetched from their new leaders.
+    private BrokerRole role() {
+        Endpoint at = endpoint;
+        Set<TopicIdPartition> partitions = known;
+        return context.leaders().role(at,
+                _ -> partitions.stream().noneMatch(each -> context.leaders().isLedAt(each.topicPartition(), at)));
     }
 
     private record Place(Uuid topicId, int index) {

@@ -103,7 +103,7 @@ final class ShareMember {
         epoch = JOINS;
         assignment = List.of();
         if (timer != null) timer.cancel();
-        return mayBeIn ? links.ask(at, request(LEAVES, null)) : CompletableFuture.completedFuture(null);
+        return mayBeIn ? coordinator.ask(at, request(LEAVES, null)) : CompletableFuture.completedFuture(null);
     }
 
     private void beatIn(long ms) {
@@ -130,7 +130,7 @@ final class ShareMember {
         }
         var request = request(epoch, epoch == JOINS || hasOtherTopics ? topics : null);
         hasOtherTopics = false;
-        links.ask(at, request).whenComplete((answer, failure) -> links.loop().insist(() -> {
+        coordinator.ask(at, request).whenComplete((answer, failure) -> links.loop().insist(() -> {
             if (during == life) heard(at, (ShareGroupHeartbeatResponse) answer, failure);
         }));
     }

@@ -1,0 +1,158 @@
+package moldau.client.net;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import moldau.base.Clock;
+import moldau.base.Endpoint;
+import moldau.base.Saturating;
+import moldau.wire.conversation.Link;
+import moldau.wire.conversation.Silence;
+import moldau.wire.message.FetchRequest;
+import moldau.wire.message.JoinGroupRequest;
+import moldau.wire.message.Request;
+import moldau.wire.message.Response;
+import moldau.wire.message.ShareFetchRequest;
+import moldau.wire.message.SyncGroupRequest;
+
+/// A [Link] that knows when a response is overdue. Responses come in order, so only the oldest request counts. It is
+/// overdue after the time for which the broker may hold it, plus twice the time that this broker has lately needed.
+/// On the event loop, except where a method says otherwise.
+final class WatchedLink {
+    static final long NEVER = Long.MAX_VALUE;
+    /// No cluster replaces a silent broker sooner.
+    static final long PATIENCE_NANOS_MIN = 1_000_000_000L;
+    private static final long PATIENCE_NANOS_MAX = 5_000_000_000L;
+    /// A rebalance can take minutes, which is too long to wait for a silent coordinator. Most are over within this.
+    private static final int REBALANCE_MS = 3_000;
+
+    final Endpoint at;
+    final Link link;
+    private final Clock clock;
+    private final ArrayDeque<Call> unanswered = new ArrayDeque<>();
+    /// When the last response came, or the quota that it announced is over.
+    private long freeNanos;
+    /// When the first request failed since the last response; [#NEVER] if none has.
+    private long brokenNanos = NEVER;
+    private volatile long patienceNanos = PATIENCE_NANOS_MIN;
+    private volatile long overdueNanos = NEVER;
+
+    WatchedLink(Endpoint at, Link link, Clock clock) {
+        this.at = at;
+        this.link = link;
+        this.clock = clock;
+        this.freeNanos = clock.nowNanos();
+    }
+
+    /// @param role null if the request is for this broker, whatever becomes of it
+    void ask(Request request, short versionMax, long timeoutMs, BrokerRole role, Link.Reply reply) {
+        var call = new Call(request, role, reply);
+        unanswered.addLast(call);
+        reckon();
+        link.ask(request, versionMax, timeoutMs, call);
+    }
+
+    private static int heldMs(Request request) {
+        return switch (request) {
+            case FetchRequest fetch -> Math.max(0, fetch.maxWaitMs());
+            case ShareFetchRequest fetch -> Math.max(0, fetch.maxWaitMs());
+            case JoinGroupRequest _, SyncGroupRequest _ -> REBALANCE_MS;
+            default -> 0;
+        };
+    }
+
+    private void reckon() {
+        overdueNanos = unanswered.isEmpty() ? NEVER : Saturating.plus(expectedNanos(), patienceNanos);
+    }
+
+    /// When a broker that needs no time would answer the oldest request.
+    long expectedNanos() {
+        Call oldest = unanswered.getFirst();
+        return Saturating.plus(Math.max(oldest.askedNanos, freeNanos), oldest.heldNanos);
+    }
+
+    /// When the next response is overdue; [#NEVER] if none is awaited. Callable from any thread.
+    long overdueNanos() {
+        return overdueNanos;
+    }
+
+    /// How long this broker may take for a response. Callable from any thread.
+    long patienceNanos() {
+        return patienceNanos;
+    }
+
+    /// Whether a request can be expected to be answered without delay. Callable from any thread.
+    boolean isPrompt() {
+        return link.mayConnect() && !link.isHeld() && clock.nowNanos() < overdueNanos;
+    }
+
+    /// Since when the connection has been failing, if requests wait for the next attempt now; else [#NEVER].
+    long brokenNanos() {
+        return link.mayConnect() || unanswered.isEmpty() ? NEVER : brokenNanos;
+    }
+
+    /// The requests that are awaited from the broker in a role.
+    List<Call> movable() {
+        return unanswered.stream().filter(each -> each.role != null && !each.isGivenUp).toList();
+    }
+
+    /// One request, until the link has told what became of it.
+    final class Call implements Link.Reply {
+        final BrokerRole role;
+        private final long askedNanos;
+        private final long heldNanos;
+        private final boolean bringsRecords;
+        private final Link.Reply reply;
+        /// Whether the caller has been told of a failure, and so hears nothing more.
+        private boolean isGivenUp;
+
+        private Call(Request request, BrokerRole role, Link.Reply reply) {
+            this.role = role;
+            this.askedNanos = clock.nowNanos();
+            this.heldNanos = Saturating.nanos(heldMs(request));
+            this.bringsRecords = request instanceof FetchRequest || request instanceof ShareFetchRequest;
+            this.reply = reply;
+        }
+
+        /// Fails the request because its role has moved. The connection stays, so other requests on it are neither
+        /// repeated nor reordered. Nothing happens if the request has ended.
+        void giveUp() {
+            if (isGivenUp || !unanswered.contains(this)) return;
+            if (link.withdraw(this)) end();
+            else if (!role.mayBeRepeated()) return;
+            isGivenUp = true;
+            reply.unanswered(new Silence(Silence.Cause.UNREACHABLE,
+                    at + " did not answer, and is no longer the leader or coordinator"));
+        }
+
+        private void end() {
+            unanswered.remove(this);
+            reckon();
+        }
+
+        @Override
+        public void answered(Response response, int version) {
+            long nowNanos = clock.nowNanos();
+            long tookNanos = Math.max(0, nowNanos - expectedNanos());
+            patienceNanos =
+                    Math.clamp(Math.max(2 * tookNanos, patienceNanos / 2), PATIENCE_NANOS_MIN, PATIENCE_NANOS_MAX);
+            int throttleMs = response == null ? 0 : Math.max(0, response.throttleTimeMs());
+            freeNanos = Math.max(freeNanos, clock.nanosIn(throttleMs));
+            brokenNanos = NEVER;
+            end();
+            if (!isGivenUp) reply.answered(response, version);
+        }
+
+        @Override
+        public void unanswered(Silence why) {
+            if (why.cause() == Silence.Cause.UNREACHABLE) brokenNanos = Math.min(brokenNanos, clock.nowNanos());
+            end();
+            if (!isGivenUp) reply.unanswered(why);
+        }
+
+        @Override
+        public boolean admits(int bytes) {
+            // A caller that limits its memory has none for records that it no longer wants.
+            return isGivenUp ? !bringsRecords : reply.admits(bytes);
+        }
+    }
+}
