@@ -21,6 +21,9 @@ final class Departure {
         LEAVE,
         /// Others have begun to take the tasks, and must not wait for this thread when they rebalance next.
         LEAVE_EARLY,
+        /// The group has not answered. The thread has begun a rebalance, which would give it tasks and then wait for
+        /// its session to end.
+        LEAVE_UNANSWERED,
         /// Nobody is taking the tasks.
         GIVE_UP
     }
@@ -62,11 +65,11 @@ final class Departure {
     Next next(long nowMs, boolean isSettled) {
         if (answer == Directions.Leave.GO) return Next.LEAVE;
         if (isAwaited() && nowMs >= untilMs) return Next.LEAVE_EARLY;
+        if (answer == null && hasAsked && nowMs >= Math.min(untilMs, answerByMs)) return Next.LEAVE_UNANSWERED;
         if (answer == Directions.Leave.UNHEARD || nowMs >= untilMs) return Next.GIVE_UP;
         if (answer != null) return isSettled && nowMs >= askAtMs ? Next.ASK : Next.WORK;
         if (!hasAsked) answerByMs = nowMs + ANSWER_MS;
         hasAsked = true;
-        if (nowMs >= answerByMs) return Next.GIVE_UP;
         return isSettled ? Next.ASK : Next.REST;
     }
 }

@@ -337,6 +337,10 @@ final class TaskLoop implements Runnable {
                 LOG.info("{} leaves its group before the other instances have all of its state", name);
                 end(true);
             }
+            case LEAVE_UNANSWERED -> {
+                LOG.info("{} leaves its group without a handover: the group did not rebalance in time", name);
+                end(true);
+            }
             case GIVE_UP -> {
                 LOG.info("{} shuts down with its tasks: no other instance took them over in time", name);
                 end(false);
