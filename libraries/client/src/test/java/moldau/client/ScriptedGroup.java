@@ -14,24 +14,38 @@ import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest;
 import moldau.wire.message.ConsumerGroupHeartbeatResponse;
+import moldau.wire.message.CreateTopicsRequest;
+import moldau.wire.message.CreateTopicsResponse;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
 import moldau.wire.message.FindCoordinatorRequest;
 import moldau.wire.message.FindCoordinatorResponse;
 import moldau.wire.message.HeartbeatRequest;
 import moldau.wire.message.HeartbeatResponse;
+import moldau.wire.message.InitProducerIdRequest;
+import moldau.wire.message.InitProducerIdResponse;
 import moldau.wire.message.JoinGroupRequest;
 import moldau.wire.message.JoinGroupResponse;
 import moldau.wire.message.LeaveGroupRequest;
 import moldau.wire.message.LeaveGroupResponse;
+import moldau.wire.message.ListOffsetsRequest;
+import moldau.wire.message.ListOffsetsResponse;
 import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.OffsetCommitRequest;
 import moldau.wire.message.OffsetCommitResponse;
 import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetFetchResponse;
+import moldau.wire.message.OffsetForLeaderEpochRequest;
+import moldau.wire.message.OffsetForLeaderEpochResponse;
+import moldau.wire.message.ProduceRequest;
+import moldau.wire.message.ProduceResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
+import moldau.wire.message.ShareFetchRequest;
+import moldau.wire.message.ShareFetchResponse;
+import moldau.wire.message.ShareGroupHeartbeatRequest;
+import moldau.wire.message.ShareGroupHeartbeatResponse;
 import moldau.wire.message.SyncGroupRequest;
 import moldau.wire.message.SyncGroupResponse;
 
@@ -46,6 +60,10 @@ final class ScriptedGroup {
     final ScriptedBroker second;
     /// Who coordinates; 0 for nobody.
     int coordinator = 1;
+    /// Who leads the partition. The broker's id is also the leader epoch, less one.
+    int leader = 1;
+    /// Whether a broker that does not lead acknowledges what is written, as one that has not heard the news.
+    boolean deposedLeaderAccepts;
     /// What the next commits and heartbeats are answered.
     final ArrayDeque<Short> commitErrors = new ArrayDeque<>();
     final ArrayDeque<Short> heartbeatErrors = new ArrayDeque<>();
@@ -89,8 +107,31 @@ final class ScriptedGroup {
             case HeartbeatRequest _ -> HeartbeatResponse.DEFAULT.withErrorCode(error(broker, heartbeatErrors));
             case LeaveGroupRequest _ -> LeaveGroupResponse.DEFAULT;
             case ConsumerGroupHeartbeatRequest beat -> beaten(beat, error(broker, heartbeatErrors));
+            case ShareGroupHeartbeatRequest _ -> shared(error(broker, heartbeatErrors));
+            case ShareFetchRequest _ -> ShareFetchResponse.DEFAULT;
+            case InitProducerIdRequest _ -> InitProducerIdResponse.DEFAULT.withProducerId(1);
+            case ProduceRequest _ -> produced(broker == leader || deposedLeaderAccepts);
+            case ListOffsetsRequest _ -> ListOffsetsResponse.DEFAULT.withTopics(List.of(
+                    new ListOffsetsResponse.Topic("t", List.of(ListOffsetsResponse.Partition.DEFAULT.withOffset(3)))));
+            case OffsetForLeaderEpochRequest _ -> OffsetForLeaderEpochResponse.DEFAULT.withTopics(List.of(
+                    new OffsetForLeaderEpochResponse.Topic("t", List.of(
+                            OffsetForLeaderEpochResponse.Partition.DEFAULT.withLeaderEpoch(0).withEndOffset(3)))));
+            case CreateTopicsRequest _ -> CreateTopicsResponse.DEFAULT;
             default -> throw new AssertionError("nobody answers " + request);
         };
+    }
+
+    private static ProduceResponse produced(boolean isWritten) {
+        var row = ProduceResponse.Partition.DEFAULT
+                .withErrorCode(isWritten ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER);
+        return ProduceResponse.DEFAULT.withResponses(List.of(
+                ProduceResponse.Topic.DEFAULT.withName("t").withTopicId(ID).withPartitionResponses(List.of(row))));
+    }
+
+    private static ShareGroupHeartbeatResponse shared(short error) {
+        return ShareGroupHeartbeatResponse.DEFAULT.withErrorCode(error).withMemberEpoch(1)
+                .withHeartbeatIntervalMs(HEARTBEAT_MS).withAssignment(new ShareGroupHeartbeatResponse.Assignment(
+                        List.of(new ShareGroupHeartbeatResponse.TopicPartitions(ID, List.of(0)))));
     }
 
     private short error(int broker, ArrayDeque<Short> planned) {
@@ -103,7 +144,7 @@ final class ScriptedGroup {
                 .withBrokers(List.of(new MetadataResponse.Broker(1, "first", 9092, null),
                         new MetadataResponse.Broker(2, "second", 9092, null)))
                 .withTopics(List.of(MetadataResponse.Topic.DEFAULT.withName("t").withTopicId(ID).withPartitions(
-                        List.of(MetadataResponse.Partition.DEFAULT.withLeaderId(1).withLeaderEpoch(0)))));
+                        List.of(MetadataResponse.Partition.DEFAULT.withLeaderId(leader).withLeaderEpoch(leader - 1)))));
     }
 
     private FindCoordinatorResponse found() {

@@ -5,7 +5,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import moldau.base.Endpoint;
-import moldau.client.Unreachable;
 import moldau.wire.conversation.Link;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.Request;
@@ -64,7 +63,7 @@ final class Entrances {
     /// Tries each entrance once. A request that changes something cannot be taken away from a silent broker, so it goes
     /// to one that has just answered. Blocks.
     ///
-    /// @throws Unreachable if none answers before the deadline
+    /// @throws moldau.client.Unreachable if none answers before the deadline
     Response ask(Request request, long deadlineMs) {
         boolean isRisky = !FirstAnswer.isHarmless(request) && all().size() > 1 && !isWithin(last, RECENT_MS);
         if (isRisky) ask(Link.HELLO, deadlineMs);

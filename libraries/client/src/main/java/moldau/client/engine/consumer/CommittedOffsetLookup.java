@@ -10,6 +10,7 @@ import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.group.CoordinatorFinder;
+import moldau.client.net.BrokerRole;
 import moldau.wire.Errors;
 import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetFetchResponse;
@@ -42,7 +43,8 @@ public final class CommittedOffsetLookup {
                 context.inbox().add(() -> failed(missing, unfound));
                 return;
             }
-            context.links().ask(coordinator.role(at), request, OffsetCommitter.BY_NAME_MAX).whenComplete((answer, why) -> {
+            BrokerRole role = coordinator.role(at);
+            context.links().ask(role, request, OffsetCommitter.BY_NAME_MAX).whenComplete((answer, why) -> {
                 if (why instanceof Unreachable) coordinator.forget(at);
                 context.inbox().add(why != null ? () -> failed(missing, why)
                         : () -> answered(at, missing, (OffsetFetchResponse) answer));

@@ -79,7 +79,8 @@ final class BatchSender {
             finished = gathered.takeFinished();
         }
         for (Leaving each : leaving) {
-            requests.send(each, role(each)).thenAccept(outcomes -> answered(each, outcomes)).exceptionally(alarm::raise);
+            requests.send(each, role(each)).thenAccept(outcomes -> answered(each, outcomes))
+                    .exceptionally(alarm::raise);
         }
         tell(finished);
         afterwards.forEach(Runnable::run);
