@@ -133,9 +133,9 @@ class ConsumerInGroupTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"classic, 200", "consumer, 120"})
-    void anIdleMemberCostsOneHeartbeatAnInterval(String protocol, int inTenMinutes) {
-        readAll(protocol);
+    @CsvSource({"classic, 3000, 200", "classic, , 600", "consumer, , 120"})
+    void anIdleMemberCostsOneHeartbeatAnInterval(String protocol, String intervalMs, int inTenMinutes) {
+        readAll(protocol, intervalMs == null ? new String[0] : new String[] {"heartbeat.interval.ms", intervalMs});
         pollFor(1);
         int before = heartbeats(group.first);
 

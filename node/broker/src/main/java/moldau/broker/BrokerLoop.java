@@ -22,6 +22,7 @@ import moldau.broker.api.WriteTxnMarkers;
 import moldau.broker.config.BrokerLogSettings;
 import moldau.broker.config.Configs;
 import moldau.broker.config.ConsumerGroupConfigs;
+import moldau.broker.config.DisconnectConfigs;
 import moldau.broker.config.FastFailover;
 import moldau.broker.config.GroupCoordinatorSettings;
 import moldau.broker.config.NodeSettings;
@@ -207,7 +208,7 @@ final class BrokerLoop {
         var shareConfigs = new ShareGroupConfigs(configs, shard::image);
         var groups = new GroupCoordinators(shard, GroupCoordinatorSettings.limits(settings),
                 new ConsumerGroupConfigs(configs, shard::image), shareConfigs,
-                new StreamsGroupConfigs(configs, shard::image),
+                new StreamsGroupConfigs(configs, shard::image), new DisconnectConfigs(settings, shard::image),
                 settings.get(GroupCoordinatorSettings.OFFSETS_COMMIT_TIMEOUT_MS), world.random(),
                 (partition, why) -> LOG.error("Cannot load the groups of {}", partition, why));
         var producerIds = new ProducerIds(

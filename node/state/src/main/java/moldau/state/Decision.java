@@ -1,6 +1,7 @@
 package moldau.state;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /// What a machine decided: records for its log, and who is answered once they are committed.
 ///
@@ -65,6 +66,12 @@ public record Decision<R, A>(
     /// number says little about their size, because a name may have 32 KB.
     public Decision<R, A> divisible() {
         return new Decision<>(records, transaction, answer, others, next, true);
+    }
+
+    /// The same decision, whose answer passes through `change` in whichever step it is given.
+    public Decision<R, A> changingAnswer(UnaryOperator<A> change) {
+        return new Decision<>(records, transaction, answer == null ? null : change.apply(answer), others,
+                next == null ? null : () -> next.decide().changingAnswer(change), isDivisible);
     }
 
     public Decision<R, A> withOthers(List<PendingReply.Given<?>> others) {

@@ -67,7 +67,8 @@ public final class ConsumerSettings {
                     .note("Server-side assignor asked for."));
     public static final Setting<Integer> HEARTBEAT_INTERVAL_MS =
             TABLE.add(ofInt(ClientKeys.HEARTBEAT_INTERVAL_MS, 3_000).high()
-                    .note("How often heartbeats are sent."));
+                    .note("How often a member of a classic group sends heartbeats. Unless this is set, it sends one"
+                            + " every second."));
     public static final Setting<List<String>> INTERCEPTOR_CLASSES =
             TABLE.add(ofList(ClientKeys.INTERCEPTOR_CLASSES).low()
                     .note("Plug-ins that see each record."));

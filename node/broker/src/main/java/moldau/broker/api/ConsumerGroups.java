@@ -38,7 +38,7 @@ final class ConsumerGroups {
             responder.send(GroupErrors.consumerGroupHeartbeat(Errors.UNSUPPORTED_VERSION)::write);
             return;
         }
-        routing.<ConsumerGroupHeartbeatResponse>ask(request, body.groupId(),
+        routing.<ConsumerGroupHeartbeatResponse>askAsMember(request, body.groupId(),
                 (coordinator, caller, _) -> coordinator.consumerGroupHeartbeat(caller, body),
                 answer -> responder.send(answer::write),
                 why -> responder.send(

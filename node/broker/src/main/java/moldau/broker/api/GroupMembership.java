@@ -23,7 +23,7 @@ final class GroupMembership {
 
     void join(Request request, Responder responder) {
         JoinGroupRequest body = Bodies.read(request, JoinGroupRequest::read);
-        routing.<JoinGroupResponse>ask(request, body.groupId(),
+        routing.<JoinGroupResponse>askAsMember(request, body.groupId(),
                 (coordinator, caller, owed) -> coordinator.joinGroup(caller, body, owed),
                 answer -> responder.send(answer::write),
                 why -> responder.send(GroupErrors.joinGroup(
@@ -32,7 +32,7 @@ final class GroupMembership {
 
     void sync(Request request, Responder responder) {
         SyncGroupRequest body = Bodies.read(request, SyncGroupRequest::read);
-        routing.<SyncGroupResponse>ask(request, body.groupId(),
+        routing.<SyncGroupResponse>askAsMember(request, body.groupId(),
                 (coordinator, caller, owed) -> coordinator.syncGroup(caller, body, owed),
                 answer -> responder.send(answer::write),
                 why -> responder.send(GroupErrors.syncGroup(GroupErrors.syncCode(why))::write));
@@ -40,7 +40,7 @@ final class GroupMembership {
 
     void heartbeat(Request request, Responder responder) {
         HeartbeatRequest body = Bodies.read(request, HeartbeatRequest::read);
-        routing.<HeartbeatResponse>ask(request, body.groupId(),
+        routing.<HeartbeatResponse>askAsMember(request, body.groupId(),
                 (coordinator, caller, _) -> coordinator.heartbeat(caller, body),
                 answer -> responder.send(answer::write),
                 why -> responder.send(GroupErrors.heartbeat(GroupErrors.heartbeatCode(why))::write));

@@ -2,14 +2,17 @@ package moldau.broker.api;
 
 import java.util.List;
 import java.util.function.Consumer;
+import moldau.broker.connection.Presence;
 import moldau.broker.connection.Request;
 import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.coordinator.GroupCoordinators;
 import moldau.broker.coordinator.GroupCoordinators.Client;
+import moldau.broker.coordinator.GroupCoordinators.MemberLink;
 import moldau.broker.coordinator.GroupCoordinators.Question;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.state.Refusal;
+import moldau.wire.conversation.Link;
 
 /// The way from a group's id to the coordinator that serves it, and back with the answer.
 final class GroupRouting {
@@ -27,6 +30,19 @@ final class GroupRouting {
             Request request, String group, Question<A> question, Consumer<A> answer,
             Consumer<Refusal> refused) {
         routing.to(request, group, there(request, question, answer, refused), refused);
+    }
+
+    /// As [#ask], for a request by which a member shows that it is alive. The coordinators hear when its connection
+    /// closes.
+    <A> void askAsMember(
+            Request request, String group, Question<A> question, Consumer<A> answer, Consumer<Refusal> refused) {
+        Presence presence = request.client().presence();
+        request.client().whenClosed(GroupRouting.class, () -> {
+            for (GroupCoordinators each : coordinators) each.closed(presence);
+        });
+        boolean isOurs = request.client().software().name().equals(Link.HELLO.clientSoftwareName());
+        Client member = client(request, new MemberLink(presence, isOurs));
+        routing.to(request, group, there(member, request, question, answer, refused), refused);
     }
 
     /// As [#ask], with something to be done first where the coordinator is.
@@ -54,7 +70,11 @@ final class GroupRouting {
 
     private <A> Routing.There there(
             Request request, Question<A> question, Consumer<A> answer, Consumer<Refusal> refused) {
-        Client client = client(request);
+        return there(client(request, null), request, question, answer, refused);
+    }
+
+    private <A> Routing.There there(
+            Client client, Request request, Question<A> question, Consumer<A> answer, Consumer<Refusal> refused) {
         return (shard, partition) -> coordinators[shard.loop().index()].ask(
                 partition, client, Routing.backTo(request, answer, refused), question);
     }
@@ -64,7 +84,7 @@ final class GroupRouting {
         void at(Shard shard, int partition, Runnable next);
     }
 
-    private static Client client(Request request) {
-        return new Client(request.clientId(), "/" + request.host(), request.version());
+    private static Client client(Request request, MemberLink member) {
+        return new Client(request.clientId(), "/" + request.host(), request.version(), member);
     }
 }

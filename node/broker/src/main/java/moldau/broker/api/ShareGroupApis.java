@@ -66,8 +66,8 @@ final class ShareGroupApis {
                     .withErrorCode(Errors.UNSUPPORTED_VERSION).withErrorMessage(OFF)::write);
             return;
         }
-        routing.<ShareErrands<ShareGroupHeartbeatResponse>>ask(request, body.groupId(),
-                (coordinator, caller, _) -> coordinator.shareMembers().heartbeat(caller, body),
+        routing.<ShareErrands<ShareGroupHeartbeatResponse>>askAsMember(request, body.groupId(),
+                (coordinator, caller, _) -> coordinator.shareGroupHeartbeat(caller, body),
                 it -> {
                     // What fails is asked again after a later heartbeat.
                     if (!it.questions().isEmpty()) run(request, body.groupId(), it.questions(), _ -> {});

@@ -56,7 +56,7 @@ final class StreamsGroupApis {
             responder.send(GroupErrors.streamsGroupHeartbeat(Errors.STREAMS_INVALID_TOPOLOGY, complaint)::write);
             return;
         }
-        routing.<StreamsAnswer>ask(request, body.groupId(),
+        routing.<StreamsAnswer>askAsMember(request, body.groupId(),
                 (coordinator, caller, _) -> coordinator.streamsGroupHeartbeat(caller, body),
                 answer -> responder.send(withTopics(request, answer)::write),
                 why -> responder.send(GroupErrors.streamsGroupHeartbeat(GroupErrors.code(why), null)::write));

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import moldau.base.Random;
 import moldau.base.metrics.Durations;
+import moldau.broker.connection.Presence;
 import moldau.broker.metrics.GroupFigures;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
@@ -19,6 +20,7 @@ import moldau.state.Transaction;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.group.GroupCoordinator;
 import moldau.state.group.common.Caller;
+import moldau.state.group.common.DisconnectPolicy;
 import moldau.state.group.common.GroupEvent;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
@@ -47,16 +49,21 @@ public final class GroupCoordinators implements Component {
     /// Who asks, as the connection knows them.
     ///
     /// @param host as Kafka shows it: a slash and the address
-    public record Client(String clientId, String host, int version) {}
+    /// @param member the connection of a member, whose end will be reported to [#closed]; else null
+    public record Client(String clientId, String host, int version, MemberLink member) {}
+
+    /// @param isOfMoldauClient whether the client is Moldau's own
+    public record MemberLink(Presence presence, boolean isOfMoldauClient) {}
 
     public GroupCoordinators(
             Shard shard, GroupLimits limits, ConsumerLimits.OfGroup consumerLimits, ShareLimits.OfGroup shareLimits,
-            StreamsLimits.OfGroup streamsLimits, int commitTimeoutMs, Random random,
+            StreamsLimits.OfGroup streamsLimits, DisconnectPolicy disconnects, int commitTimeoutMs, Random random,
             BiConsumer<Partition, RuntimeException> cannotLoad) {
         this.shard = shard;
         var topics = new TopicsOfShard(shard);
         this.coordinators = new Coordinators<>(CoordinatorTopics.OFFSETS, FORMAT, () -> {
-            var machine = new GroupCoordinator(limits, consumerLimits, shareLimits, streamsLimits, topics, random);
+            var machine = new GroupCoordinator(
+                    limits, consumerLimits, shareLimits, streamsLimits, disconnects, topics, random);
             machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
             return machine;
         }, commitTimeoutMs, cannotLoad);
@@ -118,9 +125,25 @@ public final class GroupCoordinators implements Component {
 
     /// Asks the coordinator of a partition; the reply comes on this shard's loop.
     public <A> void ask(int partition, Client client, Reply<A> reply, Question<A> question) {
+        // The news of a connection's end may have overtaken its last request.
+        Caller.Connection connection = client.member() == null || client.member().presence().isGone() ? null
+                : new Caller.Connection(client.member().presence(), client.member().isOfMoldauClient());
         var caller = new Caller(client.clientId(), client.host(), client.version(),
-                shard.clock().nowMs(), shard.clock().wallMs());
+                shard.clock().nowMs(), shard.clock().wallMs(), connection);
         coordinators.ask(partition, reply, machine -> owed -> question.ask(machine, caller, owed));
+    }
+
+    /// A connection has closed that members of groups may have used. Callable from any loop.
+    public void closed(Presence connection) {
+        shard.loop().insist(() -> {
+            for (var hosted : coordinators.all()) {
+                if (!hosted.isActive() || !hosted.machine().connections().uses(connection)) continue;
+                hosted.<Boolean>ask(NOBODY, machine -> _ -> {
+                    machine.connections().closed(connection, shard.clock().nowMs());
+                    return Decision.answer(true);
+                });
+            }
+        });
     }
 
     /// A transaction ended in a partition of `__consumer_offsets`: what it committed counts now, or never.

@@ -35,7 +35,10 @@ public record GroupFigures(
                     "Completed rebalances of classic groups"),
             GroupEvent.CONSUMER_REBALANCE, total("consumer-group-rebalance-count",
                     "Rebalances of groups with the consumer protocol"),
-            GroupEvent.STREAMS_REBALANCE, total("streams-group-rebalance-count", "Rebalances of streams groups")));
+            GroupEvent.STREAMS_REBALANCE, total("streams-group-rebalance-count", "Rebalances of streams groups"),
+            GroupEvent.MEMBER_DISCONNECTED, Metric.total("moldau.server", "Groups", "DisconnectedMembersRemoved",
+                    "Members removed before their session timeout, because their connection closed and their"
+                            + " heartbeats stopped")));
     private static final Metric CONSUMER_GROUPS = Metric.attribute(
             SERVER, TYPE, "consumer-group-count", "Groups with the consumer protocol that this broker coordinates");
     private static final Metric SHARE_GROUPS = Metric.attribute(

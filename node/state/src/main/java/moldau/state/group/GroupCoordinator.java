@@ -16,11 +16,13 @@ import moldau.state.group.classic.Rebalances;
 import moldau.state.group.classic.Sessions;
 import moldau.state.group.common.Alarms;
 import moldau.state.group.common.Caller;
+import moldau.state.group.common.DisconnectPolicy;
 import moldau.state.group.common.Group;
 import moldau.state.group.common.GroupEvent;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Groups;
+import moldau.state.group.common.MemberConnections;
 import moldau.state.group.common.Topics;
 import moldau.state.group.common.Turn;
 import moldau.state.group.consumer.ClassicMembers;
@@ -38,6 +40,7 @@ import moldau.state.group.offsets.Expiry;
 import moldau.state.group.offsets.Fetches;
 import moldau.state.group.offsets.KeptOffsets;
 import moldau.state.group.offsets.Offsets;
+import moldau.state.group.share.ShareErrands;
 import moldau.state.group.share.ShareGroup;
 import moldau.state.group.share.ShareLimits;
 import moldau.state.group.share.ShareMembers;
@@ -48,6 +51,8 @@ import moldau.state.group.streams.StreamsDescriptions;
 import moldau.state.group.streams.StreamsGroup;
 import moldau.state.group.streams.StreamsLimits;
 import moldau.state.group.streams.StreamsMembers;
+import moldau.state.streams.GroupStatus;
+import moldau.wire.Errors;
 import moldau.wire.message.ConsumerGroupDescribeRequest;
 import moldau.wire.message.ConsumerGroupDescribeResponse;
 import moldau.wire.message.ConsumerGroupHeartbeatRequest;
@@ -70,8 +75,11 @@ import moldau.wire.message.OffsetDeleteRequest;
 import moldau.wire.message.OffsetDeleteResponse;
 import moldau.wire.message.OffsetFetchRequest;
 import moldau.wire.message.OffsetFetchResponse;
+import moldau.wire.message.ShareGroupHeartbeatRequest;
+import moldau.wire.message.ShareGroupHeartbeatResponse;
 import moldau.wire.message.StreamsGroupDescribeResponse;
 import moldau.wire.message.StreamsGroupHeartbeatRequest;
+import moldau.wire.message.StreamsGroupHeartbeatResponse;
 import moldau.wire.message.SyncGroupRequest;
 import moldau.wire.message.SyncGroupResponse;
 import moldau.wire.message.TxnOffsetCommitRequest;
@@ -98,6 +106,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     private final GroupReplay replay = new GroupReplay(groups);
     private final Offsets offsets = new Offsets();
 
+    private final MemberConnections connections;
     private final Rebalances rebalances;
     private final Joins joins;
     private final Sessions sessions;
@@ -129,7 +138,8 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     /// @param random member ids come from it, so it must not be guessable
     public GroupCoordinator(
             GroupLimits limits, ConsumerLimits.OfGroup consumerLimits, ShareLimits.OfGroup shareLimits,
-            StreamsLimits.OfGroup streamsLimits, Topics topics, Random random) {
+            StreamsLimits.OfGroup streamsLimits, DisconnectPolicy disconnects, Topics topics, Random random) {
+        connections = new MemberConnections(disconnects, groups, alarms);
         this.topics = topics;
         keptOffsets = new KeptOffsets(offsets, topics);
         this.limits = limits;
@@ -165,6 +175,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     public Decision<GroupRecord, JoinGroupResponse> joinGroup(
             Caller caller, JoinGroupRequest request, PendingReply<JoinGroupResponse> owed) {
         heard(caller);
+        connections.joined(caller, request.groupId(), request.memberId());
         return joins.join(caller, request, owed);
     }
 
@@ -172,12 +183,14 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     public Decision<GroupRecord, SyncGroupResponse> syncGroup(
             Caller caller, SyncGroupRequest request, PendingReply<SyncGroupResponse> owed) {
         heard(caller);
+        connections.synced(caller, request.groupId(), request.memberId());
         return sessions.sync(caller, request, owed);
     }
 
     public Decision<GroupRecord, HeartbeatResponse> heartbeat(
             Caller caller, HeartbeatRequest request) {
         heard(caller);
+        connections.beat(caller, request.groupId(), request.memberId(), request.keepsSession());
         return sessions.heartbeat(caller, request);
     }
 
@@ -191,7 +204,24 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     public Decision<GroupRecord, ConsumerGroupHeartbeatResponse> consumerGroupHeartbeat(
             Caller caller, ConsumerGroupHeartbeatRequest request) {
         heard(caller);
-        return consumerHeartbeats.heartbeat(caller, request);
+        return consumerHeartbeats.heartbeat(caller, request).changingAnswer(it ->
+                !staysIn(it.errorCode(), it.memberEpoch()) ? it : it.withHeartbeatIntervalMs(
+                        connections.paced(caller, request.groupId(), it.memberId(), it.heartbeatIntervalMs(), false)));
+    }
+
+    /// The one request of members of share groups (KIP-932).
+    public Decision<GroupRecord, ShareErrands<ShareGroupHeartbeatResponse>> shareGroupHeartbeat(
+            Caller caller, ShareGroupHeartbeatRequest request) {
+        return shareMembers.heartbeat(caller, request).changingAnswer(errands -> {
+            ShareGroupHeartbeatResponse it = errands.answer();
+            if (!staysIn(it.errorCode(), it.memberEpoch())) return errands;
+            int ms = connections.paced(caller, request.groupId(), it.memberId(), it.heartbeatIntervalMs(), false);
+            return new ShareErrands<>(it.withHeartbeatIntervalMs(ms), errands.questions());
+        });
+    }
+
+    private static boolean staysIn(short error, int memberEpoch) {
+        return error == Errors.NONE && memberEpoch >= 0;
     }
 
     public Decision<GroupRecord, OffsetCommitResponse> commitOffsets(
@@ -234,7 +264,19 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     public Decision<GroupRecord, StreamsAnswer> streamsGroupHeartbeat(
             Caller caller, StreamsGroupHeartbeatRequest request) {
         heard(caller);
-        return streamsMembers.heartbeat(caller, request);
+        return streamsMembers.heartbeat(caller, request).changingAnswer(answer -> {
+            StreamsGroupHeartbeatResponse it = answer.response();
+            if (!staysIn(it.errorCode(), it.memberEpoch())) return answer;
+            // Applications give up on missing source topics after two intervals.
+            boolean isFixed = it.status().stream().anyMatch(GroupStatus.MISSING_SOURCE_TOPICS::is);
+            int ms = connections.paced(caller, request.groupId(), it.memberId(), it.heartbeatIntervalMs(), isFixed);
+            return new StreamsAnswer(it.withHeartbeatIntervalMs(ms), answer.missing());
+        });
+    }
+
+    /// The connections of members, which the broker reports when they close.
+    public MemberConnections connections() {
+        return connections;
     }
 
     public Decision<GroupRecord, StreamsGroupDescribeResponse.Group> describeStreamsGroup(String id) {
@@ -250,6 +292,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
             case CLASSIC_REBALANCE -> rebalances.count();
             case CONSUMER_REBALANCE -> consumerEpochCount;
             case STREAMS_REBALANCE -> streamsAssignments.count();
+            case MEMBER_DISCONNECTED -> connections.removedCount();
         };
     }
 
@@ -387,6 +430,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
         }
         var turn = new Turn(nowMs, nowMs + wallAheadMs);
         var downgraded = new ArrayList<String>();
+        connections.tick(nowMs);
         for (Group due = alarms.due(nowMs); due != null; due = alarms.due(nowMs)) {
             if (turn.recordCount() < GroupLimits.RECORDS_MAX) tick(due, turn, downgraded);
             alarms.watchFrom(due, nowMs + 1);
@@ -426,7 +470,8 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     @Override
     public long nextDeadlineMs() {
         if (!active) return NEVER;
-        return Math.max(pausedUntilMs, Math.min(Math.min(expiryDeadlineMs, keptDeadlineMs), alarms.nextMs()));
+        long ofMembersMs = Math.min(alarms.nextMs(), connections.nextDeadlineMs());
+        return Math.max(pausedUntilMs, Math.min(Math.min(expiryDeadlineMs, keptDeadlineMs), ofMembersMs));
     }
 
     @Override

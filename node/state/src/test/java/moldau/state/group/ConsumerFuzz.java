@@ -109,7 +109,7 @@ public final class ConsumerFuzz {
     private static void replay(byte[] bytes) {
         var groups = new GroupCoordinator(
                 GroupLimits.DEFAULT, _ -> ConsumerLimits.DEFAULT, _ -> ShareLimits.DEFAULT, _ -> StreamsLimits.DEFAULT,
-                        STAGE, new Counting());
+                Stage.NO_DISCONNECTS, STAGE, new Counting());
         long offset = GroupFuzz.apply(groups, ByteBuffer.wrap(bytes));
         groups.calendar(1_000, Stage.START_WALL_MS);
         groups.activate(1_000);

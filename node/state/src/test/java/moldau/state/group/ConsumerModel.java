@@ -94,7 +94,7 @@ final class ConsumerModel {
 
     void checkReplay() {
         var again = new GroupCoordinator(stage.limits, _ -> stage.consumerLimits, _ -> ShareLimits.DEFAULT,
-                _ -> StreamsLimits.DEFAULT, stage, null);
+                _ -> StreamsLimits.DEFAULT, Stage.NO_DISCONNECTS, stage, null);
         for (int i = 0; i < stage.log.records.size(); i++) again.apply(stage.log.records.get(i), i);
         again.checkInvariants();
         assertEquals(describe(stage.coordinator).toString(), describe(again).toString());
@@ -108,7 +108,7 @@ final class ConsumerModel {
         var kept = new ArrayList<>(last.values());
         kept.sort(null);
         var again = new GroupCoordinator(stage.limits, _ -> stage.consumerLimits, _ -> ShareLimits.DEFAULT,
-                _ -> StreamsLimits.DEFAULT, stage, null);
+                _ -> StreamsLimits.DEFAULT, Stage.NO_DISCONNECTS, stage, null);
         for (int i : kept) again.apply(records.get(i), i);
         again.checkInvariants();
         assertEquals(describe(stage.coordinator).toString(), describe(again).toString());

@@ -75,7 +75,7 @@ public final class GroupFuzz {
 
     private static void replay(byte[] bytes) {
         var groups = new GroupCoordinator(GroupLimits.DEFAULT, _ -> ConsumerLimits.DEFAULT, _ -> ShareLimits.DEFAULT,
-                _ -> StreamsLimits.DEFAULT, new Stage(), null);
+                _ -> StreamsLimits.DEFAULT, Stage.NO_DISCONNECTS, new Stage(), null);
         apply(groups, ByteBuffer.wrap(bytes));
         groups.checkInvariants();
         groups.activate(1_000);

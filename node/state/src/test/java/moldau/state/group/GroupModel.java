@@ -109,7 +109,7 @@ final class GroupModel {
     /// I57: the state equals the replay of the log, but for a rebalance under way.
     void checkReplay() {
         var again = new GroupCoordinator(stage.limits, _ -> stage.consumerLimits, _ -> ShareLimits.DEFAULT,
-                _ -> StreamsLimits.DEFAULT, stage,
+                _ -> StreamsLimits.DEFAULT, Stage.NO_DISCONNECTS, stage,
                 null);
         for (int i = 0; i < stage.log.records.size(); i++) again.apply(stage.log.records.get(i), i);
         again.checkInvariants();

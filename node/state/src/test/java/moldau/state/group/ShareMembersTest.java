@@ -101,7 +101,7 @@ final class ShareMembersTest {
         var request = new ShareGroupHeartbeatRequest("g", member, epoch, null, epoch == 0 ? List.of(topics) : null);
         var caller = new Caller("c", "/h", 1, stage.nowMs, stage.wallMs());
         return stage.<ShareErrands<ShareGroupHeartbeatResponse>>ask(
-                _ -> stage.coordinator.shareMembers().heartbeat(caller, request)).answer();
+                _ -> stage.coordinator.shareGroupHeartbeat(caller, request)).answer();
     }
 
     private void done(ShareErrands<?> errands, StateAnswer answer) {

@@ -15,6 +15,7 @@ import moldau.state.FakeLog;
 import moldau.state.PendingReply;
 import moldau.state.Runtime;
 import moldau.state.group.common.Caller;
+import moldau.state.group.common.DisconnectPolicy;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.TopicDigest;
@@ -47,6 +48,7 @@ final class Stage implements Topics {
     static final int REBALANCE_MS = 60_000;
     static final int DELAY_MS = 3_000;
     static final long START_WALL_MS = 1_700_000_000_000L;
+    static final DisconnectPolicy NO_DISCONNECTS = (_, _) -> DisconnectPolicy.Terms.OFF;
 
     final Map<String, Integer> topics = new TreeMap<>(Map.of("orders", 3, "bills", 2));
     /// The ids of topics that do not have the usual one for their name.
@@ -56,6 +58,9 @@ final class Stage implements Topics {
     GroupLimits limits = GroupLimits.DEFAULT;
     ConsumerLimits consumerLimits = ConsumerLimits.DEFAULT;
     StreamsLimits streamsLimits = StreamsLimits.DEFAULT;
+    DisconnectPolicy.Terms disconnects = DisconnectPolicy.Terms.DEFAULT;
+    /// On which the next requests come; null if that is not followed.
+    Caller.Connection connection;
     GroupCoordinator coordinator;
     Runtime<GroupRecord> runtime;
     boolean commitsByItself = true;
@@ -84,7 +89,7 @@ final class Stage implements Topics {
     void restart() {
         if (runtime != null) runtime.fail(moldau.state.Refusal.NOT_LEADER);
         coordinator = new GroupCoordinator(limits, _ -> consumerLimits, _ -> ShareLimits.DEFAULT,
-                _ -> streamsLimits, this, new moldau.base.Random() {
+                _ -> streamsLimits, (_, _) -> disconnects, this, new moldau.base.Random() {
             @Override
             public int below(int bound) {
                 return (int) Long.remainderUnsigned(bits(), bound);
@@ -140,7 +145,7 @@ final class Stage implements Topics {
     }
 
     Caller caller(int version) {
-        return new Caller("client", "/127.0.0.1", version, nowMs, wallMs());
+        return new Caller("client", "/127.0.0.1", version, nowMs, wallMs(), connection);
     }
 
     // Joining.

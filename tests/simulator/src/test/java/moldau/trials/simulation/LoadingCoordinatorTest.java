@@ -68,6 +68,7 @@ class LoadingCoordinatorTest extends OneBrokerFixture {
     }
 
     private HeartbeatResponse heartbeat(JoinGroupResponse member) {
-        return (HeartbeatResponse) ask(new HeartbeatRequest(GROUP, member.generationId(), member.memberId(), null));
+        return (HeartbeatResponse) ask(
+                new HeartbeatRequest(GROUP, member.generationId(), member.memberId(), null, false));
     }
 }

@@ -2,12 +2,16 @@ package moldau.client.engine.consumer;
 
 import java.time.Duration;
 import java.util.List;
+import moldau.base.Endpoint;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
 import moldau.client.engine.ConsumerContext;
 import moldau.client.engine.group.CommitIdentity;
 import moldau.client.engine.group.GroupMember;
 import moldau.client.net.Links;
+import moldau.wire.message.HeartbeatRequest;
 
 /// How a consumer leaves its group and closes. All steps run even if the thread is interrupted or the program's code
 /// throws.
@@ -60,7 +64,23 @@ public final class ConsumerExit {
             parts.subscription().forget();
             parts.added().forget();
             parts.fetching().assign(List.of());
-            if (member.isSubscribed()) member.unsubscribe(how, Math.min(deadlineMs, links.nowMs() + LEAVE_MS_MAX));
+            long untilMs = Math.min(deadlineMs, links.nowMs() + LEAVE_MS_MAX);
+            if (how == GroupMembershipOperation.REMAIN_IN_GROUP) keepSession(untilMs);
+            if (member.isSubscribed()) member.unsubscribe(how, untilMs);
+        }
+    }
+
+    /// A Moldau coordinator would take the closed connection for a crash, and remove the member. This heartbeat names
+    /// no generation, so it has no other effect, in any type of group and on any broker.
+    private void keepSession(long deadlineMs) {
+        Endpoint at = parts.coordinator().known();
+        boolean isDynamicMember = member.isSubscribed() && !member.memberId().isEmpty() && member.instanceId() == null;
+        if (at == null || !isDynamicMember || links.failure().hasHappened()) return;
+        try {
+            var request = new HeartbeatRequest(context.groupId(), -1, member.memberId(), null, true);
+            links.await(parts.coordinator().ask(at, request), deadlineMs);
+        } catch (Unreachable | Refused _) {
+            // A new coordinator does not know the connection, and waits for the session anyway.
         }
     }
 
@@ -94,7 +114,7 @@ public final class ConsumerExit {
         } finally {
             wasInterrupted |= Thread.interrupted();
             try {
-                closeInGroup();
+                shut();
             } finally {
                 if (wasInterrupted) Thread.currentThread().interrupt();
             }
@@ -103,6 +123,14 @@ public final class ConsumerExit {
 
     /// Closes without committing or leaving the group.
     public void closeInGroup() {
+        try {
+            if (!isClosed) keepSession(links.nowMs() + LEAVE_MS_MAX);
+        } finally {
+            shut();
+        }
+    }
+
+    private void shut() {
         if (isClosed) return;
         isClosed = true;
         member.close();

@@ -13,7 +13,7 @@ import moldau.client.engine.group.LastMembership;
 /// The parts of one consumer, connected to each other.
 public record ConsumerParts(RecordFetcher fetching, PartitionHandover handover, GroupMember member,
         TopicSubscription subscription, OffsetCommitter commits, CommittedOffsetLookup committedOffsets,
-        AddedPartitions added, LastMembership lastMembership) {
+        AddedPartitions added, LastMembership lastMembership, CoordinatorFinder coordinator) {
 
     public static ConsumerParts of(ConsumerContext context, HandedOut<?> handedOut, GroupMember.Protocol protocol) {
         var coordinator = new CoordinatorFinder(context);
@@ -25,7 +25,8 @@ public record ConsumerParts(RecordFetcher fetching, PartitionHandover handover, 
         var added = new AddedPartitions(context.links(), context.leaders(), context.inbox(),
                 context.settings().get(ConnectionSettings.METADATA_MAX_AGE_MS), more -> begin(fetching, more));
         return new ConsumerParts(fetching, handover, member, new TopicSubscription(context, member, fetching), commits,
-                new CommittedOffsetLookup(context, coordinator, fetching), added, new LastMembership(member));
+                new CommittedOffsetLookup(context, coordinator, fetching), added, new LastMembership(member),
+                coordinator);
     }
 
     private static void begin(RecordFetcher fetching, List<TopicPartition> added) {

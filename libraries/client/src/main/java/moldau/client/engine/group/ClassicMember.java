@@ -42,6 +42,8 @@ public final class ClassicMember implements GroupMember {
     private static final String PROTOCOL_TYPE = "consumer";
     private static final long JOIN_GRACE_MS = 5_000;
     private static final long TICK_MS_MAX = 1_000;
+    /// Unless the user sets it. The sooner a heartbeat is missed, the sooner a killed member's partitions move.
+    private static final int HEARTBEAT_MS = 1_000;
 
     private final ConsumerContext context;
     private final Links links;
@@ -51,6 +53,7 @@ public final class ClassicMember implements GroupMember {
     private final ClassicMembership membership;
     private final String groupId;
     private final String instanceId;
+    private final int heartbeatMs;
     private final List<Assignor> assignors = new ArrayList<>();
     /// Where the machine takes the coordinator to be.
     private volatile Endpoint coordinator;
@@ -98,8 +101,10 @@ public final class ClassicMember implements GroupMember {
                 if (assignor != null && !assignors.contains(assignor)) assignors.add(assignor);
             }
         }
-        this.membership = new ClassicMembership(settings.get(ConsumerSettings.HEARTBEAT_INTERVAL_MS),
-                settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS), context.backoffMs());
+        this.heartbeatMs = settings.isGiven(ConsumerSettings.HEARTBEAT_INTERVAL_MS)
+                ? settings.get(ConsumerSettings.HEARTBEAT_INTERVAL_MS) : HEARTBEAT_MS;
+        this.membership = new ClassicMembership(
+                heartbeatMs, settings.get(ConsumerSettings.MAX_POLL_INTERVAL_MS), context.backoffMs());
     }
 
     /// Has commits sent in the old generation for as long as the group waits for members to join. Coordinators take
@@ -456,7 +461,7 @@ public final class ClassicMember implements GroupMember {
             step = membership.ticked(nowMs, lastPollMs);
             if (step == Step.Plain.LEAVE) expire();
             nextMs = membership.beatAtMs() > nowMs ? membership.beatAtMs() - nowMs
-                    : Math.min(settings.get(ConsumerSettings.HEARTBEAT_INTERVAL_MS), TICK_MS_MAX / 10);
+                    : Math.min(heartbeatMs, TICK_MS_MAX / 10);
         }
         links.loop().at(links.nanosIn(Math.min(nextMs, TICK_MS_MAX)), this::tick);
         if (step != Step.Plain.LEAVE) take(step);
@@ -480,7 +485,9 @@ public final class ClassicMember implements GroupMember {
 
     private void beat() {
         CommitIdentity who = current();
-        var request = new HeartbeatRequest(groupId, who.generation(), who.memberId(), instanceId);
+        // A user who has set the session timeout wants the group to wait that long.
+        var request = new HeartbeatRequest(groupId, who.generation(), who.memberId(), instanceId,
+                settings.isGiven(ConsumerSettings.SESSION_TIMEOUT_MS));
         long timeoutMs = Math.min(settings.get(ConnectionSettings.REQUEST_TIMEOUT_MS),
                 settings.get(ConsumerSettings.SESSION_TIMEOUT_MS));
         ask(request, timeoutMs, Timed.HEARTBEAT).whenComplete((answer, why) -> {

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.state.Machine;
 import moldau.state.group.common.Group;
+import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.GroupState;
 import moldau.state.group.common.GroupType;
@@ -336,6 +337,26 @@ public final class ClassicGroup implements Group {
     /// Whether it is known which topics the members read.
     public boolean knowsSubscriptions() {
         return subscribedTopics != null;
+    }
+
+    @Override
+    public boolean hasMember(String memberId) {
+        return members.containsKey(memberId);
+    }
+
+    /// Other users of this protocol, such as Kafka Connect, act as leaders for as long as they believe their session to
+    /// last. A member that waits for a response owes no heartbeat.
+    @Override
+    public boolean mayEndSessionEarly(String memberId) {
+        Member member = members.get(memberId);
+        return member != null && Subscriptions.PROTOCOL_TYPE.equals(protocolType)
+                && !member.isStatic() && !member.isJoining() && !member.isSyncing()
+                && member.origin().sessionTimeoutMs() <= GroupLimits.USUAL_SESSION_TIMEOUT_MS;
+    }
+
+    @Override
+    public void endSession(String memberId, long nowMs) {
+        members.get(memberId).endSession(nowMs);
     }
 
     /// When the group needs a tick; `Machine.NEVER` if it does not.

@@ -147,6 +147,10 @@ public final class Member {
         if (syncing == null) sessionDeadlineMs = nowMs + origin.sessionTimeoutMs();
     }
 
+    void endSession(long nowMs) {
+        sessionDeadlineMs = nowMs;
+    }
+
     /// When it is taken for gone; `Machine.NEVER` while it waits for us.
     long sessionDeadlineMs() {
         return sessionDeadlineMs;

@@ -7,5 +7,15 @@ package moldau.state.group.common;
 /// @param version of the request
 /// @param nowMs of the clock that timers run by, never going back
 /// @param wallMs of the calendar, for commit timestamps and retention
-public record Caller(String clientId, String host, int version, long nowMs, long wallMs) {
+/// @param connection null if the coordinator will not hear when it closes
+public record Caller(String clientId, String host, int version, long nowMs, long wallMs, Connection connection) {
+    /// A client's connection.
+    ///
+    /// @param identity is equal for all requests of the connection, and for no others
+    /// @param isOfMoldauClient whether the client is Moldau's own
+    public record Connection(Object identity, boolean isOfMoldauClient) {}
+
+    public Caller(String clientId, String host, int version, long nowMs, long wallMs) {
+        this(clientId, host, version, nowMs, wallMs, null);
+    }
 }

@@ -18,6 +18,14 @@ public interface Group {
 
     String protocolType();
 
+    boolean hasMember(String memberId);
+
+    /// Whether the group has that member, and need not keep its place when its process has ended.
+    boolean mayEndSessionEarly(String memberId);
+
+    /// Has the next tick remove a member, as if its session had timed out.
+    void endSession(String memberId, long nowMs);
+
     /// When it needs a tick; `Machine.NEVER` if it does not.
     long nextDeadlineMs();
 

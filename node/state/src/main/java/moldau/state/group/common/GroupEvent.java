@@ -8,5 +8,7 @@ public enum GroupEvent {
     OFFSET_DELETED,
     CLASSIC_REBALANCE,
     CONSUMER_REBALANCE,
-    STREAMS_REBALANCE
+    STREAMS_REBALANCE,
+    /// A member was removed before its session had ended, because its connection had closed.
+    MEMBER_DISCONNECTED
 }

@@ -26,6 +26,9 @@ public record GroupLimits(
     /// asks again.
     public static final int NEW_MEMBER_JOIN_TIMEOUT_MS = 300_000;
 
+    /// The default `session.timeout.ms` of Kafka's clients. A classic member that asks for more wants to be waited for.
+    public static final int USUAL_SESSION_TIMEOUT_MS = 45_000;
+
     /// When a group's record could not be appended, the next try is this much later.
     public static final int RETRY_MS = 1_000;
 

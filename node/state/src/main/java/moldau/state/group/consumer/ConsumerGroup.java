@@ -13,6 +13,7 @@ import moldau.state.Machine;
 import moldau.state.group.common.Assignment;
 import moldau.state.group.common.ConsumerState;
 import moldau.state.group.common.Group;
+import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.GroupType;
 
@@ -194,6 +195,23 @@ public final class ConsumerGroup implements Group {
         return members.containsKey(memberId)
                 ? patience.computeIfAbsent(memberId, _ -> new Patience())
                 : null;
+    }
+
+    @Override
+    public boolean hasMember(String memberId) {
+        return members.containsKey(memberId);
+    }
+
+    @Override
+    public boolean mayEndSessionEarly(String memberId) {
+        ConsumerMember member = members.get(memberId);
+        return member != null && !member.isStatic() && (!member.isClassic()
+                || member.profile().classic().sessionTimeoutMs() <= GroupLimits.USUAL_SESSION_TIMEOUT_MS);
+    }
+
+    @Override
+    public void endSession(String memberId, long nowMs) {
+        patience(memberId).heard(nowMs, 0);
     }
 
     /// When the group needs a tick; `Machine.NEVER` if it does not.

@@ -190,6 +190,21 @@ public final class ShareGroup implements Group {
     }
 
     @Override
+    public boolean hasMember(String memberId) {
+        return members.containsKey(memberId);
+    }
+
+    @Override
+    public boolean mayEndSessionEarly(String memberId) {
+        return hasMember(memberId);
+    }
+
+    @Override
+    public void endSession(String memberId, long nowMs) {
+        keep(memberId, nowMs);
+    }
+
+    @Override
     public long nextDeadlineMs() {
         long nextMs = Machine.NEVER;
         for (long each : sessionEndsMs.values()) nextMs = Math.min(nextMs, each);

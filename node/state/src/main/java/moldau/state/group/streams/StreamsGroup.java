@@ -283,6 +283,21 @@ public final class StreamsGroup implements Group {
     }
 
     @Override
+    public boolean hasMember(String memberId) {
+        return members.containsKey(memberId);
+    }
+
+    @Override
+    public boolean mayEndSessionEarly(String memberId) {
+        return hasMember(memberId) && members.get(memberId).instanceId() == null;
+    }
+
+    @Override
+    public void endSession(String memberId, long nowMs) {
+        presence(memberId).sessionEndMs = nowMs;
+    }
+
+    @Override
     public long nextDeadlineMs() {
         long nextMs = Machine.NEVER;
         for (Presence each : presences.values()) nextMs = Math.min(nextMs, each.endMs());

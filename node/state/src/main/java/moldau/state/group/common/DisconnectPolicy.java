@@ -1,0 +1,22 @@
+package moldau.state.group.common;
+
+/// What the broker's settings allow [MemberConnections] to do, and who hears of it.
+public interface DisconnectPolicy {
+    /// @param removesEarly whether a disconnected member may be removed before its session ends
+    /// @param silenceMsMin for how long it must have been silent in any case
+    /// @param hastensHeartbeats whether Moldau's clients are asked for more heartbeats than Kafka's default
+    record Terms(boolean removesEarly, int silenceMsMin, boolean hastensHeartbeats) {
+        public static final Terms OFF = new Terms(false, 0, false);
+        public static final Terms DEFAULT = new Terms(true, 0, true);
+    }
+
+    /// @param last the member's last request
+    /// @param closedMs for how long its connection has been closed
+    /// @param silentMs for how long it has sent nothing
+    record Removal(String groupId, String memberId, Caller last, long closedMs, long silentMs) {}
+
+    /// The terms for the members of a group that use this protocol. They may change at any time.
+    Terms terms(String groupId, GroupType protocol);
+
+    default void removed(Removal removal) {}
+}

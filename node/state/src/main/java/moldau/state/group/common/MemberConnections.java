@@ -1,0 +1,248 @@
+package moldau.state.group.common;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import moldau.state.Machine;
+import moldau.state.group.common.DisconnectPolicy.Removal;
+import moldau.state.group.common.DisconnectPolicy.Terms;
+
+/// Ends the session of a member whose process has ended, in groups of all types. None of this is logged.
+///
+/// A closed connection alone proves nothing, because proxies restart and clients close idle connections. So the member
+/// must also miss its next heartbeat, and another member must be connected. That one shows that the coordinator can be
+/// reached, and without it nobody would gain from the removal.
+public final class MemberConnections {
+    /// How long a member has at least to connect again.
+    static final int RECONNECT_MS = 2_000;
+    /// The heartbeat interval of Moldau's clients, with which a heartbeat is missed within [#RECONNECT_MS] or so.
+    private static final int HASTENED_INTERVAL_MS = 1_000;
+    /// A heartbeat is missed when it is this late, plus a quarter of the interval.
+    private static final int SLACK_MS = 1_000;
+    /// How often a due member is looked at while no other is connected. A tick that is later than this shows that the
+    /// broker itself has stalled, and may have heartbeats to read.
+    private static final int LOOK_MS = 500;
+    /// The others are asked to come this long after a member is due.
+    private static final int AFTER_REMOVAL_MS = 50;
+    private static final int SWEEP_COUNT_MIN = 64;
+    private static final Comparator<Contact> BY_DEADLINE =
+            Comparator.<Contact>comparingLong(each -> each.deadlineMs).thenComparingLong(each -> each.number);
+
+    private final DisconnectPolicy policy;
+    private final Groups groups;
+    private final Alarms alarms;
+    private final Map<String, OfGroup> byGroup = new HashMap<>();
+    private final Map<Object, Set<Contact>> byConnection = new HashMap<>();
+    private final TreeSet<Contact> awaited = new TreeSet<>(BY_DEADLINE);
+    private long numbers;
+    private int contactCount;
+    private int sweepAtCount = SWEEP_COUNT_MIN;
+    private long removedCount;
+
+    private static final class OfGroup {
+        final String id;
+        final Map<String, Contact> byMember = new HashMap<>();
+        /// The one that has been connected longest comes first.
+        final LinkedHashSet<Contact> connected = new LinkedHashSet<>();
+        final TreeSet<Contact> awaited = new TreeSet<>(BY_DEADLINE);
+
+        OfGroup(String id) {
+            this.id = id;
+        }
+    }
+
+    /// What was last heard under one member id.
+    private static final class Contact {
+        final OfGroup group;
+        final String memberId;
+        final long number;
+        final HeartbeatGaps gaps = new HeartbeatGaps();
+        GroupType protocol;
+        Caller last;
+        boolean isConnected;
+        /// When it last became connected, or disconnected.
+        long changedMs;
+        long intervalMs = HeartbeatGaps.UNKNOWN;
+        int toldIntervalMs;
+        boolean keepsSession;
+        long deadlineMs = Machine.NEVER;
+
+        Contact(OfGroup group, String memberId, long number) {
+            this.group = group;
+            this.memberId = memberId;
+            this.number = number;
+        }
+    }
+
+    public MemberConnections(DisconnectPolicy policy, Groups groups, Alarms alarms) {
+        this.policy = policy;
+        this.groups = groups;
+        this.alarms = alarms;
+    }
+
+    /// A classic member joins. It owes no heartbeats until it asks for its assignment.
+    public void joined(Caller caller, String groupId, String memberId) {
+        if (!(heard(caller, groupId, memberId, GroupType.CLASSIC) instanceof Contact contact)) return;
+        contact.gaps.joined();
+        contact.intervalMs = contact.gaps.intervalMs();
+    }
+
+    public void synced(Caller caller, String groupId, String memberId) {
+        if (!(heard(caller, groupId, memberId, GroupType.CLASSIC) instanceof Contact contact)) return;
+        contact.gaps.synced(caller.nowMs());
+        contact.intervalMs = contact.gaps.intervalMs();
+    }
+
+    /// A heartbeat of the classic protocol.
+    ///
+    /// @param keepsSession whether the member asks for its whole session from now on; it may be of any protocol
+    public void beat(Caller caller, String groupId, String memberId, boolean keepsSession) {
+        if (!(heard(caller, groupId, memberId, GroupType.CLASSIC) instanceof Contact contact)) return;
+        contact.gaps.beat(caller.nowMs());
+        contact.intervalMs = contact.gaps.intervalMs();
+        contact.keepsSession |= keepsSession;
+    }
+
+    /// An accepted heartbeat of a protocol in which the coordinator sets the interval.
+    ///
+    /// @param intervalMs what the group would tell the member
+    /// @param isFixed whether the member has to be told exactly that
+    /// @return what to tell it. While another member is awaited, that brings it back when the partitions are free.
+    public int paced(Caller caller, String groupId, String memberId, int intervalMs, boolean isFixed) {
+        Group group = groups.get(groupId);
+        GroupType protocol = group == null ? GroupType.CONSUMER : group.type();
+        if (!(heard(caller, groupId, memberId, protocol) instanceof Contact contact)) return intervalMs;
+        boolean hastens = !isFixed && caller.connection().isOfMoldauClient()
+                && policy.terms(groupId, protocol).hastensHeartbeats();
+        int toldMs = hastens ? Math.min(intervalMs, HASTENED_INTERVAL_MS) : intervalMs;
+        // This response may be lost, and then the member goes by the one before.
+        contact.intervalMs = Math.max(toldMs, contact.toldIntervalMs);
+        contact.toldIntervalMs = toldMs;
+        if (isFixed || contact.group.awaited.isEmpty()) return toldMs;
+        long waitMs = contact.group.awaited.first().deadlineMs - caller.nowMs() + AFTER_REMOVAL_MS;
+        return AssignmentPace.heartbeatIntervalMs(waitMs, toldMs);
+    }
+
+    /// @return null if the caller's connection is not followed
+    private Contact heard(Caller caller, String groupId, String memberId, GroupType protocol) {
+        if (caller.connection() == null) return null;
+        if (contactCount >= sweepAtCount) sweep();
+        OfGroup group = byGroup.computeIfAbsent(groupId, OfGroup::new);
+        Contact contact = group.byMember.computeIfAbsent(memberId, _ -> {
+            contactCount++;
+            return new Contact(group, memberId, numbers++);
+        });
+        Object identity = caller.connection().identity();
+        if (!contact.isConnected) {
+            await(contact, Machine.NEVER);
+            contact.changedMs = caller.nowMs();
+            group.connected.add(contact);
+        } else if (!identity.equals(contact.last.connection().identity())) {
+            leaveConnection(contact);
+        }
+        byConnection.computeIfAbsent(identity, _ -> new LinkedHashSet<>()).add(contact);
+        contact.isConnected = true;
+        contact.protocol = protocol;
+        contact.last = caller;
+        return contact;
+    }
+
+    private void leaveConnection(Contact contact) {
+        byConnection.computeIfPresent(contact.last.connection().identity(), (_, contacts) -> {
+            contacts.remove(contact);
+            return contacts.isEmpty() ? null : contacts;
+        });
+    }
+
+    /// Forgets the ids that are no members. It runs whenever their number has doubled, which bounds them.
+    private void sweep() {
+        for (OfGroup each : byGroup.values()) {
+            Group group = groups.get(each.id);
+            for (Contact contact : List.copyOf(each.byMember.values())) {
+                if (group != null && group.hasMember(contact.memberId)) continue;
+                await(contact, Machine.NEVER);
+                leaveConnection(contact);
+                each.connected.remove(contact);
+                each.byMember.remove(contact.memberId);
+                contactCount--;
+            }
+        }
+        byGroup.values().removeIf(each -> each.byMember.isEmpty());
+        sweepAtCount = Math.max(SWEEP_COUNT_MIN, 2 * contactCount);
+    }
+
+    /// Whether the last request of some member came on that connection.
+    public boolean uses(Object connection) {
+        return byConnection.containsKey(connection);
+    }
+
+    public void closed(Object connection, long nowMs) {
+        for (Contact each : byConnection.getOrDefault(connection, Set.of())) {
+            each.isConnected = false;
+            each.changedMs = nowMs;
+            each.group.connected.remove(each);
+            if (!isRemovable(each)) continue;
+            long missedMs = each.intervalMs + SLACK_MS + each.intervalMs / 4;
+            long silenceMs = Math.max(missedMs, terms(each).silenceMsMin());
+            await(each, Math.max(nowMs + RECONNECT_MS, each.last.nowMs() + silenceMs));
+        }
+        byConnection.remove(connection);
+    }
+
+    private Terms terms(Contact contact) {
+        return policy.terms(contact.group.id, contact.protocol);
+    }
+
+    private boolean isRemovable(Contact contact) {
+        return !contact.keepsSession && contact.intervalMs != HeartbeatGaps.UNKNOWN && terms(contact).removesEarly()
+                && groups.get(contact.group.id) instanceof Group group && group.mayEndSessionEarly(contact.memberId);
+    }
+
+    private void await(Contact contact, long untilMs) {
+        awaited.remove(contact);
+        contact.group.awaited.remove(contact);
+        contact.deadlineMs = untilMs;
+        if (untilMs == Machine.NEVER) return;
+        awaited.add(contact);
+        contact.group.awaited.add(contact);
+    }
+
+    public long nextDeadlineMs() {
+        return awaited.isEmpty() ? Machine.NEVER : awaited.first().deadlineMs;
+    }
+
+    /// Ends the sessions that are due. Their groups remove the members when their alarms ring.
+    public void tick(long nowMs) {
+        while (nextDeadlineMs() <= nowMs) {
+            Contact due = awaited.first();
+            if (!isRemovable(due)) await(due, Machine.NEVER);
+            else if (nowMs - due.deadlineMs > LOOK_MS) await(due, nowMs + RECONNECT_MS);
+            else if (!hasWitness(due.group, nowMs)) await(due, nowMs + LOOK_MS);
+            else remove(due, nowMs);
+        }
+    }
+
+    /// When a proxy comes back, the first member to reconnect must leave the others time to do so.
+    private static boolean hasWitness(OfGroup group, long nowMs) {
+        return !group.connected.isEmpty() && nowMs - group.connected.getFirst().changedMs >= RECONNECT_MS;
+    }
+
+    private void remove(Contact contact, long nowMs) {
+        await(contact, Machine.NEVER);
+        Group group = groups.get(contact.group.id);
+        group.endSession(contact.memberId, nowMs);
+        alarms.watch(group, nowMs);
+        removedCount++;
+        policy.removed(new Removal(group.id(), contact.memberId, contact.last,
+                nowMs - contact.changedMs, nowMs - contact.last.nowMs()));
+    }
+
+    /// How many sessions it has ended.
+    public long removedCount() {
+        return removedCount;
+    }
+}
