@@ -23,7 +23,7 @@ import moldau.broker.api.Local;
 import moldau.broker.api.SchemaIds;
 import moldau.broker.api.TopicAutoCreation;
 import moldau.broker.api.WriteTxnMarkers;
-import moldau.broker.audit.OpenChanges;
+import moldau.broker.audit.NodeAudit;
 import moldau.broker.audit.OwnChanges;
 import moldau.broker.config.BrokerLogSettings;
 import moldau.broker.config.BrokerSettings;
@@ -126,7 +126,7 @@ final class BrokerSide {
     record Needs(
             Network network, String clusterId, ControllerChannel controller, FeatureView features,
             LongSupplier brokerEpoch, BooleanSupplier isInTouch, UnaryOperator<Apis> front,
-            ClientQuotas quotas, NodePlugins plugins, Containment containment, OpenChanges changes,
+            ClientQuotas quotas, NodePlugins plugins, Containment containment, NodeAudit audit,
             Failovers failovers, BooleanSupplier mayBeDeposed) {}
 
     BrokerSide(
@@ -191,7 +191,7 @@ final class BrokerSide {
                 new TopicAutoCreation(OwnChanges.forClients(refusedTopics.watching(needs.controller()), world.audit()),
                         settings, each.loop()),
                 world.random(), dirs, opener.places(), markers, clients, needs.plugins(), schemaIds, firstBatches,
-                mirrors, keptTopics::purgeableBytes, opener.strays(), needs.changes()))
+                mirrors, keptTopics::purgeableBytes, opener.strays(), needs.audit()))
                 .toList();
         var shared = BrokerApis.Shared.of(parts.getFirst());
         for (int i = 0; i < shards.length; i++) {

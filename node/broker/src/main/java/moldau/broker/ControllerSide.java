@@ -10,7 +10,7 @@ import moldau.base.settings.Settings;
 import moldau.broker.api.ControllerApis;
 import moldau.broker.api.Dispatch;
 import moldau.broker.api.Handler;
-import moldau.broker.audit.OpenChanges;
+import moldau.broker.audit.NodeAudit;
 import moldau.broker.config.ConfigLayers;
 import moldau.broker.config.Configs;
 import moldau.broker.config.ConnectionLimits;
@@ -50,7 +50,7 @@ final class ControllerSide {
     /// @param active wherever it is
     record Needs(ReplicaKey self, String clusterId, MetadataLog log, LocalChannel controller,
             ControllerChannel active, ClusterFeed feed, FeatureTable features, ClientQuotas quotas,
-            NodePlugins plugins, Containment containment, OpenChanges changes) {}
+            NodePlugins plugins, Containment containment, NodeAudit audit) {}
 
     ControllerSide(World world, NodeSettings node, Needs needs) {
         this.world = world;
@@ -62,7 +62,7 @@ final class ControllerSide {
         Map<Api, Handler> table = ControllerApis.table(new ControllerApis.Parts(
                 needs.self(), own, needs.clusterId(), needs.log(), needs.controller(),
                 needs.feed()::image, settings, new Configs(node), needs.features(), needs.plugins(),
-                needs.changes()));
+                needs.audit()));
         var configs = new Configs(node);
         OpenFiles allowed = world.openFiles();
         int connectionsMax = node.isBroker() ? allowed.controllerConnectionsMax() : allowed.connectionsMax();

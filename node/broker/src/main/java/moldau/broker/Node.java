@@ -16,7 +16,7 @@ import moldau.base.World;
 import moldau.base.audit.Audit;
 import moldau.base.settings.Settings;
 import moldau.broker.api.SchemaIds;
-import moldau.broker.audit.OpenChanges;
+import moldau.broker.audit.NodeAudit;
 import moldau.broker.audit.OwnChanges;
 import moldau.broker.config.AuditSettings;
 import moldau.broker.config.BrokerSettings;
@@ -97,7 +97,7 @@ public final class Node {
     private final ControllerSide controller;
     private final NodeProbes probes;
     private final Containment containment;
-    private final OpenChanges changes;
+    private final NodeAudit audit;
     private final Failovers failovers;
 
     private Node(
@@ -114,7 +114,7 @@ public final class Node {
         this.quotas = new ClientQuotas(world.clock(), settings.settings(), plugins.quotas());
         this.listeners = new NodeListeners(guards, plugins, socketBuffers(settings.settings()));
         this.channel = new LocalChannel(loop, new OwnChanges(world.audit())::answered);
-        this.changes = new OpenChanges(world.audit(), world.clock());
+        this.audit = new NodeAudit(world.audit(), world.clock());
         this.metadataLog = home.openMetadataLog(world, settings);
         this.elsewhere = new Elsewhere(world, guards.networks().toControllers(), settings, home.clusterId(),
                 metadataLog, channel, containment.ofLinks());
@@ -148,7 +148,7 @@ public final class Node {
         return new BrokerSide(world, settings, home.directories(),
                 new BrokerSide.Needs(guards.networks().toBrokers(), home.clusterId(), elsewhere.controller(), features,
                         this::brokerEpoch, () -> membership != null && membership.isInTouch(), front, quotas, plugins,
-                        containment, changes, failovers, () -> membership != null && membership.mayBeDeposed()),
+                        containment, audit, failovers, () -> membership != null && membership.mayBeDeposed()),
                 new BrokerSide.Failures() {
                     @Override
                     public void directoryFailed(DataDirectory directory, RuntimeException why) {
@@ -167,7 +167,7 @@ public final class Node {
     private ControllerSide newController(FeatureTable features) {
         return new ControllerSide(world, settings, new ControllerSide.Needs(
                 home.replica(settings), home.clusterId(), metadataLog, channel,
-                elsewhere.controller(), feed, features, quotas, plugins, containment, changes));
+                elsewhere.controller(), feed, features, quotas, plugins, containment, audit));
     }
 
     /// Starts a node and waits until clients can use it.
@@ -521,7 +521,7 @@ public final class Node {
 
     /// Leaves the directories to others, after [#retire]. Blocks.
     public void letGo() {
-        changes.close();
+        audit.changes().close();
         home.close();
         LOG.info("[KafkaRaftServer nodeId={}] shut down completed", settings.nodeId());
     }

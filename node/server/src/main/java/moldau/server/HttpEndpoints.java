@@ -261,8 +261,8 @@ final class HttpEndpoints implements AutoCloseable {
         return address;
     }
 
-    Optional<String> restAddress() {
-        return parts.stream().filter(RestProxy.class::isInstance).map(it -> ((RestProxy) it).address()).findFirst();
+    Optional<RestProxy> restProxy() {
+        return parts.stream().filter(RestProxy.class::isInstance).map(RestProxy.class::cast).findFirst();
     }
 
     @Override

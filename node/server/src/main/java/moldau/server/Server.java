@@ -1,5 +1,6 @@
 package moldau.server;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -180,7 +181,11 @@ public final class Server implements AutoCloseable {
 
     /// Where its REST proxy is, if it has one.
     public synchronized Optional<String> restAddress() {
-        return endpoints == null ? Optional.empty() : endpoints.restAddress();
+        return endpoints == null ? Optional.empty() : endpoints.restProxy().map(it -> it.address());
+    }
+
+    synchronized List<String> restRoutes() {
+        return endpoints.restProxy().orElseThrow().routes();
     }
 
     /// Stops it in good order: leaderships are handed over and logs are synced. Only the first call does anything.

@@ -68,6 +68,11 @@ public final class Routes {
         return this;
     }
 
+    /// Lists the routes, each as in `POST /api/topics/{topic}/delete`.
+    public List<String> lines() {
+        return routes.stream().map(each -> each.method + " " + String.join("/", each.parts)).toList();
+    }
+
     /// Answers as the listener does, for who decides first whose routes these are. The caller is known by now, so a
     /// change gets its entry in the audit log.
     ///

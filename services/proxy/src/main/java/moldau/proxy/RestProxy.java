@@ -9,6 +9,7 @@ import moldau.base.os.Periodic;
 import moldau.http.Call;
 import moldau.http.HttpListener;
 import moldau.http.Logins;
+import moldau.http.Routes;
 
 /// The REST proxy of one node: its listener and its routes.
 public final class RestProxy implements AutoCloseable {
@@ -27,6 +28,7 @@ public final class RestProxy implements AutoCloseable {
     private final Periodic sweeper;
     private final ConsumerRoutes consumers;
     private final HttpListener listener;
+    private final Routes routes;
     private volatile boolean isClosed;
 
     /// Begins to listen.
@@ -41,8 +43,9 @@ public final class RestProxy implements AutoCloseable {
         consumers.addTo(router);
         queues.addTo(router);
         addPublic(router, setup);
+        routes = router.routes();
         try {
-            listener = HttpListener.start(place, router.routes(), CONNECTIONS_MAX);
+            listener = HttpListener.start(place, routes, CONNECTIONS_MAX);
         } catch (IOException e) {
             logins.close();
             throw e;
@@ -102,6 +105,11 @@ public final class RestProxy implements AutoCloseable {
         String id = setup.clusterId.get();
         if (id == null) throw new ProxyError(ProxyError.UNAVAILABLE, "the node is starting");
         return id;
+    }
+
+    /// As [Routes#lines].
+    public List<String> routes() {
+        return routes.lines();
     }
 
     public String address() {

@@ -10,6 +10,7 @@ import moldau.broker.audit.Actors;
 import moldau.broker.audit.Changes;
 import moldau.broker.audit.FailedChanges;
 import moldau.broker.audit.FirstUses;
+import moldau.broker.audit.NodeAudit;
 import moldau.broker.audit.OpenChanges;
 import moldau.broker.connection.Asker;
 import moldau.broker.connection.Request;
@@ -26,20 +27,20 @@ import moldau.wire.message.WriteTxnMarkersResponse;
 /// request and the whole response. A change is thus recorded by the node that its client talks to.
 final class Audited implements Handler {
     private final Handler handler;
-    private final OpenChanges changes;
+    private final NodeAudit audit;
     private final Function<Loop, ClusterImage> images;
 
-    private Audited(Handler handler, OpenChanges changes, Function<Loop, ClusterImage> images) {
+    private Audited(Handler handler, NodeAudit audit, Function<Loop, ClusterImage> images) {
         this.handler = handler;
-        this.changes = changes;
+        this.audit = audit;
         this.images = images;
     }
 
     /// The same table, audited if there is an audit log.
-    static Map<Api, Handler> all(Map<Api, Handler> table, OpenChanges changes, Function<Loop, ClusterImage> images) {
-        if (!changes.audit().isOn()) return table;
+    static Map<Api, Handler> all(Map<Api, Handler> table, NodeAudit audit, Function<Loop, ClusterImage> images) {
+        if (!audit.log().isOn()) return table;
         var audited = new EnumMap<>(table);
-        audited.replaceAll((api, handler) -> Changes.mayBeOf(api) ? new Audited(handler, changes, images) : handler);
+        audited.replaceAll((api, handler) -> Changes.mayBeOf(api) ? new Audited(handler, audit, images) : handler);
         return audited;
     }
 
@@ -64,16 +65,17 @@ final class Audited implements Handler {
 
     private void change(Request request, moldau.wire.message.Request question, Responder responder) {
         ClusterImage image = images.apply(request.loop());
-        var watched = new Watched(request, question, responder, changes.begin(Actors.of(request), question, image));
+        OpenChanges.Open open = audit.changes().begin(Actors.of(request), question, image);
+        var watched = new Watched(request, question, responder, open);
         responder.whenGone(watched::abandoned);
-        Response refusal = changes.audit().refusesChanges() ? FailedChanges.refusal(question) : null;
+        Response refusal = audit.log().refusesChanges() ? FailedChanges.refusal(question) : null;
         if (refusal != null) {
             watched.send(refusal::write);
             return;
         }
         handler.handle(request, watched);
         // The controller records what a node asks for itself.
-        if (request.asker() == Asker.SELF) watched.open.withdraw();
+        if (request.asker() == Asker.SELF) open.withdraw();
     }
 
     /// Reads the outcome from the response on its way out.
@@ -91,7 +93,7 @@ final class Audited implements Handler {
         }
 
         void abandoned() {
-            open.abandoned(request.loop());
+            open.abandoned(request);
         }
 
         @Override
@@ -101,8 +103,7 @@ final class Audited implements Handler {
             Response answer =
                     request.api().readResponse(new WireReader(ByteBuffer.wrap(out.toBytes())), request.version());
             if (answer instanceof WriteTxnMarkersResponse it) {
-                FirstUses.of(request, changes.audit())
-                        .restores(request, (WriteTxnMarkersRequest) question, it, images.apply(request.loop()));
+                audit.uses().restores(request, (WriteTxnMarkersRequest) question, it, images.apply(request.loop()));
             }
             open.ended(answer);
             outer.send(answer::write);

@@ -11,8 +11,7 @@ import moldau.base.Loop;
 import moldau.base.Random;
 import moldau.base.settings.Settings;
 import moldau.broker.access.Policy;
-import moldau.broker.audit.FirstUses;
-import moldau.broker.audit.OpenChanges;
+import moldau.broker.audit.NodeAudit;
 import moldau.broker.audit.OwnChanges;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Configs;
@@ -44,7 +43,7 @@ public final class BrokerApis {
             ControllerChannel controller, FeatureView features, AutoCreation autoCreation, Random random,
             DataDirectories dirs, ReplicaPlaces places, WriteTxnMarkers markers, ClientFigures clients,
             NodePlugins plugins, SchemaIds schemaIds, FirstBatches firstBatches, MirrorBoard mirrors,
-            ToLongFunction<LogDir> keptBytes, StrayLogs strays, OpenChanges changes) {
+            ToLongFunction<LogDir> keptBytes, StrayLogs strays, NodeAudit audit) {
 
         /// @return one part of each shard
         private <T> T[] each(Function<Local, T> part, IntFunction<T[]> array) {
@@ -57,12 +56,12 @@ public final class BrokerApis {
         public static Shared of(Parts parts) {
             var produce = new Produce(
                     parts.shards(), new ProduceAnswers(), parts.each(Local::participation, Participation[]::new),
-                    parts.schemaIds(), parts.firstBatches(), parts.changes().audit());
+                    parts.schemaIds(), parts.firstBatches(), parts.audit().uses());
             return new Shared(produce, new Fetch(parts.shards(), parts.random(),
                     parts.settings().get(BrokerSettings.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
                     new Fetch.Choice(parts.nodeId(), parts.settings().get(BrokerSettings.FETCH_MAX_BYTES),
                             ReplicationSettings.isRackAware(parts.settings()), parts.plugins().replicas()),
-                    parts.changes().audit()));
+                    parts.audit().uses()));
         }
     }
 
@@ -107,7 +106,7 @@ public final class BrokerApis {
         for (Api api : Api.values()) if (api.forwarded() && api.onBroker()) table.putIfAbsent(api, forwarded);
         table.put(Api.API_VERSIONS, new ApiVersions(table.keySet(), parts.features(),
                 (cluster, node) -> cluster.equals(parts.clusterId()) && node == parts.nodeId()));
-        return Audited.all(Guarded.all(table, policy, images, parts.changes().audit()), parts.changes(), images);
+        return Audited.all(Guarded.all(table, policy, images, parts.audit().log()), parts.audit(), images);
     }
 
     static void sasl(Map<Api, Handler> table) {
@@ -124,7 +123,7 @@ public final class BrokerApis {
         table.put(Api.ADD_OFFSETS_TO_TXN, transactions::addOffsets);
         table.put(Api.END_TXN, transactions::end);
         table.put(Api.WRITE_TXN_MARKERS, (request, responder) -> {
-            FirstUses.of(request, parts.changes().audit()).marks(request);
+            parts.audit().uses().marks(request);
             parts.markers().handle(request, responder);
         });
         table.put(Api.DESCRIBE_TRANSACTIONS, transactions::describe);
@@ -142,7 +141,7 @@ public final class BrokerApis {
         table.put(Api.DELETE_SHARE_GROUP_STATE, groups::state);
         table.put(Api.READ_SHARE_GROUP_STATE_SUMMARY, groups::state);
         var fetches = new ShareFetches(parts.shards(), loops, parts.settings().get(BrokerSettings.FETCH_MAX_BYTES),
-                parts.changes().audit());
+                parts.audit().uses());
         table.put(Api.SHARE_FETCH, fetches::fetch);
         table.put(Api.SHARE_ACKNOWLEDGE, fetches::acknowledge);
         var offsets = new ShareGroupOffsets(groups, routing, parts.shards(), loops);
@@ -175,7 +174,7 @@ public final class BrokerApis {
         table.put(Api.CONSUMER_GROUP_DESCRIBE, consumers::describe);
         var streams = new StreamsGroupApis(
                 routing, parts.shards(), parts.locals().size(),
-                OwnChanges.forClients(parts.controller(), parts.changes().audit()), protocols.contains("streams"));
+                OwnChanges.forClients(parts.controller(), parts.audit().log()), protocols.contains("streams"));
         table.put(Api.STREAMS_GROUP_HEARTBEAT, streams::heartbeat);
         table.put(Api.STREAMS_GROUP_DESCRIBE, streams::describe);
         table.put(Api.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE, StreamsGroupApis::describeTopology);

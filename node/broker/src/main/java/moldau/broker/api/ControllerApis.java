@@ -11,7 +11,7 @@ import moldau.base.Loop;
 import moldau.base.audit.Audit;
 import moldau.base.settings.Settings;
 import moldau.broker.access.Policy;
-import moldau.broker.audit.OpenChanges;
+import moldau.broker.audit.NodeAudit;
 import moldau.broker.config.Configs;
 import moldau.broker.connection.Asker;
 import moldau.broker.controller.LocalChannel;
@@ -33,7 +33,7 @@ public final class ControllerApis {
     public record Parts(
             ReplicaKey self, Endpoint own, String clusterId, MetadataLog log, LocalChannel controller,
             Supplier<ClusterImage> image, Settings settings, Configs configs, FeatureView features,
-            NodePlugins plugins, OpenChanges changes) {}
+            NodePlugins plugins, NodeAudit audit) {}
 
     public static Map<Api, Handler> table(Parts parts) {
         var table = new EnumMap<Api, Handler>(Api.class);
@@ -73,7 +73,7 @@ public final class ControllerApis {
 
     private static Map<Api, Handler> audited(
             Map<Api, Handler> table, Policy policy, Function<Loop, ClusterImage> images, Parts parts) {
-        return Audited.all(Guarded.all(table, policy, images, parts.changes().audit()), parts.changes(), images);
+        return Audited.all(Guarded.all(table, policy, images, parts.audit().log()), parts.audit(), images);
     }
 
     /// What other nodes ask of the active controller.

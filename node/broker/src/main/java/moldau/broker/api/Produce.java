@@ -1,6 +1,5 @@
 package moldau.broker.api;
 
-import moldau.base.audit.Audit;
 import moldau.broker.audit.FirstUses;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
@@ -23,13 +22,13 @@ public final class Produce implements Handler {
     private final Handover[] handovers;
     private final ProduceAnswers answers;
     private final FirstBatches firstBatches;
-    private final Audit audit;
+    private final FirstUses uses;
 
     /// @param answers who turns what became of the batches into a response
     /// @param participations one for each shard
     Produce(Shards shards, ProduceAnswers answers, Participation[] participations, SchemaIds schemaIds,
-            FirstBatches firstBatches, Audit audit) {
-        this.audit = audit;
+            FirstBatches firstBatches, FirstUses uses) {
+        this.uses = uses;
         this.shards = shards;
         this.answers = answers;
         this.firstBatches = firstBatches;
@@ -52,7 +51,7 @@ public final class Produce implements Handler {
                     ? home.image().topic(topic.topicId())
                     : home.image().topic(topic.name());
             short wrong = !legalAcks ? Errors.INVALID_REQUIRED_ACKS : check(request, topic, image);
-            if (wrong == Errors.NONE) FirstUses.of(request, audit).writes(request, image.name());
+            if (wrong == Errors.NONE) uses.writes(request, image.name());
             for (ProduceRequest.Partition row : topic.partitionData()) {
                 Producing.Part part = producing.part(topic, row);
                 if (wrong != Errors.NONE) part.refuse(wrong, null);

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import moldau.base.Loop;
 import moldau.base.Task;
-import moldau.base.audit.Audit;
 import moldau.broker.audit.FirstUses;
 import moldau.broker.connection.ClientConnection;
 import moldau.broker.connection.Request;
@@ -41,11 +40,11 @@ final class ShareFetches {
     private final ShareLoop[] loops;
     private final ShareSessions sessions;
     private final int bytesMax;
-    private final Audit audit;
+    private final FirstUses uses;
 
     /// @param bytesMax `fetch.max.bytes`
-    ShareFetches(Shards shards, ShareLoop[] loops, int bytesMax, Audit audit) {
-        this.audit = audit;
+    ShareFetches(Shards shards, ShareLoop[] loops, int bytesMax, FirstUses uses) {
+        this.uses = uses;
         this.shards = shards;
         this.loops = loops;
         this.sessions = loops[0].sessions();
@@ -125,8 +124,8 @@ final class ShareFetches {
             Objection denial = denial(request, key);
             if (denial == null) rows.add(new ShareReading.Row(key, step.added().contains(key)));
             else answer.refused(key, denial);
-            if (audit.isOn() && denial == null && image(request).topic(key.topicId()) instanceof TopicImage topic) {
-                FirstUses.of(request, audit).reads(request, topic.name(), image(request));
+            if (uses.isOn() && denial == null && image(request).topic(key.topicId()) instanceof TopicImage topic) {
+                uses.reads(request, topic.name(), image(request));
             }
         }
         var reading = new ShareReading(wish, rows, request, shards, index -> loops[index], () -> {

@@ -1,7 +1,9 @@
 package moldau.broker.audit;
 
-import java.util.HashSet;
-import java.util.Set;
+import java.util.BitSet;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import moldau.base.audit.Audit;
 import moldau.base.audit.AuditEntry;
 import moldau.base.audit.AuditEntry.Activity;
@@ -14,46 +16,74 @@ import moldau.wire.Errors;
 import moldau.wire.message.WriteTxnMarkersRequest;
 import moldau.wire.message.WriteTxnMarkersResponse;
 
-/// Records the first read and the first write of each topic by one connection. An entry says that the client was let
-/// at the topic, and not that records have moved. On the connection's event loop.
+/// Records the first read and the first write of each topic by each connection. An entry says that the client was let
+/// at the topic, and not that records have moved. Called on the event loop of the request.
+///
+/// The node numbers the topics that are used, so that a connection needs only two bits for each.
 public final class FirstUses {
-    private static final FirstUses OFF = new FirstUses(Audit.OFF);
-    /// Only topics that exist are remembered, but they come and go. Beyond this, entries are repeated.
-    private static final int TOPICS_MAX = 50_000;
+    /// Only topics that exist get a number, but they come and go. Beyond this, all begins anew and entries repeat.
+    private static final int TOPICS_MAX = 100_000;
+    private static final int REPLICATED = 0;
+    private static final int MARKED = 1;
+    private static final int FIRST_TOPIC_BIT = 2;
 
-    private final Audit audit;
-    private final Set<String> read = new HashSet<>(2);
-    private final Set<String> written = new HashSet<>(2);
-    private boolean hasReplicated;
-    private boolean hasMarked;
-
-    private FirstUses(Audit audit) {
-        this.audit = audit;
+    /// For each topic, the bit for reading it. The next bit is for writing it.
+    private record Numbering(Map<String, Integer> bits, AtomicInteger next) {
+        Numbering() {
+            this(new ConcurrentHashMap<>(), new AtomicInteger(FIRST_TOPIC_BIT));
+        }
     }
 
-    public static FirstUses of(Request request, Audit audit) {
-        return audit.isOn() ? request.client().attachment(FirstUses.class, () -> new FirstUses(audit)) : OFF;
+    /// What one connection has done.
+    private static final class Used {
+        final BitSet bits = new BitSet();
+        /// Identifies the numbering that the bits belong to, without keeping its names in memory.
+        AtomicInteger of;
+    }
+
+    private final Audit audit;
+    private final boolean isOn;
+    private volatile Numbering numbering = new Numbering();
+
+    FirstUses(Audit audit) {
+        this.audit = audit;
+        this.isOn = audit.isOn();
+    }
+
+    public boolean isOn() {
+        return isOn;
     }
 
     /// @param topic one that exists, and that the client is authorized to write
     public void writes(Request request, String topic) {
-        if (this != OFF && isNew(written, topic)) record(request, Activity.WRITE, Resource.topic(topic));
+        if (isOn) wrote(request, topic, request.api().apiName());
+    }
+
+    private void wrote(Request request, String topic, String operation) {
+        Numbering now = numbering;
+        if (isFirst(used(request, now), bit(now, topic) + 1)) {
+            record(request, Activity.WRITE, operation, Resource.topic(topic));
+        }
     }
 
     /// Nothing is recorded of a topic that is not there, or that the client may not read.
     ///
     /// @param topic null if its id is not known
     public void reads(Request request, String topic, ClusterImage image) {
-        if (this == OFF || topic == null || read.contains(topic) || image.topic(topic) == null) return;
-        boolean isAllowed = request.readable() == null || request.readable().mayRead(image, topic);
-        if (isAllowed && isNew(read, topic)) record(request, Activity.READ, Resource.topic(topic));
+        if (!isOn || topic == null) return;
+        Numbering now = numbering;
+        BitSet used = used(request, now);
+        if (now.bits.get(topic) instanceof Integer bit && used.get(bit) || image.topic(topic) == null) return;
+        if (request.readable() != null && !request.readable().mayRead(image, topic)) return;
+        used.set(bit(now, topic));
+        record(request, Activity.READ, request.api().apiName(), Resource.topic(topic));
     }
 
     /// A follower needs a permission on the whole cluster, and has one entry for all its topics.
     public void replicates(Request request, int follower) {
-        if (this == OFF || hasReplicated) return;
-        hasReplicated = true;
-        record(request, Activity.READ, Resource.CLUSTER.with("follower", follower));
+        if (isOn && isFirst(used(request, numbering), REPLICATED)) {
+            record(request, Activity.READ, request.api().apiName(), Resource.CLUSTER.with("follower", follower));
+        }
     }
 
     /// Whether transaction markers claim to come from a broker. Moldau's and Apache Kafka's client ids both begin so.
@@ -64,9 +94,9 @@ public final class FirstUses {
     /// A coordinator ends transactions all day, and has one entry for all its markers. So has a client that copies
     /// its name.
     public void marks(Request request) {
-        if (this == OFF || hasMarked || !isCoordinator(request)) return;
-        hasMarked = true;
-        record(request, Activity.WRITE, Resource.CLUSTER);
+        if (isOn && isCoordinator(request) && isFirst(used(request, numbering), MARKED)) {
+            record(request, Activity.WRITE, request.api().apiName(), Resource.CLUSTER);
+        }
     }
 
     /// A restore that is given up has no entry with its outcome, but it has this one.
@@ -74,20 +104,32 @@ public final class FirstUses {
             Request request, WriteTxnMarkersRequest question, WriteTxnMarkersResponse answer, ClusterImage image) {
         for (int i = 0; i < answer.restored().size(); i++) {
             if (answer.restored().get(i).errorCode() != Errors.NONE) continue;
-            String topic = TopicChanges.name(question.restores().get(i).topicId(), image);
-            if (!isNew(written, topic)) continue;
-            audit.record(new AuditEntry(
-                    Actors.of(request), Activity.WRITE, TopicChanges.RESTORE, Resource.topic(topic), Outcome.SUCCESS));
+            wrote(request, TopicChanges.name(question.restores().get(i).topicId(), image), TopicChanges.RESTORE);
         }
     }
 
-    private static boolean isNew(Set<String> seen, String topic) {
-        if (seen.contains(topic)) return false;
-        if (seen.size() >= TOPICS_MAX) seen.clear();
-        return seen.add(topic);
+    private int bit(Numbering now, String topic) {
+        if (now.bits.get(topic) instanceof Integer known) return known;
+        if (now.bits.size() >= TOPICS_MAX && numbering == now) numbering = new Numbering();
+        return now.bits.computeIfAbsent(topic, _ -> now.next.getAndAdd(2));
     }
 
-    private void record(Request request, Activity activity, Resource resource) {
-        audit.record(new AuditEntry(Actors.of(request), activity, request.api().apiName(), resource, Outcome.SUCCESS));
+    private static BitSet used(Request request, Numbering now) {
+        Used used = request.client().attachment(Used.class, Used::new);
+        if (used.of != now.next) {
+            used.of = now.next;
+            used.bits.clear();
+        }
+        return used.bits;
+    }
+
+    private static boolean isFirst(BitSet used, int bit) {
+        if (used.get(bit)) return false;
+        used.set(bit);
+        return true;
+    }
+
+    private void record(Request request, Activity activity, String operation, Resource resource) {
+        audit.record(new AuditEntry(Actors.of(request), activity, operation, resource, Outcome.SUCCESS));
     }
 }

@@ -6,6 +6,7 @@ import moldau.base.Clock;
 import moldau.base.Loop;
 import moldau.base.audit.Actor;
 import moldau.base.audit.Audit;
+import moldau.broker.connection.Requester;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
@@ -20,13 +21,9 @@ public final class OpenChanges {
     private final Clock clock;
     private final Set<Open> all = ConcurrentHashMap.newKeySet();
 
-    public OpenChanges(Audit audit, Clock clock) {
+    OpenChanges(Audit audit, Clock clock) {
         this.audit = audit;
         this.clock = clock;
-    }
-
-    public Audit audit() {
-        return audit;
     }
 
     /// One change, used on the event loop of its request.
@@ -53,8 +50,9 @@ public final class OpenChanges {
         }
 
         /// The client has gone, and the response may or may not still come.
-        public void abandoned(Loop loop) {
-            if (all.contains(this)) timer = loop.at(clock.nanosIn(ABANDONED_MS), () -> record(null));
+        public void abandoned(Requester request) {
+            if (!all.contains(this)) return;
+            timer = request.loop().at(clock.nanosIn(ABANDONED_MS), request.task(() -> record(null)));
         }
 
         /// The request will be handled again from its beginning.

@@ -3,6 +3,6 @@
 /// reads and writes, and [OwnChanges] what no client has asked for by name. Logins are recorded in `security`, and
 /// other refusals in `access`.
 ///
-/// With the log on, a produce or fetch request costs one lookup in a set for each topic or partition. With it off,
+/// With the log on, a produce or fetch request costs two hash lookups for each topic or partition. With it off,
 /// nothing stands before the handlers.
 package moldau.broker.audit;

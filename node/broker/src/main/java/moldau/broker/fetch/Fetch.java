@@ -7,7 +7,6 @@ import java.util.Map;
 import moldau.base.Loop;
 import moldau.base.Random;
 import moldau.base.Task;
-import moldau.base.audit.Audit;
 import moldau.broker.audit.FirstUses;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
@@ -40,7 +39,7 @@ public final class Fetch {
     private final boolean[] willSweep;
     private final FetchAnswers answers = new FetchAnswers();
     private final Choice choice;
-    private final Audit audit;
+    private final FirstUses uses;
 
     /// How reads are bounded and spread.
     ///
@@ -55,8 +54,8 @@ public final class Fetch {
     }
 
     /// @param sessionsMax `max.incremental.fetch.session.cache.slots`
-    public Fetch(Shards shards, Random random, int sessionsMax, Choice choice, Audit audit) {
-        this.audit = audit;
+    public Fetch(Shards shards, Random random, int sessionsMax, Choice choice, FirstUses uses) {
+        this.uses = uses;
         this.shards = shards;
         this.choice = choice;
         this.sessions = new FetchSessions[shards.count()];
@@ -122,7 +121,7 @@ public final class Fetch {
     private void read(
             Request request, FetchRequest body, Responder responder, Shard home, int follower,
             Collection<Asked> asked, Answer answer) {
-        if (audit.isOn()) audit(request, home, follower, asked);
+        if (uses.isOn()) audit(request, home, follower, asked);
         long waitNanos = Math.max(0, body.maxWaitMs()) * 1_000_000L;
         int allowed = request.readBytesMax();
         boolean wantsToWait = waitNanos > 0 && body.minBytes() > 0 && allowed > 0;
@@ -165,7 +164,6 @@ public final class Fetch {
 
     /// All of a session is looked at, because another connection can continue it, and permissions change meanwhile.
     private void audit(Request request, Shard home, int follower, Collection<Asked> asked) {
-        FirstUses uses = FirstUses.of(request, audit);
         if (follower >= 0) uses.replicates(request, follower);
         else for (Asked each : asked) uses.reads(request, each.topic, home.image());
     }

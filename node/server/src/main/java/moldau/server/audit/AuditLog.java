@@ -26,6 +26,8 @@ final class AuditLog implements Audit {
     static final int QUEUE_BYTES_MAX = 16 << 20;
     /// Changes have the other half to themselves, so that no flood of logins or refusals can push them out.
     private static final int OTHERS_BYTES_MAX = QUEUE_BYTES_MAX / 2;
+    /// Entries that may repeat are remembered outside the queue, so only small ones are.
+    private static final int REPEATED_BYTES_MAX = 6 << 10;
     private static final int ENTRY_BYTES = 300;
     private static final int DETAIL_BYTES = 64;
     /// A longer name or detail is cut. Clients choose these texts, and may make them 32 KiB long.
@@ -98,7 +100,7 @@ final class AuditLog implements Audit {
             var stamped = new Stamped(entry, clock.wallMs(), 1);
             wasEmpty = queue.isEmpty();
             if (isClosed) lose(stamped);
-            else if (repeats.admits(stamped)) offer(stamped);
+            else if (bytes(entry) > REPEATED_BYTES_MAX || repeats.admits(stamped)) offer(stamped);
             else return;
         }
         if (wasEmpty) LockSupport.unpark(writer);

@@ -1,5 +1,6 @@
 package moldau.registry.rest;
 
+import java.util.List;
 import java.util.function.Supplier;
 import moldau.client.Admin;
 import moldau.client.Refused;
@@ -30,6 +31,11 @@ public final class LocalRegistry implements Registry {
     public LocalRegistry(SchemaStore store, SchemaCache cache) {
         this.cache = cache;
         this.store = store;
+    }
+
+    /// Lists the routes, each as in `GET subjects/*/versions`.
+    public static List<String> routes() {
+        return ROUTES.lines();
     }
 
     /// With the rights of whoever the store reads and writes as.

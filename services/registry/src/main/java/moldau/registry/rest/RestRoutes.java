@@ -27,6 +27,10 @@ final class RestRoutes {
         return this;
     }
 
+    List<String> lines() {
+        return routes.stream().map(each -> each.method + " " + String.join("/", each.parts)).toList();
+    }
+
     RestResponse answer(RestCall call) {
         String method = call.request.method().equals("HEAD") ? "GET" : call.request.method();
         List<Route> fitting = routes.stream().filter(each -> each.fits(call.path)).toList();

@@ -34,6 +34,10 @@ final class Broker implements AutoCloseable {
     final Map<String, Object> shared = new HashMap<>();
 
     Broker(Member.Make make, Path home) {
+        this(make, home, Map.of());
+    }
+
+    Broker(Member.Make make, Path home, Map<String, String> settings) {
         this.home = home;
         node = Member.both(make, 1, ports, home, Format.Quorum.None.FIXED,
                 Map.of("controller.quorum.voters", "1@127.0.0.1:" + ports[1]));
@@ -43,6 +47,7 @@ final class Broker implements AutoCloseable {
                 "share.coordinator.state.topic.replication.factor", "share.coordinator.state.topic.min.isr")) {
             node.with(one, "1");
         }
+        settings.forEach(node::with);
         // With an authorizer the ACL requests work, and every request is also read by the checks of permissions.
         node.with("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .with("allow.everyone.if.no.acl.found", "true")
@@ -63,6 +68,11 @@ final class Broker implements AutoCloseable {
     /// The lines of its log that tell of a bug.
     List<String> errors() {
         return node.errors();
+    }
+
+    /// The next request comes on a new connection.
+    void reconnect() throws IOException {
+        for (int i = 0; i < sockets.length; i++) disconnect(i);
     }
 
     Outcome ask(Case it, byte[] frame) {

@@ -52,7 +52,12 @@ final class Scene {
     }
 
     Outcome play(Case it) {
-        return broker.ask(it, new Encoder(it, this::value).frame());
+        return broker.ask(it, frame(it));
+    }
+
+    /// Prepares what the request names, and returns its bytes.
+    byte[] frame(Case it) {
+        return new Encoder(it, this::value).frame();
     }
 
     private Object value(String word) {

@@ -137,10 +137,17 @@ public final class AuditCommand {
                 .hint("another node", "add -c server.properties, or --dir DIR");
     }
 
+    /// The name that a browser gives itself is too long for a column.
+    private static String through(AuditLine line) {
+        String client = line.get("actor", "app_name");
+        boolean isShown = !client.isEmpty() && List.of("kafka", "node").contains(line.service());
+        return isShown ? line.service() + " (" + client + ")" : line.service();
+    }
+
     private static Table table(Iterable<AuditLine> lines, ZoneId zone) {
         var table = new Table("TIME", "USER", "FROM", "THROUGH", "OPERATION", "RESOURCE", "OUTCOME", "DETAILS");
         for (AuditLine it : lines) {
-            table.row(TIME.format(Instant.ofEpochMilli(it.timeMs()).atZone(zone)), it.user(), it.from(), it.service(),
+            table.row(TIME.format(Instant.ofEpochMilli(it.timeMs()).atZone(zone)), it.user(), it.from(), through(it),
                     it.operation(), it.resources().isEmpty() ? "-"
                             : it.resources().getFirst().type() + ":" + it.resources().getFirst().name(),
                     it.outcome(), it.details());
