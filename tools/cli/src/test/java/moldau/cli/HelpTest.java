@@ -34,6 +34,7 @@ class HelpTest {
     /// checked.
     private static final Pattern NOT_RUN = Pattern.compile(String.join("|",
             "moldau (server .*|cluster (up|kill|stop|start|down)|quorum (join|leave)|broker (drain|remove)|history)",
+            "moldau audit",
             "moldau (stream (describe|topology|reset)|txn (describe|abort)|run|demo .*|race)",
             "moldau (analytics|connect)|connect-.*",
             "moldau mirror .*",
