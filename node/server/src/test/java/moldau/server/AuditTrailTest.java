@@ -185,11 +185,11 @@ class AuditTrailTest {
         }
         admin.describeCluster();
 
-        AuditLine refused = log.await(it -> it.get("actor", "app_name").equals("guess"));
+        AuditLine refused = log.await(it -> it.operation().equals("Logon") && !it.isSuccess());
         assertEquals("User:bob Logon denied PLAIN (Authentication failed: Invalid username or password)",
                 AuditProbe.summary(refused));
         assertEquals("User:admin Logon success PLAIN",
-                AuditProbe.summary(log.await(it -> it.get("actor", "app_name").equals("ops"))));
+                AuditProbe.summary(log.await(it -> it.user().equals("User:admin"))));
     }
 
     @Test
