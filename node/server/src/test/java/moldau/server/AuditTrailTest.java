@@ -84,7 +84,7 @@ class AuditTrailTest {
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "moldau.durability", "replicated", "broker.session.timeout.ms", "60000",
                 "offsets.topic.num.partitions", "1", "moldau.audit.dir", dir.resolve("audit").toString(),
-                "moldau.topic.undelete.hours", "1"));
+                "moldau.topic.undelete.hours", "1", "auto.create.topics.enable", "true"));
         NodeSettings first = ((NodeSettings.Read.Good) NodeSettings.development(settings)).node();
         var storage = new NodeStorage(first);
         storage.format("audited", storage.standalone(), Bootstrap.atFormat(Features.METADATA_LATEST), false);
