@@ -172,10 +172,10 @@ class AuditTrailTest {
             for (int count = 0; count < 3;) count += consumer.poll(Duration.ofMillis(100)).size();
         }
 
-        List<String> all = log.about("clicks");
-        assertEquals("User:admin CreateTopics success", all.getFirst());
+        AuditLine created = log.await(it -> it.get("resources", "name").equals("clicks") && it.isChange());
+        assertEquals(List.of("User:admin", "writer"), List.of(created.user(), created.get("actor", "app_name")));
         assertEquals(List.of("User:admin Produce success", "User:admin Fetch success"),
-                all.stream().filter(each -> !each.contains("CreateTopics")).toList());
+                log.about("clicks").stream().filter(each -> !each.contains("CreateTopics")).toList());
     }
 
     @Test

@@ -110,7 +110,9 @@ class EveryChangeIsAuditedTest {
             int before = entries().size();
             Outcome outcome = broker.ask(each.getKey(), each.getValue());
             List<AuditLine> lines = entries();
-            expected.put(sample.name(), List.of(outcome.errors().isEmpty() ? "" : outcome.toString()));
+            // A first use is recorded when it is allowed, whatever becomes of it.
+            boolean isSuccess = outcome.errors().isEmpty() || USES.containsKey(sample.api().apiName());
+            expected.put(sample.name(), List.of(isSuccess ? "" : outcome.toString()));
             found.put(sample.name(), lines.subList(before, lines.size()).stream()
                     .filter(it -> it.operation().equals(sample.api().apiName()) && isOfThisTest(it)
                             && !it.get("resources", "name").equals("case-" + scenes))
