@@ -66,7 +66,7 @@ record Change(Activity activity, Resource resource, short error) {
         }
     }
 
-    /// Gathers partitions into one change for each resource and error code, with a detail such as `0=12, 1=40`.
+    /// Gathers partitions into one change for each resource and error code, with a detail such as `0:12, 1:40`.
     static final class Partitions {
         private final Map<Change, StringJoiner> gathered = new LinkedHashMap<>();
         private final Activity activity;

@@ -68,7 +68,7 @@ final class ClusterChanges {
         for (var topic : question.topics()) {
             for (var each : topic.partitions()) {
                 all.add(Resource.topic(topic.name()),
-                        each.partitionIndex() + "=" + (each.replicas() == null ? "cancel" : each.replicas()),
+                        each.partitionIndex() + ":" + (each.replicas() == null ? "cancel" : each.replicas()),
                         results.get(topic.name(), each.partitionIndex()));
             }
         }

@@ -43,7 +43,7 @@ final class GroupChanges {
             boolean isById = !topic.topicId().equals(Uuid.ZERO);
             Resource about = of(question.groupId(), isById ? TopicChanges.name(topic.topicId(), image) : topic.name());
             for (var each : topic.partitions()) {
-                all.add(about, each.partitionIndex() + "=" + each.committedOffset(),
+                all.add(about, each.partitionIndex() + ":" + each.committedOffset(),
                         results.get(isById ? topic.topicId() : topic.name(), each.partitionIndex()));
             }
         }
@@ -100,7 +100,7 @@ final class GroupChanges {
         var all = new Change.Partitions(Activity.UPDATE, "offsets");
         for (var topic : question.topics()) {
             for (var each : topic.partitions()) {
-                all.add(of(question.groupId(), topic.topicName()), each.partitionIndex() + "=" + each.startOffset(),
+                all.add(of(question.groupId(), topic.topicName()), each.partitionIndex() + ":" + each.startOffset(),
                         results.get(topic.topicName(), each.partitionIndex()));
             }
         }

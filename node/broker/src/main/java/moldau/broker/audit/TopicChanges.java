@@ -41,8 +41,8 @@ final class TopicChanges {
         return question.topics().stream().map(topic -> {
             var details = new LinkedHashMap<String, String>();
             if (!topic.undeleteId().equals(Uuid.ZERO)) details.put("undelete", topic.undeleteId().toString());
-            if (topic.numPartitions() >= 0) details.put("partitions", Integer.toString(topic.numPartitions()));
-            if (topic.replicationFactor() >= 0) details.put("replicas", Short.toString(topic.replicationFactor()));
+            if (topic.numPartitions() > 0) details.put("partitions", Integer.toString(topic.numPartitions()));
+            if (topic.replicationFactor() > 0) details.put("replicas", Short.toString(topic.replicationFactor()));
             for (var each : topic.configs()) {
                 details.put(each.name(), ConfigChanges.shown(ConfigResource.TOPIC, each.name(), each.value()));
             }
@@ -83,7 +83,7 @@ final class TopicChanges {
         var all = new Change.Partitions(Activity.DELETE, "before");
         for (var topic : question.topics()) {
             for (var each : topic.partitions()) {
-                all.add(Resource.topic(topic.name()), each.partitionIndex() + "=" + each.offset(),
+                all.add(Resource.topic(topic.name()), each.partitionIndex() + ":" + each.offset(),
                         results.get(topic.name(), each.partitionIndex()));
             }
         }

@@ -10,6 +10,8 @@ import moldau.state.cluster.ClusterImage;
 import moldau.wire.Errors;
 import moldau.wire.message.DeleteGroupsRequest;
 import moldau.wire.message.DeleteGroupsResponse;
+import moldau.wire.message.WriteTxnMarkersRequest;
+import moldau.wire.message.WriteTxnMarkersResponse;
 import org.junit.jupiter.api.Test;
 
 class OpenChangesTest {
@@ -47,6 +49,20 @@ class OpenChangesTest {
         delete("slow", "missing").ended(answer("slow", Errors.REQUEST_TIMED_OUT));
 
         assertEquals(List.of("slow UNKNOWN", "missing UNKNOWN"), outcomes());
+    }
+
+    @Test
+    void aRestoreHasTheOutcomeOfItsLastPieceOrOfOneThatFails() {
+        var piece = WriteTxnMarkersRequest.Restore.DEFAULT;
+        var done = WriteTxnMarkersResponse.Restored.DEFAULT;
+        var restore = WriteTxnMarkersRequest.DEFAULT.withRestores(
+                List.of(piece, piece.withPartitionIndex(1).withIsLast(true), piece.withPartitionIndex(2)));
+
+        changes.begin(Actor.node("test"), restore, ClusterImage.EMPTY).ended(WriteTxnMarkersResponse.DEFAULT
+                .withRestored(List.of(done, done, done.withErrorCode(Errors.CORRUPT_MESSAGE))));
+
+        assertEquals(List.of("Restore {partitions=1} SUCCESS", "Restore {partitions=2} FAILURE"), entries.stream()
+                .map(it -> it.operation() + " " + it.resource().details() + " " + it.outcome().status()).toList());
     }
 
     @Test
