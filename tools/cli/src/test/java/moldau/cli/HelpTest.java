@@ -37,7 +37,7 @@ class HelpTest {
             "moldau audit",
             "moldau (stream (describe|topology|reset)|txn (describe|abort)|run|demo .*|race)",
             "moldau (analytics|connect)|connect-.*",
-            "moldau mirror .*",
+            "moldau (mirror .*|login)",
             "moldau (backup .*|restore|rekey|topic undelete)",
             "kafka-(server-stop|delegation-tokens|console-share-consumer|cluster unregister.*)",
             "kafka-(metadata-quorum .*-controller|transactions (describe|abort|forceTerminateTransaction))"));

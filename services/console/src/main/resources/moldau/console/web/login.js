@@ -86,7 +86,11 @@ async function finish() {
 }
 
 async function offer() {
-  const { singleSignOn, password } = await get('/api/login');
+  // A node that does not respond now may be back by the time a password is typed.
+  const { singleSignOn, password } = await get('/api/login').catch((fault) => {
+    complain(fault);
+    return { password: true };
+  });
   put(ways);
   if (singleSignOn) ways.append(providerButton());
   if (password) ways.append(passwordForm(!singleSignOn));
@@ -105,6 +109,6 @@ $('main').append(
 if (params.has('state')) {
   finish().catch((fault) => {
     complain(fault);
-    offer().catch(complain);
+    offer();
   });
-} else offer().catch(complain);
+} else offer();

@@ -30,7 +30,7 @@ public final class LoginCommand {
                 .value("--issuer", "url", "the identity provider's issuer URL (default: that of the last login)")
                 .value("--client-id", "id", "a public client that may use the device flow (default: moldau-cli)")
                 .value("--scope", "scopes", "the scopes to ask for, separated by spaces (default: openid)")
-                .value("--registry", "url", "a schema registry that later commands use with the token")
+                .connection("--registry", "url", "a schema registry that later commands use with the token")
                 .flag("--token", "only print the access token of the current login, renewed if necessary"), words);
         if (given == null) return Exit.OK;
         refuseWords(given);
