@@ -13,11 +13,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import moldau.broker.metadata.Format;
 import moldau.cli.Main;
 import moldau.cli.terminal.Terminal;
@@ -83,6 +85,7 @@ final class SignOnCluster implements AutoCloseable {
                 "moldau.http.listeners", "http://127.0.0.1:" + consolePorts.get(index)));
         settings.putAll(Map.of("moldau.oidc.issuer", provider.issuer, "moldau.oidc.client.id", "moldau-console",
                 "moldau.oidc.client.secret", ProviderProcess.CLIENT_SECRET,
+                "moldau.audit.dir", home.resolve("audit").toString(),
                 "moldau.oidc.console.url", provider.balancer));
         return settings;
     }
@@ -124,6 +127,17 @@ final class SignOnCluster implements AutoCloseable {
         var out = new PrintStream(said, true);
         return Main.run(new Terminal(new ByteArrayInputStream(new byte[0]), out, out,
                 Map.of("XDG_CONFIG_HOME", home.toString()), false, false, false), List.of(command.split(" ")));
+    }
+
+    /// The audit logs of both nodes.
+    String audit() throws IOException {
+        return Files.readString(home.resolve("audit/audit-1.jsonl"))
+                + Files.readString(home.resolve("audit/audit-2.jsonl"));
+    }
+
+    /// Waits for an entry of the audit log that contains all these texts.
+    void awaitAudit(String... texts) throws IOException {
+        while (audit().lines().noneMatch(line -> Stream.of(texts).allMatch(line::contains))) Member.pause();
     }
 
     List<Member> nodes() {

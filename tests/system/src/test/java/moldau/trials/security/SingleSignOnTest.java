@@ -62,7 +62,7 @@ class SingleSignOnTest {
         try (var running = cluster) {
             for (Member each : running.nodes()) {
                 assertEquals(List.of(), each.errors());
-                String log = Files.readString(each.log());
+                String log = Files.readString(each.log()) + running.audit();
                 assertFalse(log.contains(ProviderProcess.CLIENT_SECRET) || log.contains("eyJ"), log);
             }
         }
@@ -96,6 +96,8 @@ class SingleSignOnTest {
         assertEquals(401, alice.get("/api/topics").statusCode());
         assertTrue(List.of(copy.get("/api/topics").statusCode(), copy.get("/api/topics").statusCode()).contains(401),
                 "the node that saw her log out refuses a copy of her cookies");
+        cluster.awaitAudit("alice", "OpenID Connect", "Success");
+        cluster.awaitAudit("alice", "Logoff");
     }
 
     @Test
@@ -233,6 +235,7 @@ class SingleSignOnTest {
         assertEquals("401 expired", expired.statusCode() + " " + expired.headers().firstValue("Moldau-Renew").get());
         assertRefused(401, "invalid_grant", leaves.renew());
         assertEquals(303, leaves.get("/topics").statusCode());
+        cluster.awaitAudit("brief-leaves", "invalid_grant");
 
         // A second renewal with the same refresh token would make the provider end the login.
         for (int tab = 0; tab < 2; tab++) assertEquals(200, stays.renew().statusCode());
