@@ -103,7 +103,7 @@ public final class Membership {
     }
 
     /// Whether the controller has accepted one of the last two heartbeats, and its session has not run out since. The
-    /// broker is not fenced then. Readable from any thread.
+    /// broker may be fenced as a suspect, but the controller still counts on it to serve. Readable from any thread.
     public boolean isInTouch() {
         return clock.nowNanos() < inTouchUntilNanos;
     }

@@ -18,7 +18,7 @@ public final class Failovers {
     private static final Metric COUNT = Metric.total("moldau", "", "failovers_total",
             "Nodes that this node has replaced on suspicion, by kind");
     private static final Metric WAITED = Metric.total("moldau", "", "failover_wait_seconds_total",
-            "Time for which writes waited before those failovers, by kind");
+            "Time for which writes waited before the failovers of this node, by kind");
     private static final int KEPT_MAX = 32;
     private static final int EVIDENCE_CHARACTERS_MAX = 300;
 

@@ -60,6 +60,7 @@ import moldau.wire.message.UnregisterControllerRequest;
 import moldau.wire.message.UnregisterControllerResponse;
 import moldau.wire.message.UpdateFeaturesRequest;
 import moldau.wire.message.UpdateFeaturesResponse;
+import moldau.wire.record.BrokerRegistrationChangeRecord;
 import moldau.wire.record.ConfigRecord;
 import moldau.wire.record.MetadataRecord;
 import moldau.wire.record.NoOpRecord;
@@ -149,6 +150,9 @@ public final class Controller implements Machine<MetadataRecord> {
             registeredAt.put(it.brokerId(), offset);
             suspects.registered(it.brokerId(), it.brokerEpoch());
         }
+        if (record instanceof BrokerRegistrationChangeRecord it && it.fenced() == Heartbeats.FENCE) {
+            leases.fenced(fold.image().broker(it.brokerId()));
+        }
         if (!(record instanceof NoOpRecord)) isBusy = true;
         if (record instanceof ConfigRecord it && Scene.allowsUnclean(it)) uncleanDeadlineMs = 0;
         if (record instanceof ConfigRecord it && it.resourceName().equals(KeptTopics.RESOURCE.name())) {
@@ -202,6 +206,7 @@ public final class Controller implements Machine<MetadataRecord> {
     @Override
     public Decision<MetadataRecord, ?> tick(long nowMs) {
         if (!isActive || nowMs < pausedUntilMs) return Decision.none();
+        leases.forgetLapsed(nowMs);
         List<MetadataRecord> records = due(nowMs);
         pausedUntilMs = nowMs + (records.isEmpty() ? 1 : TICK_PAUSE_MS);
         return records.isEmpty() ? Decision.none() : Batches.cut(Decision.later(records));

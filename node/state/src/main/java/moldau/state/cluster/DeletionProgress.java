@@ -11,8 +11,8 @@ import moldau.wire.record.ConfigRecord;
 ///
 /// Such a broker still takes records in a leader epoch from before the deletion. If a producer's next transaction
 /// reached it, that transaction would get the stored outcome of the previous one after an undelete (I36). So the
-/// controller neither stores an outcome nor undeletes the topic until these brokers have caught up or are fenced.
-/// A broker that may be fenced asks the transaction coordinator about every batch, which refuses it.
+/// controller neither stores an outcome nor undeletes the topic until these brokers have caught up or lost their
+/// session. A broker that may have lost it asks the transaction coordinator about every batch, which refuses it.
 final class DeletionProgress {
     private final Leases leases;
     /// For each topic that this controller has kept, the offset of the record that removes it.
@@ -36,12 +36,13 @@ final class DeletionProgress {
         else removedAt.put(id, offset + 1);
     }
 
-    /// The brokers that have a replica of the topic, are not fenced and may not know of its deletion.
+    /// The brokers that have a replica of the topic, may still serve it and may not know of its deletion.
     List<Integer> lagging(ClusterImage image, KeptTopic topic) {
         long offset = removedAt.getOrDefault(topic.id(), inheritedOffset);
         var lagging = new TreeSet<Integer>();
         for (var each : image.brokers()) {
-            if (!each.getValue().fenced() && !leases.hasApplied(each.getKey(), offset)) lagging.add(each.getKey());
+            int broker = each.getKey();
+            if (leases.mayServe(each.getValue()) && !leases.hasApplied(broker, offset)) lagging.add(broker);
         }
         if (!lagging.isEmpty()) lagging.retainAll(KeptHolders.of(image, topic).all());
         return List.copyOf(lagging);

@@ -21,7 +21,7 @@ import moldau.wire.record.MetadataRecord;
 ///     └──────────────────────────────────────────────────────────┘
 /// ```
 final class Heartbeats {
-    private static final byte FENCE = 1;
+    static final byte FENCE = 1;
     private static final byte UNFENCE = -1;
     private static final byte STOPPING = 1;
 

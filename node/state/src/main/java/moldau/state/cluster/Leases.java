@@ -17,6 +17,8 @@ final class Leases {
     private final int leaseMs;
     private final int ownNode;
     private final Map<Integer, Lease> leases = new TreeMap<>();
+    /// For brokers that may have been fenced before their lease lapsed, the time at which it does.
+    private final Map<Integer, Long> unawareUntilMs = new TreeMap<>();
 
     private static final class Lease {
         final long epoch;
@@ -47,6 +49,7 @@ final class Leases {
         leases.clear();
         for (var entry : image.brokers()) {
             BrokerImage broker = entry.getValue();
+            if (broker.fenced() && broker.hasFastFailover()) unawareUntilMs.put(broker.id(), nowMs + leaseMs);
             if (broker.fenced()) continue;
             long sinceMs = broker.id() == formerLeader ? nowMs - leaseMs / 2 : nowMs;
             leases.put(broker.id(), new Lease(broker.epoch(), sinceMs));
@@ -64,6 +67,23 @@ final class Leases {
     /// The broker has gone, or another life of it begins.
     void drop(int broker) {
         leases.remove(broker);
+        unawareUntilMs.remove(broker);
+    }
+
+    void fenced(BrokerImage broker) {
+        if (broker.hasFastFailover() && leases.get(broker.id()) instanceof Lease it) {
+            unawareUntilMs.put(broker.id(), it.lastMs + leaseMs);
+        }
+    }
+
+    /// Whether the broker may believe that it is not fenced. It trusts an accepted heartbeat for up to a lease, and a
+    /// suspect is fenced sooner.
+    boolean mayServe(BrokerImage broker) {
+        return !broker.fenced() || unawareUntilMs.containsKey(broker.id());
+    }
+
+    void forgetLapsed(long nowMs) {
+        unawareUntilMs.values().removeIf(untilMs -> untilMs <= nowMs);
     }
 
     /// Whether this life of the broker was heard within the lease.
@@ -112,8 +132,9 @@ final class Leases {
 
     /// When the next lease lapses; `Long.MAX_VALUE` if none will.
     long nextLapseMs(ClusterImage image) {
-        if (isAlone(image)) return Long.MAX_VALUE;
         long nextMs = Long.MAX_VALUE;
+        for (long each : unawareUntilMs.values()) nextMs = Math.min(nextMs, each);
+        if (isAlone(image)) return nextMs;
         for (var entry : leases.entrySet()) {
             BrokerImage broker = image.broker(entry.getKey());
             if (broker == null || broker.fenced()) continue;

@@ -94,6 +94,8 @@ final class Testimonies {
         }
         boolean isMissed = accusers.size() == 1 && heard >= WITNESSES && isOverdue(broker, nowMs);
         if (accusers.size() < WITNESSES && !isMissed) return null;
+        // A busy event loop explains the silence, and the broker's own watch is more patient with that.
+        if (!isDead && current(broker, nowMs) instanceof Testimony own && about(broker, own.all) != null) return null;
         String who = isMissed ? "broker " + accusers.getFirst() + ", and the controller missed its heartbeats"
                 : "brokers " + accusers.stream().map(String::valueOf).collect(Collectors.joining(" and "));
         return isDead ? new Evidence(Symptom.DEAD, "it refused the connections of " + who, forMs)

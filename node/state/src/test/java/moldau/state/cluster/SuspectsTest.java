@@ -130,6 +130,19 @@ class SuspectsTest {
     }
 
     @Test
+    void aBrokerThatSaysItIsBusyIsLeftToItsOwnWatch() {
+        three();
+        observes(1, 1, LATE);
+        observes(2, 1, SILENT);
+        observes(3, 1, SILENT);
+        assertEquals(Set.of(), fenced());
+
+        heard.remove(1);
+        pass(2_000);
+        assertEquals(Set.of(1), fenced());
+    }
+
+    @Test
     void oneRackMayGoAtOnceButNotBrokersOfTwo() {
         start("a", 1, 2);
         start("b", 3, 4);

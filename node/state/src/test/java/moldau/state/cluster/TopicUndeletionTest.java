@@ -178,6 +178,28 @@ final class TopicUndeletionTest {
     }
 
     @Test
+    void anOutcomeWaitsForTheSessionOfABrokerThatWasFencedEarly() {
+        var features = new ArrayList<>(Stage.registration(1, 1).features());
+        for (String each : List.of(BrokerImage.MOLDAU_FEATURE, BrokerImage.FAST_FAILOVER_FEATURE)) {
+            features.add(new BrokerRegistrationRequest.Feature(each, (short) 0, (short) 1));
+        }
+        stage.register(Stage.registration(1, 1).withIncarnationId(stage.image().broker(1).incarnation())
+                .withFeatures(features));
+        KeptReport outcome = KeptReport.DEFAULT.withProducerId(7).withIsCommitted(true);
+        stop(1);
+        deleteUnconfirmed(false);
+        stage.pass(8_000);
+        confirm(2, 3);
+        report(2, outcome);
+        assertFalse(KeptTopics.hasOutcomes(stage.image(), orders.id()));
+
+        stage.pass(1_000);
+        report(2, outcome);
+
+        assertTrue(KeptTopics.hasOutcomes(stage.image(), orders.id()));
+    }
+
+    @Test
     void aNewControllerWaitsUntilTheReplicasHaveReachedItsFirstImage() {
         delete(false);
         var leases = new Leases(9000, 1);
