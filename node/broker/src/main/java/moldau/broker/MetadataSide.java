@@ -17,6 +17,7 @@ import moldau.broker.metadata.MetadataListener;
 import moldau.broker.metadata.MetadataLog;
 import moldau.broker.metadata.SnapshotSource;
 import moldau.replication.raft.OffsetAndEpoch;
+import moldau.replication.raft.Quorum;
 import moldau.state.Runtime;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigRules;
@@ -144,6 +145,11 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     @Override
     public void leads(int epoch, long endOffset) {
         assert active == null : "already led";
+        if (log.takeDoubt() instanceof Quorum.Doubt(int former, boolean isSilent, long sinceMs)) {
+            String evidence = (isSilent ? "it did not answer a fetch" : "it closed or refused connections")
+                    + ", and a majority elected controller " + limits.nodeId();
+            failovers.record(former, Failovers.Kind.ELECTION, evidence, world.clock().nowMs() - sinceMs);
+        }
         controller = new Controller(limits, rules, world.random(), feed.image());
         controller.succeeds(formerLeader);
         controller.failsOverFast(failsOverFast);

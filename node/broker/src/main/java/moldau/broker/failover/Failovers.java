@@ -23,7 +23,9 @@ public final class Failovers {
     private static final int EVIDENCE_CHARACTERS_MAX = 300;
 
     public enum Kind {
-        DEAD, SILENT, STALLED, SLOW_LEADER, SLOW_FOLLOWER;
+        DEAD, SILENT, STALLED, SLOW_LEADER, SLOW_FOLLOWER,
+        /// The active controller was replaced. The writes that waited are those of the metadata.
+        ELECTION;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -39,15 +41,16 @@ public final class Failovers {
         this.clock = clock;
     }
 
-    /// This node has taken a broker's leaderships or its places in the ISR away.
+    /// This node has taken a broker's leaderships or its places in the ISR away, or has succeeded a controller.
     ///
     /// @param evidence a clause, such as "it did not answer brokers 1 and 2"
-    public synchronized void record(int broker, Kind kind, String evidence, long waitMs) {
+    public synchronized void record(int node, Kind kind, String evidence, long waitMs) {
         String text = Printable.escape(evidence.substring(0, Math.min(evidence.length(), EVIDENCE_CHARACTERS_MAX)));
-        LOG.warn("Failover from broker {} ({}): {}. Writes waited up to {} ms", broker, kind.word(), text, waitMs);
+        LOG.warn("Failover from {} {} ({}): {}. Writes waited up to {} ms",
+                kind == Kind.ELECTION ? "controller" : "broker", node, kind.word(), text, waitMs);
         counts[kind.ordinal()]++;
         waitedMs[kind.ordinal()] += Math.max(0, waitMs);
-        keep(new Failover(clock.wallMs(), broker, kind.word(), text, waitMs));
+        keep(new Failover(clock.wallMs(), node, kind.word(), text, waitMs));
     }
 
     public void isBack(int broker, long outMs) {

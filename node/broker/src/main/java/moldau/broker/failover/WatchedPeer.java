@@ -36,6 +36,8 @@ final class WatchedPeer implements Manner, Link.Reply {
     private long askedMs;
     private int failures;
     private boolean isAsking;
+    /// Since the last pulse. A peer that closes every connection must not keep this node busy.
+    private boolean hasReconnected;
     private boolean isRefusing;
     private boolean isClosed;
 
@@ -55,6 +57,7 @@ final class WatchedPeer implements Manner, Link.Reply {
     }
 
     void pulse(boolean isFenced, long nowMs) {
+        hasReconnected = false;
         // A peer that throttles this node has said that it will be silent.
         if (link.isHeld()) forget(nowMs);
         if (!isFenced || failures == 0 || nowMs - askedMs >= FENCED_PULSE_MS) ask();
@@ -116,7 +119,9 @@ final class WatchedPeer implements Manner, Link.Reply {
     /// A closed connection proves nothing, since a proxy may have closed it. The next attempt to connect will tell.
     @Override
     public void parted() {
-        if (!isClosed) way.loop().at(way.clock().nowNanos(), this::ask);
+        if (isClosed || hasReconnected) return;
+        hasReconnected = true;
+        way.loop().at(way.clock().nowNanos(), this::ask);
     }
 
     @Override

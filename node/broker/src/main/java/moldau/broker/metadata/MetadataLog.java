@@ -272,6 +272,11 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
         return quorum.leaderId();
     }
 
+    /// As [Quorum#takeDoubt].
+    public Quorum.Doubt takeDoubt() {
+        return quorum.takeDoubt();
+    }
+
     public long highWatermark() {
         return quorum.highWatermark();
     }

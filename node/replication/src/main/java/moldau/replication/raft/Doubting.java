@@ -17,6 +17,8 @@ final class Doubting {
 
     private final Standing me;
     private final UsualDelays delays = new UsualDelays();
+    /// Null unless this node has doubted a leader, and has heard from none since.
+    private Quorum.Doubt latest;
 
     Doubting(Standing me) {
         this.me = me;
@@ -31,6 +33,7 @@ final class Doubting {
 
     /// Only an answer ends a doubt. A leader that merely announces itself may be unable to hear anybody.
     void answered(Role.Follower it) {
+        latest = null;
         it.doubts = false;
         it.doubtAtMs = Long.MAX_VALUE;
         if (isWarm(it)) delays.saw(me.nowMs - it.askedMs - me.timeouts.fetchWaitMs(), me.nowMs);
@@ -49,6 +52,7 @@ final class Doubting {
     void doubt(Role.Follower it) {
         boolean isNew = !it.doubts;
         it.doubts = true;
+        if (isNew) latest = new Quorum.Doubt(it.leaderId, it.inFlight != null, it.askedMs);
         if (me.mayStand()) {
             it.doubtAtMs = Long.MAX_VALUE;
             if (isNew) it.fetchDeadlineMs = Math.min(it.fetchDeadlineMs, me.nowMs + TURN_MS * rank(it));
@@ -58,6 +62,12 @@ final class Doubting {
         for (Voter each : me.voters().voters()) {
             if (each.id() != it.leaderId && each.id() != me.self.id()) me.send(each.id(), me.fetch());
         }
+    }
+
+    Quorum.Doubt takeLatest() {
+        Quorum.Doubt taken = latest;
+        latest = null;
+        return taken;
     }
 
     private long rank(Role.Follower it) {

@@ -56,6 +56,17 @@ public final class Quorum {
         }
     }
 
+    /// Why a follower has given up on its leader before the fetch timeout.
+    ///
+    /// @param isSilent whether a fetch went unanswered, as opposed to several failing at once
+    /// @param sinceMs when the last fetch was sent
+    public record Doubt(int leaderId, boolean isSilent, long sinceMs) {}
+
+    /// Returns, once, why this node gave up on the leader before; null if it did not do so early.
+    public Doubt takeDoubt() {
+        return doubting.takeLatest();
+    }
+
     /// @param nowMs monotonic; never less than in the step before
     public Effects step(long nowMs, Event event) {
         assert nowMs >= me.nowMs : nowMs + " < " + me.nowMs;

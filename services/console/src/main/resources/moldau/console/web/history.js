@@ -165,7 +165,7 @@ function failovers(all = []) {
         'div.tr',
         {},
         h('span', {}, `${fmt.day(each.at)}, ${fmt.clock(each.at)}`),
-        h('span', {}, `Broker ${each.node} (${each.kind.replace('-', ' ')}): ${each.evidence}`),
+        h('span', {}, `Node ${each.node} (${each.kind.replace('-', ' ')}): ${each.evidence}`),
         h('span.num', {}, fmt.millis(each.waitedMs)),
       ),
     ),

@@ -59,6 +59,8 @@ class FastFailoverTest {
         start(Map.of());
         host(controller).kill();
         within(400, () -> isFenced(controller));
+        within(600, () -> failovers().size() == 2);
+        assertEquals(List.of("election", "dead"), failovers().stream().map(Failover::kind).toList());
     }
 
     @Test
