@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -143,12 +142,18 @@ class EncryptedBackupTest {
         }
     }
 
+    private Map<String, String> tier(String... pairs) throws Exception {
+        Map<String, String> settings = keys.settings(TIER, pairs);
+        settings.put(TIER + "key.prefix", "east/");
+        return settings;
+    }
+
     @Test
     void oneCommandMovesTierAndBackupsToANewPair() throws Exception {
         String[] values = IntStream.range(0, 40).mapToObj(i -> "diagnosis " + i).toArray(String[]::new);
         List<String> written;
         Path node = home.resolve("server.properties");
-        try (var site = new Site(home, keys.settings(TIER, "old"))) {
+        try (var site = new Site(home, tier("old"))) {
             site.run("topic", "create", TOPIC, "-c", "remote.storage.enable=true", "-c", "local.retention.ms=1",
                     "-c", "internal.segment.bytes=1024");
             site.write(TOPIC, values);
@@ -158,7 +163,7 @@ class EncryptedBackupTest {
             assertSays(site.say("backup", backups), 1, "records that are encrypted in remote storage");
             site.run("backup", backups, "--store-config", keys.storeConfig("old"));
 
-            var settings = new HashMap<>(keys.settings(TIER, "new", "old"));
+            var settings = tier("new", "old");
             settings.putAll(Map.of("remote.log.storage.system.enable", "true", TIER + "storage.root", "" + site.remote,
                     "moldau.backup.to", "" + backups,
                     "moldau.backup.store.config", "" + keys.storeConfig("new", "old")));
@@ -167,8 +172,13 @@ class EncryptedBackupTest {
             assertSays(site.say("rekey", node, "--offline", "--dry-run"), 0, "would move 1 backup");
             assertEquals(List.of(), Site.search(site.remote, "\"new:"));
         }
-        try (var site = new Site(home, keys.settings(TIER, "new", "old"))) {
+        try (var site = new Site(home, tier("new", "old"))) {
             Path killed = Files.createFile(Path.of(Site.files(site.remote, "manifest").getFirst() + ".killed.part"));
+            // A file that leads to another place than the brokers' must not let the old pair seem unused.
+            Path astray = Files.writeString(home.resolve("astray.properties"),
+                    Files.readString(node).replace(TIER + "key.prefix", "#"));
+            assertSays(site.say("rekey", astray), 1, "has another " + TIER + "key.prefix");
+            assertSays(site.say("rekey", astray, "--offline", "--dry-run"), 0, "found no segment");
 
             assertSays(site.say("rekey", node), 0, "moved 1 backup to key pair new");
 
@@ -177,7 +187,7 @@ class EncryptedBackupTest {
             assertSays(Site.offline("rekey", "--backups", backups, "--store-config", keys.storeConfig("new")), 0,
                     "1 had it already");
         }
-        try (var site = new Site(home, keys.settings(TIER, "new"))) {
+        try (var site = new Site(home, tier("new"))) {
             assertEquals(written, site.values(TOPIC));
             site.run("restore", backups, "--topics", TOPIC, "--as", "back", "--store-config", keys.storeConfig("new"));
             assertEquals(written, site.values("back"));

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import moldau.backup.BackupRekeying;
@@ -110,34 +111,49 @@ public final class RekeyCommand {
     private void rekeyTier(Settings node) {
         Settings settings = TierStoreSettings.store(node);
         String pair = settings.get(TierStoreSettings.KEY_PAIR);
-        if (!given.has(OFFLINE)) {
-            String key = node.get(TieringSettings.REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX)
-                    + TierStoreSettings.KEY_PAIR.key();
-            Session.run(terminal, given, null, cluster -> checkBrokers(cluster.admin(), key, pair));
-        }
+        if (!given.has(OFFLINE)) Session.run(terminal, given, null, cluster -> checkBrokers(cluster.admin(), node));
         try (var world = new OsWorld(OsWorld.Options.standard().withName("rekey").withLoops(1));
                 ObjectStore store = TierStores.open(world, node)) {
             var rekeying = new SegmentRekeying(store, settings.get(TierStoreSettings.KEY_PREFIX),
                     TierStores.keys(world, settings), UUID.randomUUID().toString());
-            report("remote storage", "segment", pair, Workers.map(rekeying.partitions(), THREADS,
-                    each -> rekeying.rekey(each, isDryRun, this::problem)).stream().flatMap(List::stream).toList());
+            List<RekeyOutcome> outcomes = Workers.map(rekeying.partitions(), THREADS,
+                    each -> rekeying.rekey(each, isDryRun, this::problem)).stream().flatMap(List::stream).toList();
+            report("remote storage", "segment", pair, outcomes);
+            if (outcomes.isEmpty()) {
+                Location.notes(terminal).accept("The command found no segment. If topics use remote storage, this file"
+                        + " names another place than the brokers do. Keep the old key pair then.");
+            }
         } catch (SettingsRefused | StoreFault e) {
             throw Failure.of(Exit.FAILED, FAILED, "cannot use remote storage: " + e.getMessage());
         }
     }
 
     /// A broker without the new pair could not read the segments any more, and would write new ones with the old pair.
-    private static int checkBrokers(Admin admin, String key, String pair) {
+    /// And in another place than the brokers', nothing would fail, so the old pair would seem to be unused. A directory
+    /// is not compared, because each machine may mount it elsewhere.
+    private static int checkBrokers(Admin admin, Settings node) {
+        String prefix = node.get(TieringSettings.REMOTE_LOG_STORAGE_MANAGER_IMPL_PREFIX);
+        String pairKey = prefix + TierStoreSettings.KEY_PAIR.key();
         for (var broker : admin.describeCluster().brokers()) {
-            if (admin.configs(Admin.BROKER, Integer.toString(broker.brokerId()), List.of(key)).stream()
-                    .anyMatch(each -> each.value() != null && each.value().strip().equals(pair))) {
-                continue;
+            int id = broker.brokerId();
+            if (!agrees(admin, id, node, pairKey)) {
+                throw Failure.of(Exit.FAILED, FAILED, "broker " + id + " does not show " + pairKey + "="
+                        + node.given().get(pairKey).strip() + ". Restart every broker with the new key pair first")
+                        .hint("if it only hides the setting", "add " + OFFLINE);
             }
-            throw Failure.of(Exit.FAILED, FAILED, "broker " + broker.brokerId() + " does not show " + key + "=" + pair
-                    + ". Restart every broker with the new key pair first")
-                    .hint("if it only hides the setting", "add " + OFFLINE);
+            for (String key : List.of(TierStoreSettings.BUCKET.key(), TierStoreSettings.KEY_PREFIX.key())) {
+                if (agrees(admin, id, node, prefix + key)) continue;
+                throw Failure.of(Exit.FAILED, FAILED, "broker " + id + " has another " + prefix + key
+                        + " than this file. Put the broker's value into the file");
+            }
         }
         return Exit.OK;
+    }
+
+    private static boolean agrees(Admin admin, int broker, Settings node, String key) {
+        String shown = admin.configs(Admin.BROKER, Integer.toString(broker), List.of(key)).stream()
+                .map(each -> each.value()).filter(Objects::nonNull).findFirst().orElse("");
+        return shown.strip().equals(node.given().getOrDefault(key, "").strip());
     }
 
     private void rekeyBackups(String location, String storeConfig) {
