@@ -362,11 +362,12 @@ public final class Admin implements AutoCloseable {
     public Map<TopicPartition, Position> offsets(Map<TopicPartition, Long> wanted, byte isolation) {
         var found = new TreeMap<TopicPartition, Position>();
         var left = new TreeMap<>(wanted);
-        long deadlineMs = links.nowMs() + links.timeoutMs();
+        long beganMs = links.nowMs();
+        long deadlineMs = beganMs + links.timeoutMs();
         while (!left.isEmpty()) {
             RuntimeException why = ask(left, isolation, found);
             left.keySet().removeAll(found.keySet());
-            if (!left.isEmpty() && (links.nowMs() >= deadlineMs || !links.pause())) throw why;
+            if (!left.isEmpty() && (links.nowMs() >= deadlineMs || !links.pauseForNews(beganMs))) throw why;
         }
         return found;
     }

@@ -382,7 +382,8 @@ public final class Groups {
     /// Asks the coordinator, and again where that has moved or has only just begun.
     <A extends Response> A ask(
             String group, Request request, short versionMax, Class<A> type) {
-        long deadlineMs = links.nowMs() + links.timeoutMs();
+        long beganMs = links.nowMs();
+        long deadlineMs = beganMs + links.timeoutMs();
         while (true) {
             Endpoint at = links.coordinator(group);
             A answer;
@@ -394,7 +395,7 @@ public final class Groups {
                 continue;
             }
             boolean again = moves(error(answer)) && links.nowMs() < deadlineMs;
-            if (!again || !links.pause()) return answer;
+            if (!again || !links.pauseForNews(beganMs)) return answer;
         }
     }
 

@@ -64,6 +64,8 @@ final class ScriptedGroup {
     int leader = 1;
     /// Whether a broker that does not lead acknowledges what is written, as one that has not heard the news.
     boolean deposedLeaderAccepts;
+    /// Whether the first broker goes on naming itself as leader and coordinator.
+    boolean isFirstCutOff;
     /// What the next commits and heartbeats are answered.
     final ArrayDeque<Short> commitErrors = new ArrayDeque<>();
     final ArrayDeque<Short> heartbeatErrors = new ArrayDeque<>();
@@ -93,8 +95,8 @@ final class ScriptedGroup {
 
     private Response answer(int broker, Request request) {
         return switch (request) {
-            case MetadataRequest _ -> metadata();
-            case FindCoordinatorRequest _ -> found();
+            case MetadataRequest _ -> metadata(broker == 1 && isFirstCutOff ? 1 : leader);
+            case FindCoordinatorRequest _ -> found(broker == 1 && isFirstCutOff ? 1 : coordinator);
             case FetchRequest fetch -> fetched(fetch);
             case OffsetFetchRequest _ -> offsets();
             case OffsetCommitRequest commit -> committed(commit, error(broker, commitErrors));
@@ -112,7 +114,8 @@ final class ScriptedGroup {
             case InitProducerIdRequest _ -> InitProducerIdResponse.DEFAULT.withProducerId(1);
             case ProduceRequest _ -> produced(broker == leader || deposedLeaderAccepts);
             case ListOffsetsRequest _ -> ListOffsetsResponse.DEFAULT.withTopics(List.of(
-                    new ListOffsetsResponse.Topic("t", List.of(ListOffsetsResponse.Partition.DEFAULT.withOffset(3)))));
+                    new ListOffsetsResponse.Topic("t", List.of(ListOffsetsResponse.Partition.DEFAULT.withOffset(3)
+                            .withErrorCode(broker == leader ? Errors.NONE : Errors.NOT_LEADER_OR_FOLLOWER)))));
             case OffsetForLeaderEpochRequest _ -> OffsetForLeaderEpochResponse.DEFAULT.withTopics(List.of(
                     new OffsetForLeaderEpochResponse.Topic("t", List.of(
                             OffsetForLeaderEpochResponse.Partition.DEFAULT.withLeaderEpoch(0).withEndOffset(3)))));
@@ -139,7 +142,7 @@ final class ScriptedGroup {
         return planned.isEmpty() ? Errors.NONE : planned.poll();
     }
 
-    private MetadataResponse metadata() {
+    private static MetadataResponse metadata(int leader) {
         return MetadataResponse.DEFAULT
                 .withBrokers(List.of(new MetadataResponse.Broker(1, "first", 9092, null),
                         new MetadataResponse.Broker(2, "second", 9092, null)))
@@ -147,7 +150,7 @@ final class ScriptedGroup {
                         List.of(MetadataResponse.Partition.DEFAULT.withLeaderId(leader).withLeaderEpoch(leader - 1)))));
     }
 
-    private FindCoordinatorResponse found() {
+    private static FindCoordinatorResponse found(int coordinator) {
         return FindCoordinatorResponse.DEFAULT.withCoordinators(List.of(FindCoordinatorResponse.Coordinator.DEFAULT
                 .withKey("g").withNodeId(coordinator).withHost(coordinator == 1 ? "first" : "second").withPort(9092)
                 .withErrorCode(coordinator == 0 ? Errors.COORDINATOR_NOT_AVAILABLE : Errors.NONE)));

@@ -279,6 +279,25 @@ class SilentBrokerTest {
     }
 
     @Test
+    void aBrokerThatIsCutOffAndAnswersIsNotBelievedForLong() {
+        openProducer();
+        openConsumer("group.id", "g", "enable.auto.commit", "false");
+        consumer.assign(List.of(PARTITION));
+        assertTrue(repeat(this::poll, () -> read.size() == 3, SECOND));
+        cluster.isFirstCutOff = true;
+        cluster.leader = 2;
+        cluster.coordinator = 2;
+
+        var sent = send();
+        consumer.commitOffsetsAsync(Map.of(PARTITION, new OffsetAndMetadata(3)), _ -> { });
+        universe.run(SECOND);
+
+        assertEquals("t", sent.resultNow().topic());
+        assertEquals(List.of(3L), cluster.taken);
+        assertEquals(Map.of(PARTITION, 3L), admin().offsets(List.of(PARTITION), Admin.LATEST));
+    }
+
+    @Test
     void aChangeGoesOnlyToABrokerThatAnswers() {
         Admin admin = admin();
         freezeFirst();

@@ -56,6 +56,16 @@ final class Entrances {
         return all;
     }
 
+    /// Has the next broker asked from now on, if the answers of the last one have not helped for a turn.
+    void passOver(long inVainSinceMs) {
+        List<Endpoint> known = ofBrokers();
+        Heard stale = last;
+        boolean isDue = links.nowMs() - inVainSinceMs >= BrokerTurns.TURN_MS
+                && !isWithin(preferred, BrokerTurns.TURN_MS);
+        if (!isDue || stale == null || known.size() < 2) return;
+        preferred = new Heard(known.get((known.indexOf(stale.from) + 1) % known.size()), links.nowMs());
+    }
+
     private boolean isWithin(Heard heard, long ms) {
         return heard != null && links.nowMs() - heard.atMs < ms;
     }

@@ -22,6 +22,7 @@ public final class Leaders {
 
     private final Links links;
     private final boolean create;
+    private final BrokerTurns turns = new BrokerTurns();
     private volatile Picture picture = Picture.EMPTY;
     /// How often somebody knew less than we did.
     private volatile int behind;
@@ -130,6 +131,7 @@ public final class Leaders {
     /// `metadata.recovery.strategy` is none.
     public List<Endpoint> endpoints() {
         var all = new ArrayList<>(picture.brokers().values());
+        Collections.rotate(all, -turns.next(links.nowMs()));
         if (all.isEmpty() || links.patience().beginsAnew()) {
             for (Endpoint each : links.bootstrap()) if (!all.contains(each)) all.add(each);
         }

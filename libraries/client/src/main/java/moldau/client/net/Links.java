@@ -425,6 +425,13 @@ public final class Links implements AutoCloseable {
         return pause(null);
     }
 
+    /// As [#pause()], for a call whose leader or coordinator has refused it. The broker that named that one may be cut
+    /// off from the others, so in time another is asked.
+    public boolean pauseForNews(long callBeganMs) {
+        entrances.passOver(callBeganMs);
+        return pause();
+    }
+
     private boolean pause(Unreachable last) {
         return (last == null || !last.getMessage().startsWith("nobody listens")) && sleep(RETRY_MS);
     }
