@@ -139,6 +139,13 @@ public final class Leaders {
         return all;
     }
 
+    /// A broker has refused to act as a leader, and has named no other. It may be cut off from its cluster and know
+    /// no better, so the next question goes elsewhere first.
+    public synchronized void refusedBy(int broker) {
+        List<Endpoint> all = endpoints();
+        if (!all.isEmpty() && all.getFirst().equals(endpoint(broker))) behind++;
+    }
+
     /// Asks about topics, any broker that can be reached. What is heard of others stays.
     ///
     /// @return when the picture is new; exceptionally with [Unreachable]

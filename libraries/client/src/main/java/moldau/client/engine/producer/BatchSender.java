@@ -257,6 +257,9 @@ final class BatchSender {
                 if (settlement.settle(each)) finish(each);
                 // Also where it is not tried again: the next batch should find the leader.
                 if (Errors.retriable(each.error())) moved.add(lane.topic());
+                if (each.error() == Errors.NOT_LEADER_OR_FOLLOWER && leaders.leader(lane.at()) == leaving.broker()) {
+                    leaders.refusedBy(leaving.broker());
+                }
             }
             if (!moved.isEmpty()) askPicture(moved);
             alarm.wake();
