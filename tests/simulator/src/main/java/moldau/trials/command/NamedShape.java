@@ -29,6 +29,7 @@ enum NamedShape {
     FOREIGN(2, seed -> Shape.focused(Focus.FOREIGN, seed)),
     BACKLOGGED(1, seed -> Shape.focused(Focus.BACKLOGGED, seed)),
     FILLING(2, seed -> Shape.focused(Focus.FILLING, seed)),
+    FAILOVER(3, seed -> Shape.focused(Focus.FAILOVER, seed)),
     JITTERY(2, seed -> Shape.focused(Focus.JITTERY, seed)),
     WILD(22, seed -> Shape.focused(Focus.WILD, seed)),
     OLD(12, seed -> Shape.focused(Focus.OLD, seed));

@@ -14,11 +14,12 @@ final class FailoverProfile {
     /// Nodes that have just started are not suspected yet.
     static final long WARM_NANOS = 12 * SECOND;
     private static final int JITTERY_SECONDS = 20;
-    /// A single fault begins in the second after the warm-up, and lasts at least three seconds beyond its bound.
-    private static final int FAILOVER_SECONDS_BEYOND_BOUND = 16;
+    /// A single fault begins in the second after the warm-up, and lasts at least a second beyond its bound. A cut ends
+    /// before a broker's session does, since the end of a session would be a second event.
+    private static final int FAILOVER_SECONDS_BEYOND_BOUND = 14;
     private static final int WEEK_MS = 604_800_000;
     private static final int PAUSE_MS_MAX = 400;
-    private static final int COMMON_PAUSE_MS_MAX = 1200;
+    private static final int COMMON_PAUSE_MS_MAX = 1000;
     private static final List<Profile.Shape> CLUSTERS = List.of(Profile.Shape.QUORUM, Profile.Shape.QUORUM,
             Profile.Shape.SEPARATE, Profile.Shape.BROKERS, new Profile.Shape(3, 4, true, 1, false));
 

@@ -44,8 +44,9 @@ final class ResumedWrites implements FocusScenario {
                 FaultKind.HANG_LOOP, FaultKind.STALL_DISK, FaultKind.LIMP_DISK)) {
             bounds.put(slows, 5000);
         }
-        // The node has to report on itself, and to learn of its successors, at the pace at which it limps.
-        for (FaultKind limps : List.of(FaultKind.DELAY, FaultKind.LIMP_LOOP)) bounds.put(limps, 10_000);
+        // The node has to report on itself, and to learn of its successors, over its slow network. A limping event loop
+        // has no bound: while it leads nothing, its node is not suspected, and still serves some connections on it.
+        bounds.put(FaultKind.DELAY, 10_000);
         return Collections.unmodifiableMap(bounds);
     }
 

@@ -48,6 +48,16 @@ class FocusTest {
     }
 
     @Test
+    void writesGoOnSoonAfterASingleFault() {
+        assertHolds(Focus.FAILOVER, 0, "a replica was out of sync");
+    }
+
+    @Test
+    void hiccupsChangeNoLeader() {
+        assertHolds(Focus.JITTERY, 0, "fault " + FaultKind.PAUSE.code());
+    }
+
+    @Test
     void noSettingOrClientHaltsANode() {
         assertHolds(Focus.WILD, 12, "a wild setting was taken", "a faulty client was refused",
                 "fault " + FaultKind.CROWD.code());

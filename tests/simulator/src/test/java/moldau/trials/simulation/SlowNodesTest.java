@@ -40,6 +40,7 @@ class SlowNodesTest {
 
     private final Universe universe = new Universe(3, Weather.CALM);
     private final Fabric fabric = universe.fabric();
+    private Stage stage;
     private Cluster cluster;
     private Links links;
     private Machine leader;
@@ -56,7 +57,7 @@ class SlowNodesTest {
         Profile like = Profile.drawn(1, shape);
         var storage = new Profile.Storage(1, partitions, replicas, 1, true, 1 << 20, 600_000);
         var profile = new Profile(shape, storage, like.load(), like.troubles(), Weather.CALM, 1);
-        Stage stage = Stage.of(universe, Plan.of(1, profile), Cluster.bootstrap(shape), Trace.NONE);
+        stage = Stage.of(universe, Plan.of(1, profile), Cluster.bootstrap(shape), Trace.NONE);
         cluster = new Cluster(stage);
         cluster.machines().forEach(each -> each.restartAs(settings, false));
         await(() -> cluster.machines().stream().allMatch(Machine::isReady));
@@ -127,6 +128,20 @@ class SlowNodesTest {
     }
 
     @Test
+    void aLeaderWhoseEventLoopsRunOnlyForMomentsHandsOver() {
+        start();
+        int loops = leader.host().life().loops().count();
+        for (int second = 0; second < 6; second++) {
+            universe.after(second * SECOND, () -> IntStream.range(0, loops)
+                    .forEach(each -> leader.host().stallLoop(each, 850 * MILLISECOND)));
+        }
+
+        longestWaitMs(0, 6);
+
+        assertNotEquals(leader.id(), partition(0).leader());
+    }
+
+    @Test
     void aLeaderStaysWhenItsFollowersAreTheOnesThatAreSilent() {
         start();
 
@@ -162,6 +177,25 @@ class SlowNodesTest {
 
         assertNotEquals(leader.id(), partition(0).leader());
         assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, answer(waiting));
+    }
+
+    /// The isolated broker answers at once, but with metadata that still names it as the leader.
+    @Test
+    void aProducerFindsTheSuccessorOfAnIsolatedLeaderThatItAsksFirst() {
+        start(3, 3, Disguise.NONE);
+        leader = cluster.brokers().getFirst();
+        int led = IntStream.range(0, 3).filter(each -> partition(each).leader() == leader.id()).findAny().orElseThrow();
+        var writer = new TopicWriter(stage, Stage.topic(0), 1024);
+        long lastNanos = universe.nowNanos() + 3 * SECOND;
+        writer.start(() -> {
+            writer.send(led, null, 0, List.of());
+            return universe.nowNanos() < lastNanos;
+        });
+        universe.run(SECOND);
+
+        isolateLeader();
+
+        assertTrue(universe.runUntil(writer::isDone, 3 * SECOND));
     }
 
     @Test
