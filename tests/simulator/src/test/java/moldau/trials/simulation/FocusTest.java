@@ -2,6 +2,7 @@ package moldau.trials.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.stream.LongStream;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,7 +50,12 @@ class FocusTest {
 
     @Test
     void writesGoOnSoonAfterASingleFault() {
-        assertHolds(Focus.FAILOVER, 0, "a replica was out of sync");
+        long seed = LongStream.iterate(0, each -> each + 1).filter(each -> {
+            Plan plan = Plan.of(each, Profile.drawn(each, Profile.Shape.focused(Focus.FAILOVER, each)));
+            return plan.profile().shape().combined() && plan.faults().getFirst().kind() == FaultKind.CUT_POWER;
+        }).findFirst().orElseThrow();
+
+        assertHolds(Focus.FAILOVER, seed, "a replica was out of sync");
     }
 
     @Test

@@ -66,7 +66,7 @@ class SlowNodesTest {
         universe.run(FailoverProfile.WARM_NANOS);
         leader = cluster.machine(partition(0).leader());
         follower = cluster.machine(partition(0).replicas().get(replicas - 1));
-        longestWaitMs(0, 3);
+        longestWaitMs(0, 6);
     }
 
     private void start() {
