@@ -44,7 +44,9 @@ final class KeyRequirement {
             throw BackupFailure.refused("the backup would store " + exposed + " in clear text. " + REMEDY);
         }
         notes.accept("THIS BACKUP IS NOT ENCRYPTED, and stores " + exposed + " in clear text. It is written only"
-                + " because " + store + " has had such backups since release 0.4.0. " + REMEDY + ".");
+                + " because " + store + " has had such backups since release 0.4.0.");
+        // The command cuts a long note short.
+        notes.accept(REMEDY + ".");
         return true;
     }
 

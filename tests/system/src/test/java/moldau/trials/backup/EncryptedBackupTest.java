@@ -116,7 +116,11 @@ class EncryptedBackupTest {
                     first + "{\"sha256\":\"" + sum + "\"}\n");
 
             // The second backup finds none of that release any more.
-            for (int i = 0; i < 2; i++) assertSays(site.say("backup", backups, "--keep", 1), 0, "IS NOT ENCRYPTED");
+            for (int i = 0; i < 2; i++) {
+                Said said = site.say("backup", backups, "--keep", 1);
+                assertSays(said, 0, "IS NOT ENCRYPTED");
+                assertSays(said, 0, "moldau.backup.allow.unencrypted=true.");
+            }
             assertEquals(1, Site.files(backups, ".jsonl").size());
         }
         try (var site = new Site(home, Map.of("moldau.backup.to", backups.toString(), "moldau.backup.keep", "1",
