@@ -30,12 +30,15 @@ final class Suspects {
     private static final long FORGIVEN_MS = 30 * 60_000;
     /// A failover adds load for about this long, and so counts against the next one.
     private static final long AFTERMATH_MS = 10_000;
+    /// An overload makes one broker after the other complain about itself, each when the one before is back.
+    private static final long OVERLOAD_MS = 120_000;
 
     private final Map<Integer, Suspect> suspects = new TreeMap<>();
     private final Testimonies testimonies = new Testimonies(this::isOut);
 
     private static final class Suspect {
         long epoch;
+        Symptom symptom;
         int relapses;
         boolean isOut;
         boolean mayLeadAgain;
@@ -45,6 +48,13 @@ final class Suspects {
 
         long outMs() {
             return OUT_MS_MIN << Math.min(relapses, DOUBLINGS_MAX);
+        }
+
+        /// Whether this broker's failover counts towards a wave with that of another broker for `next`.
+        boolean weighsOn(Symptom next, long nowMs) {
+            boolean mayBeOverload = symptom != Symptom.DEAD && next != Symptom.DEAD
+                    && (symptom != Symptom.SILENT || next != Symptom.SILENT);
+            return mayBeOverload ? nowMs - outSinceMs < OVERLOAD_MS : isOut && nowMs - outSinceMs < AFTERMATH_MS;
         }
     }
 
@@ -117,7 +127,7 @@ final class Suspects {
         // The sender may know of a second suspect, which has to wait until these records are applied.
         BrokerHeartbeatResponse again = answer.withWantsConfirmation(true);
         if (isOut(broker.id())) return Decision.of(records, again);
-        takeOut(broker, nowMs);
+        takeOut(broker, evidence.symptom(), nowMs);
         suspects.keySet().removeIf(id -> scene.image().broker(id) == null);
         testimonies.forgetUnregistered(scene.image());
         return Decision.of(records, again.withFailovers(List.of(BrokerHeartbeatResponse.Failover.DEFAULT
@@ -127,13 +137,14 @@ final class Suspects {
                 .withWaitedMs(evidence.forMs()))));
     }
 
-    private void takeOut(BrokerImage broker, long nowMs) {
+    private void takeOut(BrokerImage broker, Symptom symptom, long nowMs) {
         Suspect it = suspects.get(broker.id());
         boolean isRelapse = it != null && nowMs - it.healthySinceMs < FORGIVEN_MS;
         if (isRelapse) it.relapses++;
         else it = new Suspect();
         suspects.put(broker.id(), it);
         it.epoch = broker.epoch();
+        it.symptom = symptom;
         it.isOut = true;
         it.mayLeadAgain = false;
         it.outSinceMs = nowMs;
@@ -147,7 +158,7 @@ final class Suspects {
         int serving = 0;
         for (var entry : image.brokers()) {
             BrokerImage each = entry.getValue();
-            boolean isRecent = isOut(each.id()) && nowMs - suspects.get(each.id()).outSinceMs < AFTERMATH_MS;
+            boolean isRecent = suspects.get(each.id()) instanceof Suspect it && it.weighsOn(evidence.symptom(), nowMs);
             if (each.fenced() && !isRecent) continue;
             serving++;
             if (each == accused || !each.hasFastFailover()) continue;

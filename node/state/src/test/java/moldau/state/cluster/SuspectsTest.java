@@ -143,6 +143,25 @@ class SuspectsTest {
     }
 
     @Test
+    void brokersThatComplainInTurnStartNoWaveButADeathStillCounts() {
+        three();
+        observes(1, 1, Symptom.SLOW_LEADER);
+        heard.put(1, List.of());
+        pass(15_000);
+        assertEquals(Errors.NONE, join(1, 2, 3));
+
+        observes(2, 2, Symptom.SLOW_LEADER);
+        pass(60_000);
+        assertEquals(Set.of(), fenced());
+
+        heard.remove(2);
+        pass(2_000);
+        observes(1, 2, DEAD);
+        observes(3, 2, DEAD);
+        assertEquals(Set.of(2), fenced());
+    }
+
+    @Test
     void oneRackMayGoAtOnceButNotBrokersOfTwo() {
         start("a", 1, 2);
         start("b", 3, 4);
