@@ -2,6 +2,7 @@ package moldau.registry.format;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,12 +41,32 @@ final class AvroEvolution implements UnaryOperator<Object> {
     }
 
     private Object evolved(Schema wanted, Schema written, Object value) {
+        if (value instanceof String text) return promoted(wanted, written, text);
         Schema from = branchOf(written, value);
         Schema to = from == null ? null : readerOf(wanted, from);
         if (to == null) return value;
         if (!(value instanceof NamedBranch branch)) return inBranch(to, from, value);
         Object inner = inBranch(to, from, branch.value());
         return wanted.isUnion() ? new NamedBranch(to.getFullName(), inner) : inner;
+    }
+
+    /// Avro lets a string become bytes, and bytes a string. Bytes are shown in Base64, so the same text would stand
+    /// for another value.
+    private String promoted(Schema wanted, Schema written, String text) {
+        if (isOnly(Schema.Type.STRING, written) && isOnly(Schema.Type.BYTES, wanted)) {
+            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+            meter.need(2L * bytes.length * DecodingLimits.CHAR_BYTES);
+            return Base64.getEncoder().encodeToString(bytes);
+        }
+        if (!isOnly(Schema.Type.BYTES, written) || !isOnly(Schema.Type.STRING, wanted)) return text;
+        return new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8);
+    }
+
+    /// Whether the schema has only this type, apart from null.
+    private static boolean isOnly(Schema.Type type, Schema schema) {
+        if (!schema.isUnion()) return schema.getType() == type;
+        List<Schema> others = schema.getTypes().stream().filter(each -> each.getType() != Schema.Type.NULL).toList();
+        return others.size() == 1 && others.getFirst().getType() == type;
     }
 
     private Object inBranch(Schema to, Schema from, Object value) {
@@ -92,8 +113,11 @@ final class AvroEvolution implements UnaryOperator<Object> {
     private Map<Object, Object> fields(Schema to, Schema from, Map<?, ?> written) {
         var fields = new LinkedHashMap<Object, Object>();
         var rest = new LinkedHashMap<Object, Object>(written);
+        // A new field may have the name that a renamed one was written with.
+        List<String> renamed = to.getFields().stream().filter(each -> !written.containsKey(each.name()))
+                .flatMap(each -> each.aliases().stream()).toList();
         for (Schema.Field each : to.getFields()) {
-            String name = written.containsKey(each.name()) ? each.name()
+            String name = written.containsKey(each.name()) && !renamed.contains(each.name()) ? each.name()
                     : each.aliases().stream().filter(written::containsKey).findFirst().orElse(null);
             if (name == null) {
                 Default added = defaults.computeIfAbsent(each, AvroEvolution::defaultOf);

@@ -114,6 +114,33 @@ class SchemaVersionsTest {
     }
 
     @Test
+    void anExportKeepsTheBytesOfAFieldThatChangedBetweenStringAndBytes() throws IOException {
+        String schema = """
+                {"type":"record","name":"Note","fields":[{"name":"a","type":"%s"},
+                 {"name":"b","type":["null","%s"]}]}""";
+        ways.command("", "topic", "create", "notes", "-p", "1");
+        write("notes", "{\"a\":\"milk\",\"b\":\"dGVh\"}", schema.formatted("string", "bytes"));
+        write("notes", "{\"a\":\"dGVh\",\"b\":null}", schema.formatted("bytes", "string"));
+
+        ways.command(consume("notes", "-o", "csv"), "produce", "notes", "--csv", "--encode");
+
+        assertEquals(List.of("{\"a\":\"bWlsaw==\",\"b\":\"tea\"}", "{\"a\":\"dGVh\",\"b\":null}"),
+                consume("notes", "--decode").lines().skip(2).toList());
+    }
+
+    @Test
+    void aNewFieldWithTheFormerNameOfAnotherGetsItsDefault() throws IOException {
+        ways.command("", "topic", "create", "fees", "-p", "1");
+        write("fees", "{\"price\":10}", """
+                {"type":"record","name":"Fee","fields":[{"name":"price","type":"long"}]}""");
+        write("fees", "{\"net\":20,\"price\":24}", """
+                {"type":"record","name":"Fee","fields":[{"name":"net","aliases":["price"],"type":"long"},
+                 {"name":"price","type":"long","default":-1}]}""");
+
+        assertEquals("net,price\n10,-1\n20,24\n", withoutRecordParts(consume("fees", "-o", "csv")));
+    }
+
+    @Test
     void anExportOfOlderRecordsIsImportedByTheLatestSchemaWithTheBranchesOfItsUnions() throws IOException {
         String schema = """
                 {"type":"record","name":"Event","fields":[{"name":"what","type":[
