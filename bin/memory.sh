@@ -153,7 +153,7 @@ jvm_options() { # [HEAP]: of a process that is no node, unless the user sets it
 }
 
 # As jvm_options, for `moldau sql`, whose --memory is for the whole process. The heap gets a quarter of it, and the
-# command divides the rest (QueryMemory.java). It also refuses a value that is no number, or too small.
+# command divides the rest (QueryMemory.java). A value below 384 limits DuckDB alone, and leaves the default heap.
 sql_options() { # ARGS...
   local each before='' memory=1024 heap
   for each in "$@"; do
@@ -162,6 +162,7 @@ sql_options() { # ARGS...
     [[ ! $each =~ ^--memory=([0-9]{1,9})$ ]] || memory=$((10#${BASH_REMATCH[1]}))
     before=$each
   done
+  ((memory >= 384)) || memory=1024
   between heap $((memory / 4)) 64 2048
   jvm_options "${heap}m"
   # Compiler threads and glibc's pools would grow with the number of cores.

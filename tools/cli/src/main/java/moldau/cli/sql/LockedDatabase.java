@@ -77,6 +77,10 @@ final class LockedDatabase implements AutoCloseable {
         return memory.threads();
     }
 
+    long bytesPerThread() {
+        return ((long) memory.databaseMb() << 20) / memory.threads();
+    }
+
     Path directory() {
         return directory;
     }

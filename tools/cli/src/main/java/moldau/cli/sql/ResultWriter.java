@@ -33,6 +33,10 @@ final class ResultWriter {
     private static final int TABLE_ROWS = 1_000;
     private static final int TABLE_CHARS = 2 << 20;
     private static final int PAGE_BYTES = 16 << 20;
+    /// DuckDB's own size of a row group in a Parquet file.
+    private static final int GROUP_ROWS_MAX = 122_880;
+    /// A thread holds a whole row group in several forms, and cannot spill them.
+    private static final int GROUP_COPIES = 8;
     /// DuckDB writes all values, so that they look the same in each format.
     private static final String AS_TEXT = "select columns(*)::varchar from " + TopicQuery.RESULT;
     private static final String AS_JSON =
@@ -46,11 +50,14 @@ final class ResultWriter {
 
     private final LockedDatabase database;
     private final long pageRows;
+    private final int groupRows;
 
     /// @param rowBytes about how large the result's rows are
     ResultWriter(LockedDatabase database, long rowBytes) {
         this.database = database;
         this.pageRows = Math.max(1, PAGE_BYTES / Math.max(1, rowBytes));
+        this.groupRows = Math.clamp(database.bytesPerThread() / GROUP_COPIES / Math.max(1, rowBytes),
+                SliceReader.ROWS_MAX, GROUP_ROWS_MAX);
     }
 
     /// @param file null for `otherwise`
@@ -88,7 +95,8 @@ final class ResultWriter {
 
     private void parquet(OutputStream out) throws SQLException, IOException {
         Path file = database.directory().resolve("result.parquet");
-        database.execute("copy " + TopicQuery.RESULT + " to " + LockedDatabase.literal(file.toString()));
+        database.execute("copy " + TopicQuery.RESULT + " to " + LockedDatabase.literal(file.toString())
+                + " (format parquet, row_group_size " + groupRows + ")");
         Files.copy(file, out);
     }
 

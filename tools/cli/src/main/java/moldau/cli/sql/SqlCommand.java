@@ -22,8 +22,8 @@ public final class SqlCommand {
                 .choice("-o,--output", "table|csv|json|parquet",
                         "the format of the result (default: by the extension of --file, else table)")
                 .value("--file", "path", "write the result to this file")
-                .value(QueryMemory.OPTION, "MB", "what the whole process may use, at least " + QueryMemory.LEAST_MB
-                        + " (default: " + QueryMemory.DEFAULT_MB + ")")
+                .value(QueryMemory.OPTION, "MB", "what the whole process may use; below " + QueryMemory.PROCESS_MB_MIN
+                        + ", DuckDB alone (default: " + QueryMemory.DEFAULT_MB + ")")
                 .flag("--stats", "say how many records were read"))), words);
         if (given == null) return Exit.OK;
         if (given.words().size() != 1) throw given.grammar().misused("give one query, in quotes");
@@ -35,7 +35,7 @@ public final class SqlCommand {
         if (format.equals("parquet") && file == null && terminal.outIsPerson()) {
             throw given.grammar().misused("Parquet is not text: name a file with --file");
         }
-        QueryMemory memory = QueryMemory.of(given);
+        QueryMemory memory = QueryMemory.of(given, terminal.err());
         ReadAsOptions choices = ReadAsOptions.of(given);
         requireDuckDb();
         return Session.run(terminal, given, null, cluster -> {

@@ -91,13 +91,29 @@ class SqlMemoryTest {
     }
 
     @Test
-    void tooLittleMemoryIsRefusedWithTheRemedy() throws Exception {
-        assertEquals(Exit.USAGE, launch("", "select 1", "--memory=100").waitFor());
-        assertTrue(said().contains("--memory must be at least 384"), said());
+    void aParquetFileMayBeLargerThanDuckDbsShare() throws Exception {
+        String body = "the pump runs at its usual speed ".repeat(60);
+        fill("wide", 50_000, i -> "{\"id\":" + i + ",\"body\":\"" + i + body + "\"}");
+        String file = directory.resolve("wide.parquet").toString();
 
-        assertEquals(Exit.USAGE, launch("-Xmx1g", "select 1", "--memory", "512").waitFor());
-        assertTrue(said().contains("beside a Java heap of 102"), said());
+        assertEquals(Exit.OK, launch("", "from wide", "--memory=384", "--file", file).waitFor(), said());
+    }
+
+    @Test
+    void memoryThatIsTooLittleForTheProcessLimitsDuckDbAlone() throws Exception {
+        String limit = "select current_setting('memory_limit')";
+        assertEquals(Exit.OK, launch("", limit, "--memory=256").waitFor(), said());
+        assertTrue(said().contains("256.0 MiB") && said().contains("limits only DuckDB"), said());
+
+        assertEquals(Exit.OK, launch("-Xmx1g", limit, "--memory", "512").waitFor(), said());
+        assertTrue(said().contains("512.0 MiB") && said().contains("a Java heap of 102"), said());
         assertEquals(Exit.OK, launch("-Xmx1g", "select 1").waitFor(), said());
+    }
+
+    @Test
+    void tooLittleMemoryIsRefusedWithTheRemedy() throws Exception {
+        assertEquals(Exit.USAGE, launch("", "select 1", "--memory=31").waitFor());
+        assertTrue(said().contains("--memory must be at least 32"), said());
 
         String unspillable = "select len(list(range)) from range(100_000_000)";
         assertEquals(Exit.FAILED, launch("", unspillable, "--memory=384").waitFor());
