@@ -3,7 +3,7 @@
 // Anybody logs in without a password, and is in the group `billing`. Refresh tokens are good for one use. The access
 // tokens of a user whose name begins with `brief` last only seconds, and `in-groups-N` is in N more groups.
 // Tests steer the provider below /test.
-import { createSign, generateKeyPairSync } from 'node:crypto'
+import { createHash, createPublicKey, createSign, generateKeyPairSync } from 'node:crypto'
 import { createServer, request } from 'node:http'
 import { text } from 'node:stream/consumers'
 import Provider from 'oidc-provider'
@@ -13,11 +13,13 @@ const issuer = `http://127.0.0.1:${port}`
 const loginPage = `http://localhost:${balancerPort}/login`
 const BRIEF_SECONDS = 10
 const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
+const next = generateKeyPairSync('rsa', { modulusLength: 2048 })
 const disabled = new Set()
 let isDown = false
+let hasNextKey = false
 
 const provider = new Provider(issuer, {
-  jwks: { keys: [{ ...privateKey.export({ format: 'jwk' }), kid: 'only' }] },
+  jwks: { keys: [{ ...privateKey.export({ format: 'jwk' }), kid: 'first' }] },
   cookies: { keys: [secret] },
   clients: [{
     client_id: 'moldau-console',
@@ -37,7 +39,7 @@ const provider = new Provider(issuer, {
   findAccount: (_, id) => disabled.has(id) ? undefined : { accountId: id, claims: () => ({ sub: id }) },
   extraTokenClaims (_, { accountId }) {
     const length = Number(/^in-groups-(\d+)$/.exec(accountId)?.[1] ?? 0)
-    return { groups: ['billing', ...Array.from({ length }, (_, index) => `another-group-${index}`)] }
+    return { groups: ['billing', ...Array.from({ length }, (_, index) => groupName(index))] }
   },
   ttl: { AccessToken: (_, token) => token.accountId.startsWith('brief') ? BRIEF_SECONDS : 600 },
   features: {
@@ -57,6 +59,10 @@ const provider = new Provider(issuer, {
     }
   }
 })
+
+/** A name that is about as hard to compress as the ids by which some providers list groups. */
+const groupName = index => createHash('sha256').update(`${index}`).digest('hex').slice(0, 20)
+const published = (key, kid) => ({ ...createPublicKey(key).export({ format: 'jwk' }), kid })
 
 async function grant (accountId, clientId) {
   const granted = new provider.Grant({ accountId, clientId })
@@ -79,11 +85,13 @@ async function interact (req, res) {
 const steering = {
   disable: ({ user }) => disabled.add(user),
   down: ({ is }) => (isDown = is === 'true'),
-  token ({ user, group, seconds, aud = 'moldau' }) {
+  rotate: () => (hasNextKey = true),
+  token ({ user, group, seconds, aud = 'moldau', kid = 'first' }) {
     const claims = { iss: issuer, aud, sub: user, groups: [group], exp: Math.ceil(Date.now() / 1000) + Number(seconds) }
-    const signed = [{ alg: 'RS256', kid: 'only' }, claims]
+    const signed = [{ alg: 'RS256', kid }, claims]
       .map(part => Buffer.from(JSON.stringify(part)).toString('base64url')).join('.')
-    return `${signed}.${createSign('RSA-SHA256').update(signed).sign(privateKey, 'base64url')}`
+    const key = kid === 'next' ? next.privateKey : privateKey
+    return `${signed}.${createSign('RSA-SHA256').update(signed).sign(key, 'base64url')}`
   },
   async confirm ({ user, code }) {
     const device = await provider.DeviceCode.findByUserCode(code.replace('-', ''))
@@ -98,7 +106,9 @@ createServer(async (req, res) => {
   const [, first, second] = url.pathname.split('/')
   if (first === 'test') res.end(`${await steering[second](Object.fromEntries(url.searchParams))}`)
   else if (isDown) res.writeHead(503).end()
-  else if (first === 'interaction') await interact(req, res)
+  else if (first === 'jwks' && hasNextKey) {
+    res.end(JSON.stringify({ keys: [published(privateKey, 'first'), published(next.privateKey, 'next')] }))
+  } else if (first === 'interaction') await interact(req, res)
   else answer(req, res)
 }).listen(port, '127.0.0.1', () => console.log('the provider is ready'))
 

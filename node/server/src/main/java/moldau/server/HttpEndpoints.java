@@ -239,7 +239,8 @@ final class HttpEndpoints implements AutoCloseable {
                 : access(node, callers, asks, place.tls() != null), signOn, place.context(), apis);
         parts.add(each);
         Routes routes = new RegistryRoutes(call -> registry.as(each.clients(call))).answerOn(new Routes());
-        if (isHere(place.host())) monitoring.answerOn(routes);
+        // Metrics name topics and groups, and the load balancer of single sign-on may run on this machine.
+        if (isHere(place.host()) && (signOn == null || isHere(signOn.url()))) monitoring.answerOn(routes);
         else monitoring.answerStatusOnly(routes);
         return Console.start(place, each.answerOn(routes), each);
     }

@@ -24,7 +24,7 @@ record ListenerTokens(Node node, String listener, Function<String, Map<String, S
         if (rules == null) throw new Refusal(503, "the node is starting");
         BearerTokens.Good good;
         try {
-            good = rules.judge(token);
+            good = rules.judgeWithFreshKeys(token);
         } catch (Malformed e) {
             throw new Refusal(401, e.getMessage());
         }

@@ -14,7 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import moldau.client.Refused;
 import moldau.registry.json.PlainJson;
+import moldau.wire.Errors;
 import org.eclipse.jetty.http.HttpCookie;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
@@ -121,6 +123,12 @@ public final class Call {
     /// @throws Refusal with 401 if the caller's token has expired
     public void checkToken() {
         if (hasTokenExpired()) throw new Refusal(401, "the token has expired");
+    }
+
+    /// Whether a client that outlives requests has failed only because the caller's previous token had expired.
+    public boolean isOfEarlierToken(Refused failure) {
+        return hasToken() && !hasTokenExpired() && failure.code() == Errors.SASL_AUTHENTICATION_FAILED
+                && failure.getMessage().contains(CallerTokens.EXPIRED);
     }
 
     private boolean hasTokenExpired() {

@@ -15,6 +15,9 @@ import moldau.http.oidc.TokenHandler.AccessToken;
 /// The newest token that each caller has presented. The caller's Kafka clients authenticate with it, so they work for
 /// as long as the caller brings fresh tokens, and no longer. The node never renews a token by itself.
 final class CallerTokens {
+    /// Why a client cannot connect between one token of its caller and the next.
+    static final String EXPIRED = "the caller's token has expired";
+
     private static final int CALLERS_MAX = 10_000;
     private static final String SOURCE = "moldau.internal.token.source";
 
@@ -30,7 +33,7 @@ final class CallerTokens {
         @Override
         protected AccessToken token() throws IOException {
             if (source.get() instanceof AccessToken token) return token;
-            throw new IOException("the caller's token has expired");
+            throw new IOException(EXPIRED);
         }
     }
 

@@ -2,6 +2,7 @@ package moldau.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.nimbusds.jose.CompressionAlgorithm;
 import com.nimbusds.jose.EncryptionMethod;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWEAlgorithm;
@@ -21,6 +22,9 @@ final class SealedCookie {
     /// Browsers drop a cookie of more than 4,096 bytes, so a longer value is cut into several.
     private static final int PIECE_CHARS = 3_900;
     private static final int PIECES_MAX = 3;
+    /// Tokens are Base64 already, and encoding them again would make them a third longer.
+    private static final JWEHeader HEADER = new JWEHeader.Builder(JWEAlgorithm.DIR, EncryptionMethod.A256GCM)
+            .compressionAlgorithm(CompressionAlgorithm.DEF).build();
 
     private final String name;
     private final boolean isSecure;
@@ -52,7 +56,7 @@ final class SealedCookie {
 
     /// @throws Refusal if the values do not fit
     void write(Call call, Map<String, Object> values) {
-        var sealed = new JWEObject(new JWEHeader(JWEAlgorithm.DIR, EncryptionMethod.A256GCM), new Payload(values));
+        var sealed = new JWEObject(HEADER, new Payload(values));
         try {
             sealed.encrypt(new DirectEncrypter(key));
         } catch (JOSEException e) {

@@ -194,10 +194,7 @@ public final class SingleSignOn {
         // Another tab may have renewed the login while this one waited for its turn.
         if (isDue(session)) {
             try {
-                Session renewed = session(session.id, session.beganMs,
-                        ask(members, () -> provider.refresh(session.refreshToken)));
-                if (!renewed.user.equals(session.user)) throw new Refusal(403, "Your user name has changed");
-                sessions.write(call, renewed.values());
+                sessions.write(call, renewed(session).values());
             } catch (Refusal e) {
                 if (e.status() == 503) throw e;
                 call.audit().loginFailed(session.user, MECHANISM, e.getMessage());
@@ -206,6 +203,19 @@ public final class SingleSignOn {
             }
         }
         call.json(json -> json.writeStartObject().writeEndObject());
+    }
+
+    private Session renewed(Session session) {
+        // A node that is starting cannot check tokens, and must say so before the only refresh token is spent.
+        try {
+            tokens.check(session.token);
+        } catch (Refusal e) {
+            if (e.status() != 401) throw e;
+        }
+        Session renewed = session(session.id, session.beganMs,
+                ask(members, () -> provider.refresh(session.refreshToken)));
+        if (!renewed.user.equals(session.user)) throw new Refusal(403, "Your user name has changed");
+        return renewed;
     }
 
     private static boolean isDue(Session session) {

@@ -10,7 +10,7 @@ public interface TokenAccess {
     /// @param groups null if the token has left them out, so that brokers cannot know them
     record Claims(String user, Set<String> groups, long expiresMs) {}
 
-    /// Checks a token by the rules of the Kafka listener, without asking the identity provider.
+    /// Checks a token by the rules of the Kafka listener. Blocks if the provider is asked for a new key.
     ///
     /// @throws Refusal with 401 and the reason, if the listener would refuse it
     Claims check(String token);

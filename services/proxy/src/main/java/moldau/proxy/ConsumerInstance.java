@@ -128,6 +128,7 @@ final class ConsumerInstance {
         try {
             return reader.next(wait);
         } catch (Refused e) {
+            if (call.http().isOfEarlierToken(e)) return next(call, wait);
             boolean isOfProtocol = e.code() == Errors.UNSUPPORTED_VERSION || e.code() == Errors.GROUP_ID_NOT_FOUND;
             if (!isOfProtocol || !isSubscribed || isClassic || !mayFallBack) throw e;
             becomeClassic(call);

@@ -81,15 +81,33 @@ public final class BearerTokens {
         return good;
     }
 
-    private JWTClaimsSet verified(String token) {
+    /// As [#judge], but first fetches the issuer's keys if the token names an unknown one. A provider may sign with a
+    /// key as soon as it has published it, and clients give up at the first refusal. May block.
+    public Good judgeWithFreshKeys(String token) {
+        SignedJWT jwt = parsed(token);
+        if (keys.shouldFetchFor(jwt)) keys.fetchFor(jwt);
+        return judge(token);
+    }
+
+    /// Whether [#judgeWithFreshKeys] would block.
+    ///
+    /// @throws Malformed if it is no signed JWT
+    boolean needsFreshKeys(String token) {
+        return keys.shouldFetchFor(parsed(token));
+    }
+
+    private static SignedJWT parsed(String token) {
         if (token.length() > CHARS_MAX) throw new Malformed("the token is too long");
-        SignedJWT jwt;
         try {
-            jwt = SignedJWT.parse(token);
+            return SignedJWT.parse(token);
         } catch (ParseException | RuntimeException e) {
             // Anybody can send this text, and Nimbus reports some malformed headers with unchecked exceptions.
             throw new Malformed(NOT_SIGNED + ": it is not a signed JWT");
         }
+    }
+
+    private JWTClaimsSet verified(String token) {
+        SignedJWT jwt = parsed(token);
         if (jwt.getHeader().getCriticalParams() != null) {
             throw new Malformed("the token has critical headers, which are not supported");
         }

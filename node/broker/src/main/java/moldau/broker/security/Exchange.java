@@ -22,6 +22,11 @@ interface Exchange {
         return null;
     }
 
+    /// The lane for this message, which [#next] is given afterwards.
+    default Object lane(byte[] message) {
+        return lane();
+    }
+
     /// The user that the client has claimed to be; empty if it has named none.
     default String user() {
         return "";
@@ -95,9 +100,21 @@ interface Exchange {
 
         private final BearerTokens tokens;
         private String trouble = "";
+        /// Whether the next message is handled off the event loops.
+        private boolean mayBlock;
 
         ByToken(BearerTokens tokens) {
             this.tokens = tokens;
+        }
+
+        @Override
+        public Object lane(byte[] message) {
+            try {
+                mayBlock = tokens.needsFreshKeys(Bearer.token(message));
+            } catch (Malformed refusedByNext) {
+                mayBlock = false;
+            }
+            return mayBlock ? tokens : null;
         }
 
         @Override
@@ -110,7 +127,8 @@ interface Exchange {
             if (!trouble.isEmpty()) return new Said.Refused(trouble);
             BearerTokens.Good good;
             try {
-                good = tokens.judge(Bearer.token(message));
+                String token = Bearer.token(message);
+                good = mayBlock ? tokens.judgeWithFreshKeys(token) : tokens.judge(token);
             } catch (Malformed bad) {
                 trouble = "Authentication failed: " + bad.getMessage();
                 return new Said.Challenge(ScramText.utf8(BAD));

@@ -33,6 +33,8 @@ final class IssuerKeys {
     private final long refreshMs;
     private volatile SigningKeys keys = SigningKeys.NONE;
     private volatile boolean isWanted;
+    /// No token makes the node fetch the keys before this time.
+    private volatile long pausedUntilMs = Long.MIN_VALUE;
     private long fetchedMs;
 
     /// Blocks, because it fetches the keys.
@@ -70,10 +72,27 @@ final class IssuerKeys {
                 : BearerTokens.NOT_SIGNED);
     }
 
-    /// Fetches the keys again if it is time, and each time while there are none. Blocks; one call at a time.
-    void look() {
+    /// Whether the token names an unknown key, and the issuer may be asked for it now. On any thread.
+    boolean shouldFetchFor(JWSObject token) {
+        SigningKeys known = keys;
+        return !known.isEmpty() && !known.hasKeyOf(token) && clock.nowMs() >= pausedUntilMs;
+    }
+
+    /// Blocks. Whoever comes during a fetch waits for it, and then causes no other.
+    synchronized void fetchFor(JWSObject token) {
+        if (shouldFetchFor(token)) fetchEarly();
+    }
+
+    /// Fetches the keys again if it is time, and each time while there are none. Blocks.
+    synchronized void look() {
         long ageMs = clock.nowMs() - fetchedMs;
-        if (keys.isEmpty() || ageMs >= refreshMs || ageMs >= PAUSE_MS && isWanted) fetch();
+        if (keys.isEmpty() || ageMs >= refreshMs) fetch();
+        else if (ageMs >= PAUSE_MS && isWanted) fetchEarly();
+    }
+
+    private void fetchEarly() {
+        fetch();
+        pausedUntilMs = clock.nowMs() + PAUSE_MS;
     }
 
     private void fetch() {

@@ -156,12 +156,13 @@ final class SaslLogin implements ListenerAuthentication.Login {
     /// Until it is answered, no other request of the connection is handled.
     private void prove(SaslAuthenticateRequest asked, Responder responder) {
         Exchange asker = exchange;
-        if (asker.lane() == null) {
+        Object lane = asker.lane(asked.authBytes());
+        if (lane == null) {
             answer(said(asker, asked.authBytes()), responder);
             return;
         }
         var said = new AtomicReference<Exchange.Said>();
-        work.run(asker.lane(), () -> said.set(said(asker, asked.authBytes())), client.loop(), client.done(failure -> {
+        work.run(lane, () -> said.set(said(asker, asked.authBytes())), client.loop(), client.done(failure -> {
             // Strangers must not bring a node down by what the JDK stumbles over.
             if (failure != null) LOG.error("Authentication failed because of an internal error", failure);
             if (client.isClosed()) return;

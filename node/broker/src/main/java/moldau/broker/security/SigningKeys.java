@@ -70,14 +70,19 @@ final class SigningKeys {
         return keys.isEmpty();
     }
 
-    /// Whether the token is signed with the key that it names. It need not name the only key that there is.
+    boolean hasKeyOf(JWSObject token) {
+        return keys.stream().anyMatch(each -> isNamed(each, token));
+    }
+
+    /// Whether the token is signed with the key that it names.
     boolean signed(JWSObject token) {
+        return keys.stream().anyMatch(each -> isNamed(each, token) && verifies(each.verifier, token));
+    }
+
+    /// A token need not name the only key that there is.
+    private boolean isNamed(Key key, JWSObject token) {
         String id = token.getHeader().getKeyID();
-        for (Key each : keys) {
-            boolean isNamed = Objects.equals(id, each.id) || id == null && keys.size() == 1;
-            if (isNamed && verifies(each.verifier, token)) return true;
-        }
-        return false;
+        return Objects.equals(id, key.id) || id == null && keys.size() == 1;
     }
 
     private static boolean verifies(JWSVerifier verifier, JWSObject token) {

@@ -183,6 +183,22 @@ class BearerTokensTest {
     }
 
     @Test
+    void theFirstTokenWithANewKeyWaitsForItAndOtherUnknownKeysWaitAMinute() throws JOSEException {
+        publish(key, next);
+        fetched.clear();
+        tokens.judgeWithFreshKeys(token());
+        assertEquals(List.of(), fetched);
+        assertEquals("alice", tokens.judgeWithFreshKeys(byNextKey()).user());
+
+        String unknown = signed(JWSAlgorithm.ES256, "three", new ECDSASigner(next));
+        for (long ms : new long[] {0, 59_999, 1, 59_999}) {
+            pass(ms);
+            assertThrows(Malformed.class, () -> tokens.judgeWithFreshKeys(unknown));
+        }
+        assertEquals(List.of(DISCOVERY, JWKS, DISCOVERY, JWKS), fetched);
+    }
+
+    @Test
     void aNodeThatStartsBeforeItsProviderCatchesUp() throws JOSEException {
         pages.remove(DISCOVERY);
         start();

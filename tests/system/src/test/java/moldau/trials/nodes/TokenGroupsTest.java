@@ -164,6 +164,18 @@ class TokenGroupsTest {
     }
 
     @Test
+    void theFirstTokenWithTheProvidersNextKeyIsAccepted() throws Exception {
+        ECKey last = key;
+        key = new ECKeyGenerator(Curve.P_256).keyID("two").generate();
+        provider.removeContext("/keys");
+        serve("/keys", new JWKSet(List.of(last, key)).toString());
+
+        try (var alice = new Connection("alice", "billing")) {
+            assertTrue(alice.topics().contains("invoices"));
+        }
+    }
+
+    @Test
     void aTokenNamedAdminIsRefused() throws Exception {
         try (var connection = new Connection()) {
             connection.logIn(token("admin", HOUR_MS));
@@ -229,7 +241,7 @@ class TokenGroupsTest {
 
     /// @param groups without any, the token has no such claim
     private static String token(String user, long lifetimeMs, String... groups) throws JOSEException {
-        var token = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("one").build(),
+        var token = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.ES256).keyID(key.getKeyID()).build(),
                 new JWTClaimsSet.Builder().subject(user).issuer(issuer).audience("kafka")
                         .expirationTime(new Date(System.currentTimeMillis() + lifetimeMs))
                         .claim("groups", groups.length == 0 ? null : List.of(groups)).build());

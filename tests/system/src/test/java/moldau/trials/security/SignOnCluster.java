@@ -29,6 +29,8 @@ import moldau.trials.nodes.Member;
 /// Two nodes with single sign-on behind a load balancer. The group `billing` may use the topics that begin with
 /// `invoices`, and the group `shipping` the topic `parcels`.
 final class SignOnCluster implements AutoCloseable {
+    static final int HEARTBEAT_MS = 1_000;
+
     final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     final ProviderProcess provider;
     /// The first node's addresses.
@@ -60,7 +62,7 @@ final class SignOnCluster implements AutoCloseable {
         await(proxy + "/ready");
         for (String each : List.of("topic create invoices", "topic create parcels",
                 "acl grant Group:billing all topic invoices*", "acl grant Group:billing read group *",
-                "acl grant Group:shipping all topic parcels")) {
+                "acl grant Group:shipping read group *", "acl grant Group:shipping all topic parcels")) {
             var said = new ByteArrayOutputStream();
             assertEquals(0, moldau(said, each + " -b " + nodes.getFirst().bootstrap()), said::toString);
         }
@@ -85,6 +87,8 @@ final class SignOnCluster implements AutoCloseable {
                 "moldau.http.listeners", "http://127.0.0.1:" + consolePorts.get(index)));
         settings.putAll(Map.of("moldau.oidc.issuer", provider.issuer, "moldau.oidc.client.id", "moldau-console",
                 "moldau.oidc.client.secret", ProviderProcess.CLIENT_SECRET,
+                "group.consumer.min.heartbeat.interval.ms", "" + HEARTBEAT_MS,
+                "group.consumer.heartbeat.interval.ms", "" + HEARTBEAT_MS,
                 "moldau.audit.dir", home.resolve("audit").toString(),
                 "moldau.oidc.console.url", provider.balancer));
         return settings;

@@ -137,10 +137,11 @@ class SingleSignOnTest {
 
     @Test
     void aTokenWithManyGroupsTakesSeveralCookiesUpToALimit() throws Exception {
-        assertSeesOnly("invoices", cluster.visitor().logIn("in-groups-200").get("/api/topics"));
+        // This token has more than 9 KB.
+        assertSeesOnly("invoices", cluster.visitor().logIn("in-groups-300").get("/api/topics"));
 
         SignOnVisitor beyond = cluster.visitor();
-        assertRefused(403, "too large", beyond.finish(beyond.atProvider("in-groups-500")));
+        assertRefused(403, "too large", beyond.finish(beyond.atProvider("in-groups-900")));
     }
 
     @Test
@@ -159,6 +160,14 @@ class SingleSignOnTest {
     void aTokenNamedLikeTheSuperUserDoesNotLogIn() throws Exception {
         SignOnVisitor admin = cluster.visitor();
         assertRefused(403, "does not accept", admin.finish(admin.atProvider("admin")));
+    }
+
+    @Test
+    void theFirstTokenWithTheProvidersNextKeyIsAccepted() throws Exception {
+        provider.steer("rotate");
+        String token = provider.steer("token?user=frank&group=billing&seconds=600&kid=next");
+
+        assertSeesOnly("invoices", cluster.call(token, "GET", cluster.console + "/api/topics", ""));
     }
 
     @Test
@@ -257,6 +266,28 @@ class SingleSignOnTest {
 
         assertEquals(200, status(second, cluster.proxy + "/topics/invoices", "\"late\""));
         for (String records = ""; !records.contains("late"); ) {
+            HttpResponse<String> polled = cluster.call(second, "GET", instance + "/records", "");
+            assertEquals(200, polled.statusCode(), polled.body());
+            records = polled.body();
+        }
+    }
+
+    @Test
+    void aConsumerGoesOnWhenItsNextTokenComesAfterTheLastHasExpired() throws Exception {
+        String first = provider.token("gina", "shipping", BRIEF_SECONDS);
+        String instance = cluster.proxy + "/consumers/ginas/instances/g";
+        assertEquals(200, status(first, cluster.proxy + "/consumers/ginas",
+                "{\"name\":\"g\",\"auto.offset.reset\":\"earliest\"}"));
+        // On a slow machine the token may expire before the consumer has joined, which must do no harm either.
+        status(first, instance + "/subscription", "{\"topics\":[\"parcels\"]}");
+        while (cluster.call(first, "GET", instance + "/records?timeout=100", "").statusCode() == 200) Member.pause();
+        // Nothing tells of a heartbeat that was refused, so this leaves the time for one.
+        Thread.sleep(2 * SignOnCluster.HEARTBEAT_MS);
+
+        String second = provider.token("gina", "shipping", LONG_SECONDS);
+        assertEquals(204, status(second, instance + "/subscription", "{\"topics\":[\"parcels\"]}"));
+        assertEquals(200, status(second, cluster.proxy + "/topics/parcels", "123"));
+        for (String records = ""; !records.contains("MTIz"); ) {
             HttpResponse<String> polled = cluster.call(second, "GET", instance + "/records", "");
             assertEquals(200, polled.statusCode(), polled.body());
             records = polled.body();

@@ -136,7 +136,8 @@ public final class AclCommand {
         });
         if (groups.isEmpty() || asked.isForGroup()) return;
         terminal.err().println("warning this assumes a user in no group, but the resource has ACLs for "
-                + String.join(", ", groups) + ". Name the user's groups with --member-of.");
+                + String.join(", ", groups) + ". Name the user's groups with --member-of. A token without the"
+                + " groups claim gets every deny ACL for a group.");
     }
 
     private static String group(String text) {
