@@ -81,6 +81,27 @@ class ResumedImportTest extends CommandsOnNode {
     }
 
     @Test
+    void anImportDoesNotBeginAnewBecauseItsSchemaHasANewVersion() throws IOException {
+        ok("", "topic", "create", "evolved", "-p", "1", "-c", "max.message.bytes=1000");
+        String rows = "id,note\n1,a\n2,b\n";
+        String[] command = {"produce", "evolved", "--csv", "--encode", "-z", "gzip", "-X", "batch.size=1"};
+        addSchema("evolved", "");
+        assertEquals(Exit.FAILED, say(rows + "3," + NOISE + "\n", command).exit());
+        addSchema("evolved", ",{\"name\":\"more\",\"type\":\"int\",\"default\":0}");
+
+        Said again = say(rows + "3,c\n", command);
+
+        assertTrue(again.exit() == Exit.FAILED && again.err().contains("have changed"), again.err());
+        assertEquals(2, read("evolved", "--decode").lines().count());
+    }
+
+    private static void addSchema(String topic, String moreFields) throws IOException {
+        ok("", "schema", "add", topic + "-value", Files.writeString(directory.resolve("note.avsc"), """
+                {"type":"record","name":"Note","fields":[{"name":"id","type":"int"},{"name":"note","type":"string"}%s]}
+                """.formatted(moreFields)).toString());
+    }
+
+    @Test
     void anImportDoesNotGoOnIfCompactionMayHaveRemovedItsRecords() {
         ok("", "topic", "create", "thinned", "-p", "1", "-c", "max.message.bytes=1000", "-c",
                 "cleanup.policy=compact,delete");

@@ -92,11 +92,12 @@ final class CsvInputs implements AutoCloseable {
         }
 
         @Override
-        public void forEach(ObjLongConsumer<Event> taker) {
+        public void forEach(ObjLongConsumer<RecordImport.Row> taker) {
             try {
                 file.forEach(row -> {
                     var event = new Event(topic, Event.ANY, row.timestampMs(), row.key(), row.value(), row.headers());
-                    taker.accept(encodings.apply(completion.apply(event), row.line()), row.line());
+                    Event read = completion.apply(event);
+                    taker.accept(new RecordImport.Row(read, encodings.apply(read, row.line())), row.line());
                 });
             } catch (IOException e) {
                 throw unreadable(name, e);

@@ -37,7 +37,8 @@ final class ImportProgress {
     private final ClusterClients cluster;
     private final String topic;
     private final TopicRules rules;
-    /// Of the input's first two records. They name the journal, so they leave out what an option changes in all rows.
+    /// Of the input's first two records. They name the journal, so they leave out what an option or a new version of
+    /// the topic's schema changes in all rows.
     private final long[] identity = new long[2];
     /// By their hashes, how many of the records behind the checkpoint the input has.
     private final Map<Long, Integer> doubtful = new HashMap<>();
@@ -62,9 +63,9 @@ final class ImportProgress {
     }
 
     /// Is shown each record of the input, before any is sent.
-    void see(Event event) {
-        long hash = hash(event);
-        if (hashCount < identity.length) identity[hashCount] = RecordHash.ofKeyAndValue(event);
+    void see(RecordImport.Row row) {
+        long hash = hash(row.encoded());
+        if (hashCount < identity.length) identity[hashCount] = RecordHash.ofKeyAndValue(row.read());
         if (hashCount < HASHES_MAX) {
             if (hashCount == hashes.length) hashes = Arrays.copyOf(hashes, 2 * hashCount);
             hashes[hashCount++] = hash;

@@ -130,12 +130,13 @@ public final class Produce {
     /// Makes the records of an input's lines.
     private record LineEvents(Events events, Encodings encodings, Parting parting) {
         /// @return null for a blank line that cannot be a record, such as editors leave at the end of a file
-        Event of(byte[] read, long number) {
+        RecordImport.Row of(byte[] read, long number) {
             byte[] line = number == 1 && !parting.isWhole() ? withoutMark(read) : read;
             boolean isBlank = isBlank(line);
             if (isBlank && events.isJson) return null;
             try {
-                return encodings.apply(events.of(line, number), number);
+                Event event = events.of(line, number);
+                return new RecordImport.Row(event, encodings.apply(event, number));
             } catch (Failure misfit) {
                 if (!parting.isWhole() && isBlank) return null;
                 throw misfit;
@@ -145,13 +146,13 @@ public final class Produce {
 
     private record LinesFile(String name, LineEvents events) implements RecordImport.Input {
         @Override
-        public void forEach(ObjLongConsumer<Event> taker) {
+        public void forEach(ObjLongConsumer<RecordImport.Row> taker) {
             try (InputStream in = Files.newInputStream(Path.of(name))) {
                 Lines lines = events.parting.lines(in);
                 long number = 1;
                 for (byte[] line; (line = lines.next()) != null; number++) {
-                    Event event = events.of(line, number);
-                    if (event != null) taker.accept(event, number);
+                    RecordImport.Row row = events.of(line, number);
+                    if (row != null) taker.accept(row, number);
                 }
             } catch (IOException e) {
                 throw unreadable(name, e.getMessage());
@@ -200,10 +201,10 @@ public final class Produce {
             long number = 1;
             try {
                 for (byte[] line; (line = lines.next()) != null; number++) {
-                    Event event = events.of(line, number);
-                    if (event != null) {
-                        retention.check(event, number);
-                        deliveries.watch(producer.send(event), file, number);
+                    RecordImport.Row row = events.of(line, number);
+                    if (row != null) {
+                        retention.check(row.encoded(), number);
+                        deliveries.watch(producer.send(row.encoded()), file, number);
                     }
                     if (lines.mayWait()) producer.flush();
                     deliveries.check();

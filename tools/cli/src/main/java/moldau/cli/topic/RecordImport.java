@@ -12,13 +12,16 @@ import moldau.client.Producer;
 /// input with an error writes nothing and can be sent again when it is fixed. If the import stops later all the same,
 /// [ImportProgress] lets the next one go on.
 final class RecordImport {
+    /// A record of an input, before and after `--encode`. Without that option the two are equal.
+    record Row(Event read, Event encoded) {}
+
     /// A file, or a copy of standard input.
     interface Input {
         /// Null for standard input.
         String name();
 
         /// Gives the records with their lines, and the same ones each time.
-        void forEach(ObjLongConsumer<Event> taker);
+        void forEach(ObjLongConsumer<Row> taker);
 
         /// What was guessed about it; null if nothing was.
         String reading();
@@ -43,10 +46,10 @@ final class RecordImport {
     void check(Input input) {
         long before = recordCount;
         try {
-            input.forEach((event, line) -> {
+            input.forEach((row, line) -> {
                 recordCount++;
-                rules.check(event, line);
-                progress.see(event);
+                rules.check(row.encoded, line);
+                progress.see(row);
             });
         } catch (Failure bad) {
             throw unwritten(bad, input.name());
@@ -91,8 +94,8 @@ final class RecordImport {
     }
 
     private void send(Input input, Producer producer, Deliveries deliveries) {
-        input.forEach((event, line) -> {
-            if (!progress.isWritten(event)) deliveries.watch(producer.send(event), input.name(), line);
+        input.forEach((row, line) -> {
+            if (!progress.isWritten(row.encoded)) deliveries.watch(producer.send(row.encoded), input.name(), line);
             boolean isDue = progress.isCheckpointDue();
             if (isDue) producer.flush();
             deliveries.check();
