@@ -215,6 +215,8 @@ class AuditTrailTest {
                 .withTimeoutMs(60_000);
         admin.links().askAny(deletion, DeleteTopicsResponse.class);
         admin.links().askAny(deletion.withPurge(true), DeleteTopicsResponse.class);
+        // The controller may respond before it has recorded this.
+        log.await(it -> it.operation().equals("PurgeTopic"));
 
         assertEquals(Set.of("User:admin CreateTopics success partitions=1 replicas=1",
                 "User:admin DeleteTopics success id=" + id, "User:admin DeleteTopics success id=" + id + " purge=true",
