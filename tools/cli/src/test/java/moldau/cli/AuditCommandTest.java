@@ -76,4 +76,19 @@ class AuditCommandTest {
         assertEquals(Exit.NOT_FOUND, audit("--dir", empty + "/missing").exit());
         assertEquals(Exit.USAGE, audit("--since", "yesterday").exit());
     }
+
+    @Test
+    void saysWhatTheSearchCouldNotSee() throws IOException {
+        assertEquals("", audit("--since", "2020-11-01T02:00").err());
+        Files.move(dir.resolve("audit-1.000001.jsonl"), dir.resolve("audit-1.jsonl.1"));
+        Files.write(dir.resolve("audit-2.jsonl"), List.of(REFUSED, line(4, "x", "Access", "Failure",
+                "'type':'audit-log','name':'','data':{'entries':'7'}").replace("\"Op\"", "\"EntriesLost\"")));
+
+        String said = audit("--user", "ann").err();
+
+        assertTrue(said.contains("was not searched") && said.contains("audit-1.jsonl.1"), said);
+        assertTrue(said.contains("Node 1 has no entries before 2020-11-01 03:00:00."), said);
+        assertTrue(said.contains("7 entries were lost"), said);
+        assertFalse(audit("--since", "2020-11-01T05:00").err().contains("lost"));
+    }
 }

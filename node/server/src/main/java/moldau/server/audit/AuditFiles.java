@@ -66,6 +66,14 @@ public final class AuditFiles implements AuditLog.Sink {
         }
     }
 
+    /// Lists the files that another program, such as logrotate, seems to have renamed or compressed.
+    public static List<Path> renamed(Path dir) throws IOException {
+        try (Stream<Path> paths = Files.list(dir)) {
+            return paths.filter(each -> each.getFileName().toString().startsWith("audit-") && of(each) == null)
+                    .sorted().toList();
+        }
+    }
+
     private static AuditFile of(Path path) {
         Matcher name = NAME.matcher(path.getFileName().toString());
         if (!name.matches()) return null;

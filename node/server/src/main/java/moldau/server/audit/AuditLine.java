@@ -57,6 +57,12 @@ public record AuditLine(String text, Map<?, ?> fields) {
         return fields.containsKey("api") ? get("api", "operation") : get("activity_name");
     }
 
+    /// How many lost entries this one tells of; usually 0.
+    public long lost() {
+        String count = operation().equals(AuditLog.LOST) ? get("resources", "data", "entries") : "";
+        return count.matches("\\d{1,18}") ? Long.parseLong(count) : 0;
+    }
+
     public boolean isChange() {
         return List.of("Create", "Update", "Delete").contains(get("activity_name"));
     }

@@ -24,10 +24,8 @@ final class AuditLog implements Audit {
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
     /// Room for the entries of a request that creates ten thousand topics.
     static final int QUEUE_BYTES_MAX = 16 << 20;
-    /// Changes have the other half to themselves, so that no flood of logins or refusals can push them out.
+    /// Changes have the other half to themselves, so that no flood of logins or failures can push them out.
     private static final int OTHERS_BYTES_MAX = QUEUE_BYTES_MAX / 2;
-    /// Entries that may repeat are remembered outside the queue, so only small ones are.
-    private static final int REPEATED_BYTES_MAX = 6 << 10;
     private static final int ENTRY_BYTES = 300;
     private static final int DETAIL_BYTES = 64;
     /// A longer name or detail is cut. Clients choose these texts, and may make them 32 KiB long.
@@ -41,6 +39,7 @@ final class AuditLog implements Audit {
     private static final long GATHER_MS = 20;
     private static final long CLOSE_MS_MAX = 10_000;
     private static final long IDLE = Long.MIN_VALUE;
+    static final String LOST = "EntriesLost";
     private static final Actor SELF = Actor.node("audit");
     private static final Resource ITSELF = new Resource("audit-log", "");
 
@@ -100,7 +99,7 @@ final class AuditLog implements Audit {
             var stamped = new Stamped(entry, clock.wallMs(), 1);
             wasEmpty = queue.isEmpty();
             if (isClosed) lose(stamped);
-            else if (bytes(entry) > REPEATED_BYTES_MAX || repeats.admits(stamped)) offer(stamped);
+            else if (repeats.admits(stamped)) offer(stamped);
             else return;
         }
         if (wasEmpty) LockSupport.unpark(writer);
@@ -123,8 +122,10 @@ final class AuditLog implements Audit {
         return text.substring(0, splitsPair ? TEXT_CHARS_MAX - 1 : TEXT_CHARS_MAX) + "…";
     }
 
+    /// Whether something has changed, or may have.
     private static boolean isChange(AuditEntry entry) {
-        return entry.activity().isChange() && entry.outcome().status() != Outcome.Status.DENIED;
+        Outcome.Status status = entry.outcome().status();
+        return entry.activity().isChange() && (status == Outcome.Status.SUCCESS || status == Outcome.Status.UNKNOWN);
     }
 
     private void offer(Stamped stamped) {
@@ -145,7 +146,8 @@ final class AuditLog implements Audit {
         hasLostChange |= isChange(stamped.entry());
     }
 
-    private static long bytes(AuditEntry it) {
+    /// Estimates the heap that an entry takes.
+    static long bytes(AuditEntry it) {
         long chars = it.actor().principal().length() + it.actor().client().length() + it.operation().length()
                 + it.resource().name().length() + it.outcome().reason().length();
         for (var each : it.resource().details().entrySet()) {
@@ -226,7 +228,7 @@ final class AuditLog implements Audit {
     }
 
     private void tellLosses() {
-        add(own(Activity.ACCESS, "EntriesLost", ITSELF.with("entries", untold), Outcome.failure("the queue was full")));
+        add(own(Activity.ACCESS, LOST, ITSELF.with("entries", untold), Outcome.failure("the queue was full")));
         untold = 0;
         hasLostChange = false;
     }

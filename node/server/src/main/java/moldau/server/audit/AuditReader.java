@@ -10,11 +10,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import moldau.server.audit.AuditFiles.AuditFile;
 
 /// Reads the audit logs of some nodes as one, by time, while the nodes may go on writing and rotating them.
 public final class AuditReader implements AutoCloseable {
     private final List<OfNode> nodes = new ArrayList<>();
+    private final SortedMap<Long, Long> beginsMs = new TreeMap<>();
     private long damaged;
 
     /// @throws IOException also if a directory has no audit log
@@ -34,7 +37,13 @@ public final class AuditReader implements AutoCloseable {
         if (first == null) return null;
         AuditLine line = first.head;
         first.head = null;
+        beginsMs.putIfAbsent(first.node, line.timeMs());
         return line;
+    }
+
+    /// The time of the first entry that was read of each node.
+    public SortedMap<Long, Long> beginsMs() {
+        return beginsMs;
     }
 
     /// How many lines were skipped because they are no entries.

@@ -1,64 +1,121 @@
 package moldau.server.audit;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import moldau.base.audit.Actor;
 import moldau.base.audit.AuditEntry;
+import moldau.base.audit.AuditEntry.Activity;
 import moldau.base.audit.Outcome;
+import moldau.base.audit.Resource;
 
 /// Keeps a client that retries in a loop from pushing everything else out of the audit log. Of failures that are
 /// alike, the first few in each minute have entries, and the rest share one that says how many they were. The same
-/// goes for commits from outside a group, which is how some consumers commit all day.
+/// goes, in each hour, for commits from outside a group, which is how mirrors and some consumers commit all day.
 final class Repeats {
     static final int SINGLE_MAX = 10;
     static final long PERIOD_MS = 60_000;
-    /// Further kinds of entries in one period are not counted together.
-    private static final int KINDS_MAX = 1_000;
-    private static final String COMMIT = "OffsetCommit";
+    private static final long COMMITS_PERIOD_MS = 3_600_000;
+    /// What a [Tally] remembers in one period. Further entries are not counted together.
+    private static final int BYTES_MAX = 4 << 20;
+    /// A client that has not logged in chooses its names freely, so an address has only so many kinds of failures.
+    private static final int KINDS_OF_ADDRESS_MAX = 10;
+    private static final Set<String> COMMITS = Set.of("OffsetCommit", "AlterShareGroupOffsets");
 
     private static final class Seen {
         long count;
         Stamped last;
     }
 
-    private final Map<Object, Seen> seen = new LinkedHashMap<>();
-    private long periodEndMs = Long.MIN_VALUE;
+    /// The entries of one period, by their kinds.
+    private static final class Tally {
+        final Map<Object, Seen> seen = new LinkedHashMap<>();
+        final Map<String, Integer> kindsOfAddresses = new HashMap<>();
+        final long periodMs;
+        long periodEndMs = Long.MIN_VALUE;
+        long bytes;
+
+        Tally(long periodMs) {
+            this.periodMs = periodMs;
+        }
+
+        boolean admits(Object kind, Stamped stamped) {
+            Seen it = seen.get(kind);
+            long more = AuditLog.bytes(stamped.entry()) - (it == null ? 0 : AuditLog.bytes(it.last.entry()));
+            if (bytes + more > BYTES_MAX) return true;
+            bytes += more;
+            if (it == null) it = seen.computeIfAbsent(kind, _ -> new Seen());
+            it.last = stamped;
+            return ++it.count <= SINGLE_MAX;
+        }
+
+        void drainIfDue(long nowMs, List<Stamped> to) {
+            if (nowMs < periodEndMs) return;
+            periodEndMs = nowMs + periodMs;
+            drain(to);
+        }
+
+        void drain(List<Stamped> to) {
+            for (Seen each : seen.values()) {
+                if (each.count <= SINGLE_MAX) continue;
+                to.add(new Stamped(each.last.entry(), each.last.wallMs(), each.count - SINGLE_MAX));
+            }
+            seen.clear();
+            kindsOfAddresses.clear();
+            bytes = 0;
+        }
+    }
+
+    private final Tally failures = new Tally(PERIOD_MS);
+    private final Tally commits = new Tally(COMMITS_PERIOD_MS);
 
     /// @return whether the entry is to be written by itself
     boolean admits(Stamped stamped) {
-        Object kind = kind(stamped.entry());
-        if (kind == null || seen.size() >= KINDS_MAX && !seen.containsKey(kind)) return true;
-        Seen it = seen.computeIfAbsent(kind, _ -> new Seen());
-        it.last = stamped;
-        return ++it.count <= SINGLE_MAX;
+        AuditEntry it = stamped.entry();
+        if (isOfStranger(it)) return admitsStranger(stamped);
+        if (COMMITS.contains(it.operation())) {
+            return commits.admits(List.of(it.actor(), it.operation(), it.resource().name(),
+                    it.resource().details().getOrDefault("topic", ""), it.outcome()), stamped);
+        }
+        return it.outcome().status() == Outcome.Status.SUCCESS || failures.admits(it, stamped);
     }
 
-    /// @return null if the entry always stands alone
-    private static Object kind(AuditEntry it) {
-        if (it.operation().equals(COMMIT)) {
-            return List.of(it.actor(), it.resource().name(), it.resource().details().getOrDefault("topic", ""),
-                    it.outcome());
+    private static boolean isOfStranger(AuditEntry it) {
+        return it.outcome().status() == Outcome.Status.DENIED
+                && (it.activity() == Activity.LOGIN || it.actor().principal().isEmpty());
+    }
+
+    private boolean admitsStranger(Stamped stamped) {
+        AuditEntry it = stamped.entry();
+        String address = it.actor().address();
+        if (failures.seen.containsKey(it)) return failures.admits(it, stamped);
+        if (failures.kindsOfAddresses.getOrDefault(address, 0) < KINDS_OF_ADDRESS_MAX) {
+            boolean isAdmitted = failures.admits(it, stamped);
+            if (failures.seen.containsKey(it)) failures.kindsOfAddresses.merge(address, 1, Integer::sum);
+            return isAdmitted;
         }
-        return it.outcome().status() == Outcome.Status.SUCCESS ? null : it;
+        var others = new AuditEntry(new Actor("", address, it.actor().service(), it.actor().listener(), ""),
+                it.activity(), "various", Resource.CLUSTER, Outcome.denied("further refusals of this address"));
+        return failures.admits(others, new Stamped(others, stamped.wallMs(), 1));
     }
 
     /// Returns the entries that stand for several, if a period has ended.
     ///
     /// @param nowMs monotonic
     List<Stamped> due(long nowMs) {
-        if (nowMs < periodEndMs) return List.of();
-        periodEndMs = nowMs + PERIOD_MS;
-        return drain();
+        var all = new ArrayList<Stamped>();
+        commits.drainIfDue(nowMs, all);
+        failures.drainIfDue(nowMs, all);
+        return all;
     }
 
     List<Stamped> drain() {
         var all = new ArrayList<Stamped>();
-        for (Seen each : seen.values()) {
-            if (each.count <= SINGLE_MAX) continue;
-            all.add(new Stamped(each.last.entry(), each.last.wallMs(), each.count - SINGLE_MAX));
-        }
-        seen.clear();
+        commits.drain(all);
+        failures.drain(all);
         return all;
     }
 }

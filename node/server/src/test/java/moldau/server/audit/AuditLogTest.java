@@ -191,4 +191,73 @@ class AuditLogTest {
         assertEquals(25 + Repeats.SINGLE_MAX + 1, lines.size());
         assertEquals(List.of("Fetch", "15"), List.of(lines.getLast().operation(), lines.getLast().get("count")));
     }
+
+    /// How many actions the lines stand for.
+    private long counted() {
+        return lines.stream().mapToLong(it -> it.get("count").isEmpty() ? 1 : Long.parseLong(it.get("count"))).sum();
+    }
+
+    /// Kafka's clients number their ids, so even one wrong password looks different each time.
+    @Test
+    void aFloodOfDifferentFailedLoginsTakesFewLinesAndHidesNoOtherAddress() {
+        AuditLog log = log(false);
+
+        for (int i = 0; i < 3_000; i++) {
+            var guest = new Actor("User:" + i, "10.0.0.9", "kafka", "SASL_SSL", "adminclient-" + i);
+            log.record(AuditEntry.login(guest, "PLAIN", Outcome.denied("wrong password")));
+            log.record(new AuditEntry(guest.withPrincipal(""), Activity.ACCESS, "GET /" + i, Resource.CLUSTER,
+                    Outcome.denied("")));
+        }
+        log.record(AuditEntry.login(BOB, "PLAIN", Outcome.denied("wrong password")));
+        log.flush();
+        assertEquals("User:bob", lines.getLast().user());
+        nowMs += Repeats.PERIOD_MS;
+        log.flush();
+
+        assertTrue(lines.size() < 50, lines.size() + " lines");
+        assertEquals(6_001, counted());
+        assertEquals(List.of("unknown", "10.0.0.9"), List.of(lines.getLast().user(), lines.getLast().from()));
+    }
+
+    @Test
+    void theCommitsOfAMirrorTakeFewLinesAnHourAndHideNoReset() {
+        AuditLog log = log(false);
+        var mirror = new Actor("User:node", "10.0.0.1", "kafka", "BROKERS", "broker-1-mirrors");
+        int groups = 1_100;
+        int rounds = 20;
+
+        for (int round = 0; round < rounds; round++, nowMs += 180_000) {
+            for (int i = 0; i < groups; i++) {
+                log.record(commit(mirror, i % 2 == 0 ? "OffsetCommit" : "AlterShareGroupOffsets", i, round));
+            }
+            log.flush();
+        }
+        log.record(commit(BOB, "OffsetCommit", 0, 0));
+        log.flush();
+
+        assertEquals(groups * (Repeats.SINGLE_MAX + 1) + 1, lines.size());
+        assertEquals(groups * rounds + 1, counted());
+        assertEquals(1, lines.stream().filter(each -> each.user().equals("User:bob")).count());
+    }
+
+    private static AuditEntry commit(Actor actor, String operation, int group, int offset) {
+        return new AuditEntry(actor, Activity.UPDATE, operation,
+                Resource.group("group-" + group).with("topic", "orders").with("offsets", "0:" + offset),
+                Outcome.SUCCESS);
+    }
+
+    @Test
+    void aRequestCannotHideItsChangeBehindManyThatFail() {
+        AuditLog log = log(true);
+
+        for (int i = 0; log.health().lost() == 0; i++) {
+            log.record(new AuditEntry(BOB, Activity.DELETE, "DeleteTopics", Resource.topic(i + "x".repeat(2_000)),
+                    Outcome.failure("no such topic")));
+        }
+        log.record(deletion("y".repeat(2_040)));
+        assertFalse(log.refusesChanges());
+        log.flush();
+
+        assertEquals(1, lines.stream().filter(AuditLine::isSuccess).count());
+    }
 }

@@ -9,9 +9,11 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import moldau.base.Printable;
 import moldau.broker.config.AuditSettings;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.options.Arguments;
@@ -52,22 +54,28 @@ public final class AuditCommand {
         if (given == null) return Exit.OK;
         given.exclude("--config", "--dir");
         ZoneId zone = given.has("--utc") ? ZoneOffset.UTC : ZoneId.systemDefault();
-        Predicate<AuditLine> wanted = filter(given, zone);
+        long sinceMs = given.has("--since") ? time(given, "--since", zone) : Long.MIN_VALUE;
+        Predicate<AuditLine> wanted = filter(given, sinceMs, zone);
         boolean isJson = given.has("--output");
         boolean streams = isJson && !given.has("--lines");
         int rows = given.integer("--lines", ROWS, 1);
         var last = new ArrayDeque<AuditLine>();
         long found = 0;
+        long lost = 0;
+        var gaps = new ArrayList<String>();
         List<Path> dirs = dirs(given, terminal.environment());
         try (var reader = new AuditReader(dirs)) {
             for (AuditLine each = reader.next(); each != null; each = reader.next()) {
+                // A loss is recorded after it has happened, so --until does not rule it out.
+                if (each.timeMs() >= sinceMs) lost += each.lost();
                 if (!wanted.test(each)) continue;
                 found++;
                 if (streams) terminal.out().println(each.text());
                 else last.add(each);
                 if (last.size() > rows) last.remove();
             }
-            if (reader.damaged() > 0) terminal.err().println("Lines that are not entries: " + reader.damaged() + ".");
+            if (found == 0 || given.has("--since")) gaps.addAll(lateBeginnings(reader, sinceMs, zone));
+            gaps.addAll(unread(reader, dirs));
         } catch (AccessDeniedException e) {
             throw Failure.of(Exit.DENIED, "M-2031 NOT_PERMITTED", "you have no permission to read " + e.getFile())
                     .hint("as its owner", "run the same command with sudo");
@@ -78,14 +86,35 @@ public final class AuditCommand {
         else if (found > 0) table(last, zone).print(terminal.out());
         terminal.out().flush();
         if (found == 0) terminal.err().println("No entry matches.");
+        gaps.forEach(terminal.err()::println);
+        if (lost > 0) terminal.err().println(lost + " entries were lost. To see when, search for --resource "
+                + "'audit-log:*'.");
         if (found > rows && !given.has("--lines") && !isJson) {
             terminal.err().println("These are the last " + rows + " of " + found + " entries. To see more, add -n.");
         }
         return Exit.OK;
     }
 
-    private static Predicate<AuditLine> filter(Arguments given, ZoneId zone) {
-        long sinceMs = given.has("--since") ? time(given, "--since", zone) : Long.MIN_VALUE;
+    /// Rotation deletes old entries, and their absence must not read as "nobody did it".
+    private static List<String> lateBeginnings(AuditReader reader, long sinceMs, ZoneId zone) {
+        return reader.beginsMs().entrySet().stream().filter(each -> each.getValue() > sinceMs)
+                .map(each -> "Node " + each.getKey() + " has no entries before "
+                        + TIME.format(Instant.ofEpochMilli(each.getValue()).atZone(zone)) + ".").toList();
+    }
+
+    private static List<String> unread(AuditReader reader, List<Path> dirs) throws IOException {
+        var notes = new ArrayList<String>();
+        for (Path dir : dirs) {
+            for (Path each : AuditFiles.renamed(dir)) {
+                notes.add(Printable.escape(each.toString()) + " was not searched, because its name is not"
+                        + " audit-NODE.NUMBER.jsonl.");
+            }
+        }
+        if (reader.damaged() > 0) notes.add("Lines that are not entries: " + reader.damaged() + ".");
+        return notes;
+    }
+
+    private static Predicate<AuditLine> filter(Arguments given, long sinceMs, ZoneId zone) {
         long untilMs = given.has("--until") ? time(given, "--until", zone) : Long.MAX_VALUE;
         if (sinceMs >= untilMs) throw given.grammar().misused("--since must be before --until");
         List<String> users = given.all("--user");
