@@ -167,6 +167,7 @@ final class BrokerSide {
                         world.loops().data(0).memoryShares().sessions());
         var slowNodes = new SlowNodes(node.nodeId(), settings, world.clock(), needs.failovers());
         ownWatch.limpsWhen(slowNodes::limping);
+        ownWatch.isStrainedWhen(slowNodes::isStrained);
         var common = new BrokerLoop.Common(world, node, needs, directories, this.shards, opener,
                 new CheckpointWriter(dirs, world.work(), shards[0].loop(), (directory, why) -> {
                     if (why instanceof DiskFault) failures.directoryFailed(directory, why);

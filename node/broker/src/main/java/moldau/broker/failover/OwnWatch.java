@@ -2,6 +2,7 @@ package moldau.broker.failover;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import moldau.base.Clock;
 import moldau.base.Loop;
@@ -21,6 +22,7 @@ public final class OwnWatch {
     private final List<Probe> probes = new ArrayList<>();
     private final UsualDelays delays = new UsualDelays();
     private Supplier<String> limping = () -> null;
+    private BooleanSupplier isStrained = () -> false;
     private long firstPulseMs = Long.MAX_VALUE;
     /// Nothing before this counts, because the whole node was paused.
     private long awakeSinceMs = Long.MIN_VALUE;
@@ -89,6 +91,13 @@ public final class OwnWatch {
         limping = evidence;
     }
 
+    /// Before the start.
+    ///
+    /// @param isStrained is asked on any thread whether the writes that this broker leads are slow
+    public void isStrainedWhen(BooleanSupplier isStrained) {
+        this.isStrained = isStrained;
+    }
+
     void pulse(long nowMs) {
         firstPulseMs = Math.min(firstPulseMs, nowMs);
         for (Probe each : probes) each.pulse(nowMs);
@@ -117,6 +126,7 @@ public final class OwnWatch {
         String limps = limping.get();
         limpsSinceMs = limps == null ? Long.MAX_VALUE : Math.min(limpsSinceMs, nowMs);
         if (limps != null) return new Observation(id, epoch, Symptom.SLOW_LEADER.code(), nowMs - limpsSinceMs, limps);
-        return forMs < patienceMs / 2 ? null : new Observation(id, epoch, Symptom.LATE.code(), forMs, "");
+        boolean isLate = forMs >= patienceMs / 2 || isStrained.getAsBoolean();
+        return isLate ? new Observation(id, epoch, Symptom.LATE.code(), forMs, "") : null;
     }
 }

@@ -68,6 +68,11 @@ public final class SlowNodes {
                 + (complaint.isDisk() ? " for its own disk, and not for its followers" : " for all of its followers");
     }
 
+    /// As [SlowBrokers#isStrained], for the controller.
+    public boolean isStrained() {
+        return slow.isStrained(clock.nowMs());
+    }
+
     private static String seconds(long ms) {
         return String.format(Locale.ROOT, "%.1f s", ms / 1000.0);
     }

@@ -17,6 +17,7 @@ public final class CopySurvey {
     private final long nowMs;
     private final Map<Integer, Tally> brokers = new TreeMap<>();
     private final Tally allFollowers;
+    private final Tally load = new Tally(Slowness.LATE_MS_MIN);
     private final Set<Integer> silent = new TreeSet<>();
     private final Set<Integer> served = new TreeSet<>();
     private long silentMs;
@@ -124,6 +125,11 @@ public final class CopySurvey {
     /// The writes of any follower, which show that the leader serves them.
     Tally ofAllFollowers() {
         return allFollowers;
+    }
+
+    /// The writes as the quickest follower of their partition stores them.
+    Tally ofLoad() {
+        return load;
     }
 
     /// A follower has stored a write in time, so the leader serves it.

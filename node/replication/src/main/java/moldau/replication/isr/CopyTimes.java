@@ -47,6 +47,7 @@ public final class CopyTimes {
         }
         for (Progress each : leading.progress()) compare(each, survey);
         lookAtLeader(survey);
+        lookAtLoad(survey);
         return isTiming;
     }
 
@@ -92,6 +93,20 @@ public final class CopyTimes {
         }
         if (!areAllSilent) return;
         for (Progress each : leading.progress()) if (isInSyncFollower(each)) survey.silent(each.id, leastMs);
+    }
+
+    /// One slow broker cannot make the quickest of several followers late, but the load can.
+    private void lookAtLoad(CopySurvey survey) {
+        int followers = 0;
+        long leastMs = Long.MAX_VALUE;
+        for (Progress each : leading.progress()) {
+            if (!isInSyncFollower(each)) continue;
+            followers++;
+            leastMs = Math.min(leastMs, each.time.waitedMs());
+        }
+        if (followers < 2) return;
+        if (leastMs > Slowness.LATE_MS_MIN) survey.ofLoad().late(leastMs);
+        else survey.ofLoad().inTime(0);
     }
 
     private long patienceMs(Progress replica, CopySurvey.Tally tally) {

@@ -34,6 +34,7 @@ public final class SlowBrokers {
     private final Set<Integer> judged = new TreeSet<>();
     /// There is no peer to compare the leader's serving with, so it has to be seen quick before it can be slow.
     private final Slowness serving = new Slowness(Slowness.LATE_MS_MIN);
+    private final Slowness load = new Slowness(0);
     private volatile List<Integer> suspects = List.of();
 
     /// @param self this broker
@@ -101,6 +102,7 @@ public final class SlowBrokers {
         long nowMs = survey.nowMs();
         survey.brokers().forEach((broker, tally) -> slowness(broker).add(tally, nowMs));
         serving.add(survey.concluded(), nowMs);
+        load.add(survey.ofLoad(), nowMs);
         var changes = new ArrayList<Change>(0);
         for (int each : suspects) {
             if (nowMs - slowness(each).ailingMs() >= probations.get(each).lastsMs) changes.add(trust(each, nowMs));
@@ -167,6 +169,11 @@ public final class SlowBrokers {
             tally.inTime(pauseMs);
         }
         serving.add(tally, nowMs);
+        if (pauseMs > Slowness.LATE_MS_MIN) {
+            var strain = new CopySurvey.Tally(Slowness.LATE_MS_MIN);
+            strain.late(Math.min(pauseMs, PAUSE_MS_MAX));
+            load.add(strain, nowMs);
+        }
     }
 
     /// The followers that are kept out, in order of their ids.
@@ -183,6 +190,12 @@ public final class SlowBrokers {
         long healthyMs = nowMs - Math.max(lateMs, slowness.widelyAilingMs());
         if (suspects.contains(broker)) return healthyMs < probations.get(broker).lastsMs;
         return judged.contains(broker) && slowness.isAiling(nowMs) && healthyMs <= Slowness.DEBT_MS_MAX;
+    }
+
+    /// Whether this broker's writes have been late for a while at all followers, for whatever reason. The complaint of
+    /// another leader then shows an overload, and not that this one would do better.
+    public synchronized boolean isStrained(long nowMs) {
+        return load.isAiling(nowMs);
     }
 
     /// @return null if this broker is not slow as a leader

@@ -40,6 +40,7 @@ class SlowBrokersTest {
         var suspected = (Suspected) leader.changes.getFirst();
         assertEquals(3, suspected.broker());
         assertTrue(suspected.waitedMs() >= 800 && suspected.waitedMs() <= 1_000, suspected::toString);
+        assertFalse(leader.slow.isStrained(leader.nowMs));
         assertNull(leader.slow.complaint(leader.nowMs));
     }
 
@@ -224,6 +225,7 @@ class SlowBrokersTest {
 
         assertEquals(List.of(), leader.changes);
         assertNull(leader.slow.complaint(leader.nowMs));
+        assertTrue(leader.slow.isStrained(leader.nowMs));
     }
 
     @Test

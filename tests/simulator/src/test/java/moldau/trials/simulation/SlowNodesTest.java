@@ -141,6 +141,19 @@ class SlowNodesTest {
         assertNotEquals(leader.id(), partition(0).leader());
     }
 
+    /// All disks are slow, as under a load that saturates them, and the first leader feels it sooner.
+    @Test
+    void aSlowLeaderStaysWhileTheOtherLeadersAreStrainedToo() {
+        start(3, 3, Disguise.NONE);
+        List<Integer> before = IntStream.range(0, 3).mapToObj(each -> partition(each).leader()).toList();
+
+        leader.host().lagDisks(SECOND);
+        others(cluster.brokers()).forEach(each -> universe.after(SECOND / 2, () -> each.lagDisks(SECOND)));
+        longestWaitMs(0, 15);
+
+        assertEquals(before, IntStream.range(0, 3).mapToObj(each -> partition(each).leader()).toList());
+    }
+
     @Test
     void aLeaderStaysWhenItsFollowersAreTheOnesThatAreSilent() {
         start();
