@@ -241,6 +241,51 @@ class DisconnectedMembersTest {
         assertEquals(0, removed());
     }
 
+    /// Clients pause longer and longer between their attempts to connect: librdkafka for up to ten seconds.
+    @ParameterizedTest
+    @EnumSource
+    void afterALongOutageTheFirstToReconnectLeavesTheOthersTheirBackoff(GroupType type) {
+        start(type);
+        first.kill();
+        second.kill();
+        run(15_000);
+
+        running.add(second);
+        run(10_000);
+
+        assertTrue(first.isMember());
+        running.add(first);
+        run(120_000);
+        assertTrue(msUntilTheOtherHears() <= 8_000, "a later kill is noticed as soon as ever");
+    }
+
+    /// A broker closes a connection at the first request after its SASL session, and a proxy may restart at that moment
+    /// too. Not every client repeats the heartbeat before the next one is due.
+    @ParameterizedTest
+    @EnumSource
+    void aHeartbeatMayBeLostWithItsConnection(GroupType type) {
+        classicIntervalMs = 14_000;
+        start(type);
+        run(first.intervalMs - STEP_MS);
+
+        first.reconnect();
+        first.beatAtMs += first.intervalMs;
+        run(30_000);
+
+        assertEquals(0, removed());
+    }
+
+    @Test
+    void theWishToKeepTheSessionCountsAlthoughItsConnectionHasClosedMeanwhile() {
+        start(GroupType.CONSUMER);
+        first.kill();
+
+        stage.connection = null;
+        stage.beat(Stage.beating("a", -1).withKeepsSession(true));
+
+        assertKeepsItsSession();
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"CLASSIC", "CONSUMER", "STREAMS"})
     void aStaticMemberKeepsItsSession(GroupType type) {

@@ -105,6 +105,8 @@ final class ClassicMembership {
     void coordinatorLost() {
         coordinatorKnown = false;
         beating = false;
+        // A coordinator that has seen the connection close does not wait long for the next heartbeat.
+        beatAtMs = Long.MIN_VALUE;
         if (state != State.IN) state = State.OUT;
     }
 

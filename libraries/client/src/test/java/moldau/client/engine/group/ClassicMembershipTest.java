@@ -106,6 +106,18 @@ final class ClassicMembershipTest {
     }
 
     @Test
+    void aHeartbeatThatIsLostWithItsConnectionIsRepeatedAtOnce() {
+        join();
+        assertEquals(Plain.HEARTBEAT, member.ticked(HEARTBEAT_MS, 0));
+
+        member.coordinatorLost();
+
+        assertEquals(Plain.FIND_COORDINATOR, member.ticked(HEARTBEAT_MS, 0));
+        member.coordinatorFound(true, HEARTBEAT_MS);
+        assertEquals(Plain.HEARTBEAT, member.ticked(HEARTBEAT_MS, 0));
+    }
+
+    @Test
     void aConnectionLostWhileJoiningMeansJoiningAgain() {
         member.polled(0, true);
         member.coordinatorFound(true, 0);

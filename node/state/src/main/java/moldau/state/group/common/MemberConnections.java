@@ -66,6 +66,8 @@ public final class MemberConnections {
         boolean isConnected;
         /// When it last became connected, or disconnected.
         long changedMs;
+        /// For how long it had been disconnected when it last became connected.
+        long awayMs;
         long intervalMs = HeartbeatGaps.UNKNOWN;
         int toldIntervalMs;
         boolean keepsSession;
@@ -101,10 +103,15 @@ public final class MemberConnections {
     ///
     /// @param keepsSession whether the member asks for its whole session from now on; it may be of any protocol
     public void beat(Caller caller, String groupId, String memberId, boolean keepsSession) {
-        if (!(heard(caller, groupId, memberId, GroupType.CLASSIC) instanceof Contact contact)) return;
-        contact.gaps.beat(caller.nowMs());
-        contact.intervalMs = contact.gaps.intervalMs();
-        contact.keepsSession |= keepsSession;
+        if (heard(caller, groupId, memberId, GroupType.CLASSIC) instanceof Contact contact) {
+            contact.gaps.beat(caller.nowMs());
+            contact.intervalMs = contact.gaps.intervalMs();
+        }
+        // A client that closes asks for this last, so its connection may be gone by now.
+        if (keepsSession && byGroup.get(groupId) instanceof OfGroup group
+                && group.byMember.get(memberId) instanceof Contact known) {
+            known.keepsSession = true;
+        }
     }
 
     /// An accepted heartbeat of a protocol in which the coordinator sets the interval.
@@ -139,6 +146,8 @@ public final class MemberConnections {
         Object identity = caller.connection().identity();
         if (!contact.isConnected) {
             await(contact, Machine.NEVER);
+            boolean isNew = contact.last == null || memberId.isEmpty();
+            contact.awayMs = isNew ? 0 : caller.nowMs() - contact.changedMs;
             contact.changedMs = caller.nowMs();
             group.connected.add(contact);
         } else if (!identity.equals(contact.last.connection().identity())) {
@@ -188,7 +197,9 @@ public final class MemberConnections {
             if (!isRemovable(each)) continue;
             long missedMs = each.intervalMs + SLACK_MS + each.intervalMs / 4;
             long silenceMs = Math.max(missedMs, terms(each).silenceMsMin());
-            await(each, Math.max(nowMs + RECONNECT_MS, each.last.nowMs() + silenceMs));
+            // A heartbeat may have been lost with the connection, and some clients then wait until the next is due.
+            long reconnectMs = Math.max(RECONNECT_MS, each.intervalMs + SLACK_MS);
+            await(each, Math.max(nowMs + reconnectMs, each.last.nowMs() + silenceMs));
         }
         byConnection.remove(connection);
     }
@@ -221,14 +232,18 @@ public final class MemberConnections {
             Contact due = awaited.first();
             if (!isRemovable(due)) await(due, Machine.NEVER);
             else if (nowMs - due.deadlineMs > LOOK_MS) await(due, nowMs + RECONNECT_MS);
-            else if (!hasWitness(due.group, nowMs)) await(due, nowMs + LOOK_MS);
+            else if (!hasWitness(due, nowMs)) await(due, nowMs + LOOK_MS);
             else remove(due, nowMs);
         }
     }
 
-    /// When a proxy comes back, the first member to reconnect must leave the others time to do so.
-    private static boolean hasWitness(OfGroup group, long nowMs) {
-        return !group.connected.isEmpty() && nowMs - group.connected.getFirst().changedMs >= RECONNECT_MS;
+    /// When a proxy comes back, the first member to reconnect must leave the others time to do so. Their
+    /// backoffs have doubled again and again, so they may need as long as the outage has lasted.
+    private static boolean hasWitness(Contact due, long nowMs) {
+        if (due.group.connected.isEmpty()) return false;
+        Contact witness = due.group.connected.getFirst();
+        long outageMs = witness.changedMs > due.changedMs ? witness.awayMs : 0;
+        return nowMs - witness.changedMs >= Math.max(RECONNECT_MS, outageMs);
     }
 
     private void remove(Contact contact, long nowMs) {
