@@ -82,6 +82,8 @@ final class TransactionMachine {
     private final Set<TopicPartition> partitions = new HashSet<>();
     private final Set<String> groups = new HashSet<>();
     private final ArrayDeque<CommitOffsets> offsets = new ArrayDeque<>();
+    /// Offers that were refused without the program's knowledge so far. A commit would lack their offsets.
+    private final List<Return> refusedOffers = new ArrayList<>();
     /// Whether the coordinator may know of this transaction.
     private boolean isAnnounced;
     /// Whether it was asked to commit: no record may follow.
@@ -179,6 +181,7 @@ final class TransactionMachine {
 
     Call commit() {
         if (repeats(Call.Kind.COMMIT)) return unheard;
+        if (!refusedOffers.isEmpty()) fail(refusedOffers.getFirst().failure().why(), false);
         checkOpen(Call.Kind.COMMIT.toString());
         return start(Call.Kind.COMMIT, Stage.COMMITTING);
     }
@@ -210,6 +213,7 @@ final class TransactionMachine {
     /// The program has the result of a call. One that it stopped waiting for is not heard.
     void heard(Call call) {
         if (call == unheard) unheard = null;
+        refusedOffers.removeIf(each -> each.call() == call);
     }
 
     private boolean repeats(Call.Kind kind) {
@@ -331,6 +335,7 @@ final class TransactionMachine {
         if (unsettled > 0) effects.add(new DropRecords(why));
         for (var each : offsets) effects.add(new Return(each.call(), new TransactionFailure(why, false, isFatal)));
         offsets.clear();
+        refusedOffers.clear();
         wanted.clear();
         unsettled = 0;
         turn++;
@@ -438,8 +443,12 @@ final class TransactionMachine {
                 finish(null);
                 fail(why, true);
             }
-            case CommitOffsets offer when offer.call().kind == Call.Kind.OFFER && error == Errors.ILLEGAL_GENERATION ->
-                    effects.add(new Return(offsets.removeFirst().call(), new TransactionFailure(why, false, false)));
+            case CommitOffsets offer when offer.call().kind == Call.Kind.OFFER && error == Errors.ILLEGAL_GENERATION
+                    && stage == Stage.OPEN -> {
+                var refusal = new Return(offsets.removeFirst().call(), new TransactionFailure(why, false, false));
+                refusedOffers.add(refusal);
+                effects.add(refusal);
+            }
             case End end -> endRefused(end.isCommit(), error, why);
             default -> fail(why, isFenced || endsProducer(error) || error == Errors.INVALID_TXN_STATE);
         }
