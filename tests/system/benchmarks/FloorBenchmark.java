@@ -1,5 +1,6 @@
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.EOFException;
@@ -12,8 +13,13 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.concurrent.FutureTask;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.zip.CRC32C;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
@@ -23,69 +29,193 @@ import moldau.client.consumer.ConsumerRecord;
 /// Measures what the kernel and the JDK alone take for the work of some lines of `moldau race`. No implementation in
 /// Java can be cheaper than that. It leaves out the protocol, the responses and the garbage collector's threads.
 ///
+/// The conditions are the race's. A line's files grow through all its rounds and are deleted only then, so that a write
+/// goes into memory that is fresh: one that reuses the pages of a file just deleted can cost half as much. The files
+/// are in the given directory, which should be on the file system of the race.
+///
 /// ```text
-/// ./moldau run tests/system/benchmarks/FloorBenchmark.java
+/// ./moldau run tests/system/benchmarks/FloorBenchmark.java [DIRECTORY [MEGABYTES_PER_ROUND]]
 /// ```
 final class FloorBenchmark {
     private static final int WARM_UPS = 2;
     private static final int ROUNDS = 5;
-    private static final long ROUND_BYTES = 128 << 20;
+    /// After so long, a virtual machine has returned the memory of deleted files to its host.
+    private static final int REST_MS = 3000;
     /// A record's length, attributes, offset, timestamp and the lengths of its parts.
     private static final int RECORD_OVERHEAD = 10;
     private static final int KEY_BYTES = 8;
-    private static final int TLS_RECORD_BYTES = 16 << 10;
+    private static final int KILOBYTE = 1024;
+    private static final int BATCH_BYTES = 16 << 10;
+    private static final int FETCH_BYTES = 1 << 20;
     private static final int TAG_BYTES = 16;
+    private static final int NODE_PARTITIONS = 6;
+    private static final int CLUSTER_PARTITIONS = 100;
+    /// The batches of a request, when `moldau race --only cluster` writes at the highest rate.
+    private static final int CLUSTER_BATCHES = 32;
     private static final SecretKeySpec KEY = new SecretKeySpec(new byte[32], "AES");
 
     /// Records escape to here, as they do to the list that a poll returns.
     private final Object[] polled = new Object[500];
-    private final CRC32C checksum = new CRC32C();
+    private final ExecutorService threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
+    /// The files and sockets of the line that is being measured.
+    private final List<AutoCloseable> opened = new ArrayList<>();
     private final Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-    private FileChannel log;
+    private final Path directory;
+    private final long roundBytes;
+    private long sealedCount;
 
-    /// What is done with the bytes of one request or response.
+    /// What one thread does with one request or response.
     private interface Step {
-        void take(ByteBuffer bytes) throws Exception;
+        void take() throws Exception;
     }
 
-    private FloorBenchmark() throws Exception {}
+    /// The steps of the threads whose CPU counts, and those of their peers.
+    ///
+    /// @param stepBytes how many bytes of records each step moves
+    private record Work(int stepBytes, List<Step> measured, List<Step> peers) {}
+
+    private record Connection(SocketChannel from, SocketChannel to) {}
+
+    /// The logs of one replica, which take batches in turn.
+    private final class Logs {
+        private final List<FileChannel> files = new ArrayList<>();
+        private final CRC32C checksum = new CRC32C();
+        private long appended;
+
+        Logs(int partitions) throws IOException {
+            while (files.size() < partitions) {
+                files.add(FileChannel.open(Files.createTempFile(directory, "moldau-floor", ".log"), READ, WRITE,
+                        DELETE_ON_CLOSE));
+                opened.add(files.getLast());
+            }
+        }
+
+        void append(ByteBuffer batches, int batchBytes) throws IOException {
+            for (int at = 0; at < batches.limit(); at += batchBytes) {
+                checksum.update(batches.slice(at, batchBytes));
+                FileChannel file = files.get((int) (appended++ % files.size()));
+                for (ByteBuffer batch = batches.slice(at, batchBytes); batch.hasRemaining(); ) file.write(batch);
+            }
+        }
+
+        /// Sends the batches that were appended last, from the page cache.
+        void sendLast(int count, int batchBytes, SocketChannel socket) throws IOException {
+            for (long batch = appended - count; batch < appended; batch++) {
+                FileChannel file = files.get((int) (batch % files.size()));
+                transfer(file, batch / files.size() * batchBytes, batchBytes, socket);
+            }
+        }
+    }
+
+    private FloorBenchmark(Path directory, long roundBytes) throws Exception {
+        this.directory = directory;
+        this.roundBytes = roundBytes;
+    }
 
     public static void main(String[] words) throws Exception {
-        var floor = new FloorBenchmark();
-        ByteBuffer large = ByteBuffer.allocateDirect(256 << 10);
-        floor.measure("produce in batches of 256 KB", 1024, large, large, floor::append);
-        ByteBuffer sealed = ByteBuffer.allocateDirect(TLS_RECORD_BYTES + TAG_BYTES);
-        floor.initCipher(Cipher.ENCRYPT_MODE).doFinal(ByteBuffer.allocate(TLS_RECORD_BYTES), sealed);
+        if (words.length > 2 || words.length == 2 && !words[1].matches("[1-9]\\d{0,4}")) {
+            throw new IllegalArgumentException("usage: FloorBenchmark.java [DIRECTORY [MEGABYTES_PER_ROUND]]");
+        }
+        new FloorBenchmark(Path.of(words.length > 0 ? words[0] : "."),
+                (words.length > 1 ? Long.parseLong(words[1]) : 200) << 20).run();
+    }
+
+    private void run() throws Exception {
+        perRecord("produce in batches of 256 KB", KILOBYTE, produce(256 << 10));
+        perRecord("produce with TLS", KILOBYTE, produceWithTls());
+        perRecord("fetch 1 KB records", KILOBYTE, fetch(false));
+        perRecord("fetch with TLS", KILOBYTE, fetch(true));
+        perRecord("consumer, keyed strings of 100 B", KEY_BYTES + 100, consume(KEY_BYTES, 100));
+        perRecord("consumer, strings of 1 KB", KILOBYTE, consume(0, KILOBYTE));
+        // Nanoseconds for each byte are seconds for each gigabyte.
+        measure("three replicas and a consumer, 1 KB records on 100 partitions", "s of CPU per GB",
+                (double) (KILOBYTE + RECORD_OVERHEAD) / KILOBYTE, replicate());
+    }
+
+    private Work produce(int batchBytes) throws IOException {
+        Connection producer = connect();
+        var logs = new Logs(NODE_PARTITIONS);
+        ByteBuffer request = ByteBuffer.allocateDirect(batchBytes);
+        return new Work(batchBytes, List.of(() -> logs.append(read(producer.to, request), batchBytes)),
+                List.of(sending(producer, ByteBuffer.allocateDirect(batchBytes))));
+    }
+
+    private Work produceWithTls() throws Exception {
+        Connection producer = connect();
+        var logs = new Logs(NODE_PARTITIONS);
+        ByteBuffer sealed = ByteBuffer.allocateDirect(BATCH_BYTES + TAG_BYTES);
+        initCipher(Cipher.ENCRYPT_MODE, 0).doFinal(ByteBuffer.allocate(BATCH_BYTES), sealed);
+        ByteBuffer request = ByteBuffer.allocate(sealed.capacity());
         ByteBuffer plain = ByteBuffer.allocate(sealed.capacity());
-        floor.measure("produce with TLS", 1024, sealed, ByteBuffer.allocate(sealed.capacity()), bytes -> {
-            floor.initCipher(Cipher.DECRYPT_MODE).doFinal(bytes, plain.clear());
-            floor.append(plain.flip());
+        return new Work(BATCH_BYTES, List.of(() -> {
+            initCipher(Cipher.DECRYPT_MODE, 0).doFinal(read(producer.to, request), plain.clear());
+            logs.append(plain.flip(), BATCH_BYTES);
+        }), List.of(sending(producer, sealed)));
+    }
+
+    /// The log is half as long as a round, so that it is in the page cache but not in the CPU's caches.
+    private Work fetch(boolean hasTls) throws IOException {
+        Connection consumer = connect();
+        var logs = new Logs(1);
+        ByteBuffer plain = ByteBuffer.allocate(FETCH_BYTES);
+        while (logs.appended * FETCH_BYTES < roundBytes / 2) logs.append(plain, FETCH_BYTES);
+        FileChannel file = logs.files.getFirst();
+        int sentBytes = FETCH_BYTES + (hasTls ? FETCH_BYTES / BATCH_BYTES * TAG_BYTES : 0);
+        ByteBuffer sealed = ByteBuffer.allocate(sentBytes);
+        long[] fetches = {0};
+        return new Work(FETCH_BYTES, List.of(() -> {
+            long position = fetches[0]++ % logs.appended * FETCH_BYTES;
+            if (hasTls) consumer.from.write(seal(file, position, plain, sealed));
+            else transfer(file, position, FETCH_BYTES, consumer.from);
+        }), List.of(receiving(consumer, sentBytes)));
+    }
+
+    /// A TLS record holds at most 16 KB.
+    private ByteBuffer seal(FileChannel file, long position, ByteBuffer plain, ByteBuffer sealed) throws Exception {
+        for (plain.clear(); plain.hasRemaining(); ) file.read(plain, position + plain.position());
+        sealed.clear();
+        for (int at = 0; at < plain.limit(); at += BATCH_BYTES) {
+            initCipher(Cipher.ENCRYPT_MODE, ++sealedCount).doFinal(plain.slice(at, BATCH_BYTES), sealed);
+        }
+        return sealed.flip();
+    }
+
+    /// A leader appends a request's batches, and sends them to two followers, which check and append them, and to a
+    /// consumer. The CPU of the three replicas counts.
+    private Work replicate() throws IOException {
+        int requestBytes = CLUSTER_BATCHES * BATCH_BYTES;
+        Connection producer = connect();
+        List<Connection> readers = List.of(connect(), connect(), connect());
+        var replicas = new ArrayList<Step>();
+        var leader = new Logs(CLUSTER_PARTITIONS);
+        ByteBuffer request = ByteBuffer.allocateDirect(requestBytes);
+        replicas.add(() -> {
+            leader.append(read(producer.to, request), BATCH_BYTES);
+            for (Connection each : readers) leader.sendLast(CLUSTER_BATCHES, BATCH_BYTES, each.from);
         });
-        ByteBuffer fetched = ByteBuffer.allocateDirect(1 << 20);
-        floor.measure("consumer, keyed strings of 100 B", KEY_BYTES + 100, fetched, fetched,
-                bytes -> floor.consume(bytes, KEY_BYTES, 100));
-        floor.measure("consumer, strings of 1 KB", 1024, fetched, fetched, bytes -> floor.consume(bytes, 0, 1024));
-    }
-
-    private Cipher initCipher(int mode) throws Exception {
-        cipher.init(mode, KEY, new GCMParameterSpec(8 * TAG_BYTES, new byte[12]));
-        return cipher;
-    }
-
-    private void append(ByteBuffer bytes) throws IOException {
-        checksum.update(bytes);
-        for (bytes.rewind(); bytes.hasRemaining(); ) log.write(bytes);
+        for (Connection each : readers.subList(0, 2)) {
+            var follower = new Logs(CLUSTER_PARTITIONS);
+            ByteBuffer response = ByteBuffer.allocateDirect(requestBytes);
+            replicas.add(() -> follower.append(read(each.to, response), BATCH_BYTES));
+        }
+        return new Work(requestBytes, replicas, List.of(sending(producer, ByteBuffer.allocateDirect(requestBytes)),
+                receiving(readers.getLast(), requestBytes)));
     }
 
     /// A deserializer takes an array, so each key and value is copied out before it becomes a string.
-    private void consume(ByteBuffer bytes, int keyBytes, int valueBytes) {
-        checksum.update(bytes);
+    private Work consume(int keyBytes, int valueBytes) throws IOException {
+        Connection broker = connect();
+        ByteBuffer bytes = ByteBuffer.allocateDirect(FETCH_BYTES);
+        var checksum = new CRC32C();
         int recordBytes = RECORD_OVERHEAD + keyBytes + valueBytes;
-        for (int i = 0; i < bytes.limit() / recordBytes; i++) {
-            int at = i * recordBytes;
-            polled[i % polled.length] = new ConsumerRecord<>("topic", 0, i,
-                    keyBytes == 0 ? null : text(bytes, at, keyBytes), text(bytes, at + keyBytes, valueBytes));
-        }
+        return new Work(FETCH_BYTES, List.of(() -> {
+            checksum.update(read(broker.to, bytes));
+            for (int i = 0; i < bytes.limit() / recordBytes; i++) {
+                int at = i * recordBytes;
+                polled[i % polled.length] = new ConsumerRecord<>("topic", 0, i,
+                        keyBytes == 0 ? null : text(bytes, at, keyBytes), text(bytes, at + keyBytes, valueBytes));
+            }
+        }), List.of(sending(broker, ByteBuffer.allocateDirect(FETCH_BYTES))));
     }
 
     private static String text(ByteBuffer bytes, int at, int length) {
@@ -94,42 +224,82 @@ final class FloorBenchmark {
         return new String(copy, UTF_8);
     }
 
-    private void measure(String name, int recordBytes, ByteBuffer sent, ByteBuffer into, Step step) throws Exception {
-        double[] micros = new double[ROUNDS];
-        for (int round = -WARM_UPS; round < ROUNDS; round++) {
-            double nanosPerByte = round(sent.duplicate(), into, step);
-            if (round >= 0) micros[round] = nanosPerByte * (recordBytes + RECORD_OVERHEAD) / 1e3;
-        }
-        Arrays.sort(micros);
-        System.out.printf("%s: %.3f (%.3f to %.3f) µs of CPU per record%n", name, micros[ROUNDS / 2], micros[0],
-                micros[ROUNDS - 1]);
+    private Cipher initCipher(int mode, long nonce) throws Exception {
+        cipher.init(mode, KEY, new GCMParameterSpec(8 * TAG_BYTES, ByteBuffer.allocate(12).putLong(nonce).array()));
+        return cipher;
     }
 
-    /// Another thread sends the same bytes again and again over loopback.
-    ///
-    /// @return this thread's nanoseconds of CPU for each byte
-    private double round(ByteBuffer sent, ByteBuffer into, Step step) throws Exception {
-        long count = ROUND_BYTES / into.capacity();
-        try (var listener = ServerSocketChannel.open().bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-                var client = SocketChannel.open(listener.getLocalAddress());
-                var socket = listener.accept();
-                var file = FileChannel.open(Files.createTempFile("moldau-floor", ".log"), WRITE, DELETE_ON_CLOSE)) {
-            log = file;
-            var sender = new FutureTask<Void>(() -> {
-                for (long i = 0; i < count; i++) client.write(sent.clear());
-                return null;
-            });
-            Thread.ofPlatform().start(sender);
-            long beganNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-            for (long i = 0; i < count; i++) {
-                for (into.clear(); into.hasRemaining(); ) {
-                    if (socket.read(into) < 0) throw new EOFException("the sender has closed its connection");
-                }
-                step.take(into.flip());
-            }
-            long nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - beganNanos;
-            sender.get();
-            return (double) nanos / (count * into.capacity());
+    private Connection connect() throws IOException {
+        try (var listener = ServerSocketChannel.open()) {
+            listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            var connection = new Connection(SocketChannel.open(listener.getLocalAddress()), listener.accept());
+            opened.addAll(List.of(connection.from, connection.to));
+            return connection;
         }
+    }
+
+    private static Step sending(Connection connection, ByteBuffer bytes) {
+        return () -> connection.from.write(bytes.clear());
+    }
+
+    private static Step receiving(Connection connection, int bytes) {
+        ByteBuffer into = ByteBuffer.allocateDirect(bytes);
+        return () -> read(connection.to, into);
+    }
+
+    private static ByteBuffer read(SocketChannel socket, ByteBuffer into) throws IOException {
+        for (into.clear(); into.hasRemaining(); ) {
+            if (socket.read(into) < 0) throw new EOFException("the sender has closed its connection");
+        }
+        return into.flip();
+    }
+
+    private static void transfer(FileChannel file, long position, int bytes, SocketChannel socket) throws IOException {
+        for (long sent = 0; sent < bytes; ) sent += file.transferTo(position + sent, bytes - sent, socket);
+    }
+
+    private void perRecord(String name, int recordBytes, Work work) throws Exception {
+        measure(name, "µs of CPU per record", (recordBytes + RECORD_OVERHEAD) / 1e3, work);
+    }
+
+    /// @param factor from nanoseconds for each byte to the unit
+    private void measure(String name, String unit, double factor, Work work) throws Exception {
+        Thread.sleep(REST_MS);
+        double[] figures = new double[ROUNDS];
+        for (int round = -WARM_UPS; round < ROUNDS; round++) {
+            double nanosPerByte = round(work);
+            if (round >= 0) figures[round] = nanosPerByte * factor;
+        }
+        while (!opened.isEmpty()) opened.removeLast().close();
+        Arrays.sort(figures);
+        System.out.printf("%s: %.3f (%.3f to %.3f) %s%n", name, figures[ROUNDS / 2], figures[0], figures[ROUNDS - 1],
+                unit);
+    }
+
+    /// @return the measured threads' nanoseconds of CPU for each byte
+    private double round(Work work) throws Exception {
+        long count = Math.ceilDiv(roundBytes, work.stepBytes);
+        List<Future<Long>> peers = work.peers.stream().map(each -> repeat(each, count)).toList();
+        List<Future<Long>> measured = work.measured.stream().map(each -> repeat(each, count)).toList();
+        long nanos = 0;
+        for (Future<Long> each : measured) nanos += each.get();
+        for (Future<Long> each : peers) each.get();
+        return (double) nanos / (count * work.stepBytes);
+    }
+
+    /// A thread that fails, as on a full disk, ends the process, because the others would wait for it for ever.
+    ///
+    /// @return the thread's nanoseconds of CPU
+    private Future<Long> repeat(Step step, long count) {
+        return threads.submit(() -> {
+            long beganNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+            try {
+                for (long i = 0; i < count; i++) step.take();
+            } catch (Exception e) {
+                System.err.println("The benchmark failed: " + e);
+                System.exit(1);
+            }
+            return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - beganNanos;
+        });
     }
 }

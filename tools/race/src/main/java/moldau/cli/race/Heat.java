@@ -1,6 +1,7 @@
 package moldau.cli.race;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /// One line of the race: a load, what is exchanged between the two sides, and what is measured.
 ///
@@ -16,6 +17,8 @@ record Heat(String id, Rival rival, String name, Unit unit, int count, List<Stri
         RABBIT("Queues", "RabbitMQ"),
         /// Either library works against our broker.
         CLIENT("Client", "kafka-clients"),
+        /// It checks as much as our client does, and passes bytes where ours makes strings.
+        LIBRDKAFKA("Client beside librdkafka", "librdkafka"),
         STREAMS("Streams", "Kafka Streams");
 
         final String section;
@@ -52,7 +55,7 @@ record Heat(String id, Rival rival, String name, Unit unit, int count, List<Stri
     private static final String SMALL = "bytes=100 partitions=6 keys=yes";
     private static final String JOBS = "bytes=1024 partitions=1";
 
-    static final List<Heat> ALL = List.of(
+    private static final List<Heat> LISTED = List.of(
             of("broker-produce-16k", Rival.BROKER, "produce 1 KB records in batches of 16 KB", Unit.RECORD, 100_000,
                     "produce " + KB),
             of("broker-produce-256k", Rival.BROKER, "produce in batches of 256 KB", Unit.RECORD, 200_000,
@@ -88,6 +91,11 @@ record Heat(String id, Rival rival, String name, Unit unit, int count, List<Stri
             // Last, since a broker is busy for long after so many partitions are deleted.
             of("broker-partitions", Rival.BROKER, "create a partition and write to it", Unit.PARTITION, 200,
                     "partitions"));
+
+    /// Each load of the client runs beside librdkafka too.
+    static final List<Heat> ALL = Stream.concat(LISTED.stream(), LISTED.stream()
+            .filter(each -> each.rival == Rival.CLIENT).map(each -> new Heat(each.id.replace("client", "librdkafka"),
+                    Rival.LIBRDKAFKA, each.name, each.unit, each.count, each.load))).toList();
 
     private static Heat of(String id, Rival rival, String name, Unit unit, int count, String load) {
         return new Heat(id, rival, name, unit, count, List.of(load.split(" ")));

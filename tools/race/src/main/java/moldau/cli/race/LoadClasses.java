@@ -16,6 +16,7 @@ import moldau.cli.migrate.MigrateCommand;
 /// Compiles the loads: as they are for Apache's libraries, and with other imports for ours.
 final class LoadClasses {
     static final String KAFKA_MAIN = "KafkaLoads";
+    static final String LIBRDKAFKA_MAIN = "LibrdkafkaLoads";
     static final String RABBIT_MAIN = "RabbitQueueing";
     static final String RABBIT_JAR = "amqp-client-";
 
@@ -28,6 +29,7 @@ final class LoadClasses {
     /// @return the class path to run them with
     static String forApache(RaceFolder folder, PeerJars peers) throws IOException, InterruptedException {
         var names = new ArrayList<>(SOURCES);
+        names.addAll(List.of(LIBRDKAFKA_MAIN, "Librdkafka"));
         if (peers.jar(RABBIT_JAR).isPresent()) names.add(RABBIT_MAIN);
         return compiled(folder, "apache", names, UnaryOperator.identity(), peers.classPath());
     }

@@ -115,13 +115,13 @@ final class MirrorRace {
             for (int round = -size.warmUps(); round < size.rounds(); round++) {
                 try (var _ = FullPageCache.before(folder.folder("cache").resolve("sparse"), 2 * bytes,
                         () -> source.meter().writtenBytes() + target.meter().writtenBytes())) {
-                    long before = cpuNanos(meters);
+                    long before = ProcessMeter.cpuNanos(meters);
                     for (int i = 0; i < count; i++) producer.send(new ProducerRecord<>(topic, value));
                     producer.flush();
                     sent += count;
                     awaitCopied(to, topic, sent);
                     // Nanoseconds for each byte are seconds for each gigabyte.
-                    if (round >= 0) figures.add((cpuNanos(meters) - before) / (double) bytes);
+                    if (round >= 0) figures.add((ProcessMeter.cpuNanos(meters) - before) / (double) bytes);
                 }
             }
             // The kernel would write the rounds' bytes back at any moment, and hold up both brokers' writes.
@@ -129,12 +129,6 @@ final class MirrorRace {
             target.flush();
             return new Figures(figures, lagMs(producer, topic));
         }
-    }
-
-    private static long cpuNanos(List<ProcessMeter> meters) throws IOException {
-        long nanos = 0;
-        for (ProcessMeter each : meters) nanos += each.cpu().nanos();
-        return nanos;
     }
 
     private static void awaitCopied(Admin to, String topic, long count) throws IOException, InterruptedException {

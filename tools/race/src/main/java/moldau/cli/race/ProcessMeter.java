@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /// What a process has used, as Linux tells it under `/proc`.
@@ -13,6 +14,9 @@ record ProcessMeter(long pid) {
     /// Where the times stand among the fields that follow the name.
     private static final int USER_FIELD = 11;
     private static final int KERNEL_FIELD = 12;
+    /// Processes rest when together they use less than a tenth of a core for so long.
+    private static final int REST_MS = 200;
+    private static final int RESTS_AWAITED_MAX = 15;
 
     /// @param nanos of all threads but the JIT compilers', which a process that runs for days pays once
     /// @param kernelNanos of those, the kernel's part
@@ -20,19 +24,42 @@ record ProcessMeter(long pid) {
         Cpu since(Cpu before) {
             return new Cpu(nanos - before.nanos, kernelNanos - before.kernelNanos);
         }
+
+        Cpu plus(Cpu other) {
+            return new Cpu(nanos + other.nanos, kernelNanos + other.kernelNanos);
+        }
     }
 
     static boolean isPossible() {
         return Files.isReadable(Path.of("/proc/self/stat"));
     }
 
+    /// Waits a while for processes to finish what they have left to do, such as deleting topics.
+    static void awaitRest(List<ProcessMeter> meters) throws IOException, InterruptedException {
+        for (int i = 0; i < RESTS_AWAITED_MAX; i++) {
+            long beforeNanos = cpuNanos(meters);
+            Thread.sleep(REST_MS);
+            if (cpuNanos(meters) - beforeNanos <= REST_MS * 1_000_000L / 10) return;
+        }
+    }
+
+    static long cpuNanos(List<ProcessMeter> meters) throws IOException {
+        long nanos = 0;
+        for (ProcessMeter each : meters) nanos += each.cpu().nanos();
+        return nanos;
+    }
+
     Cpu cpu() throws IOException {
-        Path process = Path.of("/proc", Long.toString(pid));
-        Cpu all = times(Files.readString(process.resolve("stat")));
-        try (DirectoryStream<Path> threads = Files.newDirectoryStream(process.resolve("task"))) {
+        return times(Files.readString(Path.of("/proc", Long.toString(pid), "stat"))).since(compilers());
+    }
+
+    /// What the JIT compilers have used, which [#cpu] leaves out.
+    Cpu compilers() throws IOException {
+        var all = new Cpu(0, 0);
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(Path.of("/proc", Long.toString(pid), "task"))) {
             for (Path each : threads) {
                 Optional<String> compiler = stat(each).filter(line -> line.contains(" CompilerThre"));
-                if (compiler.isPresent()) all = all.since(times(compiler.get()));
+                if (compiler.isPresent()) all = all.plus(times(compiler.get()));
             }
         }
         return all;
@@ -58,6 +85,12 @@ record ProcessMeter(long pid) {
     long writtenBytes() throws IOException {
         if (!Files.exists(Path.of("/proc/self/io"))) return 0;
         return number("io", "write_bytes:");
+    }
+
+    /// Bytes that it has read from a disk, and not from the page cache.
+    long diskBytesRead() throws IOException {
+        if (!Files.exists(Path.of("/proc/self/io"))) throw new IOException("this kernel does not count disk reads");
+        return number("io", "read_bytes:");
     }
 
     double residentMb() throws IOException {

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import moldau.cli.race.Heat.Rival;
 import moldau.cli.race.Heat.Unit;
@@ -16,9 +15,6 @@ final class Race {
     private static final String NODE = "Node";
     private static final String MEGABYTES = "MB resident";
     private static final int IDLE_MS = 3000;
-    /// A broker rests when it uses less than a tenth of a core for so long.
-    private static final int REST_MS = 200;
-    private static final int RESTS_AWAITED_MAX = 15;
     /// Brokers are measured with the event loops of a small machine, and with those of a machine of 16 cores.
     private static final List<Integer> LOOPS = List.of(1, 8);
 
@@ -41,40 +37,23 @@ final class Race {
     private final RaceFolder folder;
     private final PeerJars peers;
     private final Size size;
-    private final Consumer<RaceLine> onLine;
-    private final List<RaceLine> lines = new ArrayList<>();
-    private final List<String> leftOut = new ArrayList<>();
+    private final RaceResults results;
     private final RaceKeys keys;
     private final RacedNode ours;
     private final RacedNode theirs;
     private final String ourLoads;
     private final String theirLoads;
-    private boolean hasFailures;
 
-    Race(RaceFolder folder, PeerJars peers, Size size, Consumer<RaceLine> onLine)
-            throws IOException, InterruptedException {
+    Race(RaceFolder folder, PeerJars peers, Size size, RaceResults results) throws IOException, InterruptedException {
         this.folder = folder;
         this.peers = peers;
         this.size = size;
-        this.onLine = onLine;
+        this.results = results;
         keys = RaceKeys.made(folder);
         ours = RacedNode.moldau(folder, keys);
         theirs = RacedNode.apache(folder, keys, peers);
         ourLoads = LoadClasses.forMoldau(folder, peers);
         theirLoads = LoadClasses.forApache(folder, peers);
-    }
-
-    List<RaceLine> lines() {
-        return lines;
-    }
-
-    /// Why heats have no line.
-    List<String> leftOut() {
-        return leftOut;
-    }
-
-    boolean hasFailures() {
-        return hasFailures;
     }
 
     /// @param racesNodes whether starts and memory of the nodes are wanted
@@ -87,6 +66,7 @@ final class Race {
         if (racesNodes || racesMirror || !ofBrokers.isEmpty()) theirs.secondsToFirstRecord(true);
         if (racesNodes) nodes();
         libraries(of(heats, Rival.CLIENT));
+        librdkafka(of(heats, Rival.LIBRDKAFKA));
         libraries(of(heats, Rival.STREAMS));
         for (Heat each : of(heats, Rival.RABBIT)) rabbit(each);
         if (!ofBrokers.isEmpty()) brokers(ofBrokers, racesNodes);
@@ -100,11 +80,10 @@ final class Race {
             RacedNode node = RacedNode.moldauWithProxy(folder, keys, "http://127.0.0.1:" + port);
             node.secondsToFirstRecord(true);
             node.awaitPort(port);
-            new HttpRace(size, node, port).run().forEach(this::add);
+            new HttpRace(size, node, port).run().forEach(results::add);
             node.stop();
         } catch (IOException e) {
-            hasFailures = true;
-            leftOut.add(HttpRace.ID + ": " + e.getMessage());
+            results.fail(HttpRace.ID, e.getMessage());
         }
     }
 
@@ -113,29 +92,27 @@ final class Race {
         var race = new FailoverRace(folder, size, options, ourLoads, theirLoads);
         for (NodeFault each : faults) {
             if (each.needsNamespaces() && options.hosts().getFirst().isThisHost()) {
-                leftOut.add(each.id + ": only nodes in network namespaces can be cut off; see --namespace");
+                results.leaveOut(each.id, "only nodes in network namespaces can be cut off; see --namespace");
                 continue;
             }
             try {
-                race.run(each, NodeSoftware.apache(peers)).forEach(this::add);
+                race.run(each, NodeSoftware.apache(peers)).forEach(results::add);
             } catch (IOException e) {
-                hasFailures = true;
-                leftOut.add(each.id + ": " + e.getMessage());
+                results.fail(each.id, e.getMessage());
             }
         }
     }
 
     private void mirror(boolean isOursStopped) throws InterruptedException {
         if (peers.jar(MirrorRace.JAR).isEmpty()) {
-            leftOut.add(MirrorRace.ID + ": MirrorMaker 2 is not among the jars: name an installation with --kafka");
+            results.leaveOut(MirrorRace.ID, "MirrorMaker 2 is not among the jars: name an installation with --kafka");
             return;
         }
         try {
             if (isOursStopped) ours.secondsToFirstRecord(false);
-            new MirrorRace(folder, size, theirs, ours).run(peers).forEach(this::add);
+            new MirrorRace(folder, size, theirs, ours).run(peers).forEach(results::add);
         } catch (IOException e) {
-            hasFailures = true;
-            leftOut.add(MirrorRace.ID + ": " + e.getMessage());
+            results.fail(MirrorRace.ID, e.getMessage());
         }
     }
 
@@ -188,11 +165,11 @@ final class Race {
             their.add(theirs.secondsToFirstRecord(isNew));
             theirs.stop();
         }
-        add(new RaceLine(NODE, Rival.BROKER.peer, name, "s", our, their, ""));
+        results.add(new RaceLine(NODE, Rival.BROKER.peer, name, "s", our, their, ""));
     }
 
     private void ofNodes(String name, String unit, double our, double their) {
-        add(new RaceLine(NODE, Rival.BROKER.peer, name, unit, List.of(our), List.of(their), ""));
+        results.add(new RaceLine(NODE, Rival.BROKER.peer, name, unit, List.of(our), List.of(their), ""));
     }
 
     private void libraries(List<Heat> heats) throws IOException, InterruptedException {
@@ -200,18 +177,30 @@ final class Race {
         Rival rival = heats.getFirst().rival();
         try (var our = new LoadProcess(folder, "moldau-" + rival.section, ourLoads, LoadClasses.KAFKA_MAIN);
                 var their = new LoadProcess(folder, "kafka-" + rival.section, theirLoads, LoadClasses.KAFKA_MAIN)) {
-            if (!runAll(heats, each -> run(each, List.of(new Side(our, words(each, ours), our.meter())),
-                    new Side(their, words(each, ours), their.meter())))) return;
-            add(new RaceLine(rival.section, rival.peer, "peak memory", MEGABYTES,
+            if (!runAll(heats, each -> run(each, our, their))) return;
+            results.add(new RaceLine(rival.section, rival.peer, "peak memory", MEGABYTES,
                     List.of(our.meter().peakMb()), List.of(their.meter().peakMb()), ""));
+        }
+    }
+
+    /// Memory is not compared, because librdkafka runs in a JVM here.
+    private void librdkafka(List<Heat> heats) throws IOException, InterruptedException {
+        if (heats.isEmpty()) return;
+        if (InstalledLibrdkafka.version().isEmpty()) {
+            results.leaveOut(ids(heats), "librdkafka is not installed");
+            return;
+        }
+        try (var our = new LoadProcess(folder, "moldau-beside-librdkafka", ourLoads, LoadClasses.KAFKA_MAIN);
+                var their = new LoadProcess(folder, "librdkafka", theirLoads, LoadClasses.LIBRDKAFKA_MAIN)) {
+            runAll(heats, each -> run(each, our, their));
         }
     }
 
     private void rabbit(Heat heat) throws InterruptedException {
         Optional<Path> script = RabbitNode.installed();
         if (script.isEmpty() || peers.jar(LoadClasses.RABBIT_JAR).isEmpty()) {
-            leftOut.add(heat.id() + ": " + (script.isEmpty() ? "RabbitMQ is not installed"
-                    : "RabbitMQ's amqp-client is not among the jars of --kafka"));
+            results.leaveOut(heat.id(), script.isEmpty() ? "RabbitMQ is not installed"
+                    : "RabbitMQ's amqp-client is not among the jars of --kafka");
             return;
         }
         runAll(List.of(heat), _ -> {
@@ -236,12 +225,15 @@ final class Race {
             try {
                 running.run(heats.get(i));
             } catch (IOException e) {
-                hasFailures = true;
-                leftOut.add(String.join(", ", heats.stream().skip(i).map(Heat::id).toList()) + ": " + e.getMessage());
+                results.fail(ids(heats.subList(i, heats.size())), e.getMessage());
                 return false;
             }
         }
         return true;
+    }
+
+    private static String ids(List<Heat> heats) {
+        return String.join(", ", heats.stream().map(Heat::id).toList());
     }
 
     private List<String> words(Heat heat, RacedNode node) throws IOException {
@@ -255,6 +247,12 @@ final class Race {
         return words;
     }
 
+    /// Compares two libraries that work against our broker.
+    private void run(Heat heat, LoadProcess our, LoadProcess their) throws IOException, InterruptedException {
+        run(heat, List.of(new Side(our, words(heat, ours), our.meter())),
+                new Side(their, words(heat, ours), their.meter()));
+    }
+
     /// Adds a line for each of our sides. All are compared with the same rounds of the other system.
     private void run(Heat heat, List<Side> our, Side their) throws IOException, InterruptedException {
         int count = Math.max(1, (int) (heat.count() * size.scale()));
@@ -263,7 +261,8 @@ final class Race {
         for (int i = 0; i < loads.length; i++) loads[i] = sides.get(i).load().open(sides.get(i).words());
         List<ArrayList<Double>> figures = sides.stream().map(_ -> new ArrayList<Double>()).toList();
         for (int round = -size.warmUps(); round < size.rounds(); round++) {
-            if (round == 0) awaitRest(sides);
+            // What the heat before has left to do is not to count for this one.
+            if (round == 0) ProcessMeter.awaitRest(sides.stream().map(Side::measured).toList());
             for (int i = 0; i < loads.length; i++) {
                 Side side = sides.get(i);
                 double figure = figure(heat, count, side.load().round(loads[i], count, side.measured()));
@@ -279,32 +278,12 @@ final class Race {
                 line = line.profiled(RaceProfile.of(folder, heat.id() + (i == 0 ? "" : "-" + i), side.measured(),
                         () -> side.load().round(load, count, side.measured()).cpu()));
             }
-            add(line);
+            results.add(line);
         }
         for (int i = 0; i < loads.length; i++) sides.get(i).load().closeLoad(loads[i]);
     }
 
     private static double figure(Heat heat, int count, LoadProcess.Round round) {
         return heat.unit() == Unit.P99 ? round.figure() : round.cpu().nanos() / heat.unit().nanos / count;
-    }
-
-    /// What the heat before has left to do, such as deleting its topics, is not to count for this one.
-    private static void awaitRest(List<Side> sides) throws IOException, InterruptedException {
-        for (int i = 0; i < RESTS_AWAITED_MAX; i++) {
-            long beforeNanos = cpuNanos(sides);
-            Thread.sleep(REST_MS);
-            if (cpuNanos(sides) - beforeNanos <= REST_MS * 1_000_000L / 10) return;
-        }
-    }
-
-    private static long cpuNanos(List<Side> sides) throws IOException {
-        long nanos = 0;
-        for (Side each : sides) nanos += each.measured().cpu().nanos();
-        return nanos;
-    }
-
-    private void add(RaceLine line) {
-        lines.add(line);
-        onLine.accept(line);
     }
 }

@@ -14,7 +14,6 @@ import moldau.cli.session.Session;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
-import moldau.server.Version;
 
 /// `moldau race [--quick]`: starts Apache Kafka beside a node of ours, loads both in turn, and writes what each used.
 public final class RaceCommand {
@@ -26,29 +25,20 @@ public final class RaceCommand {
     private RaceCommand() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Arguments given = Session.read(terminal, new Grammar("moldau race [--quick] [--only LINE]")
-                .flag("--quick", "run fewer and shorter rounds")
-                .value("--only", "line", "run only benchmarks whose names begin with this, such as node, broker,"
-                        + " client or streams-join; can be repeated. The failover benchmarks run only when named")
-                .value("--partitions", "count", "failover: the partitions on each broker (default: 6)")
-                .value("--namespace", "name=address", "failover: run a node in this network namespace, at this"
-                        + " address; give three")
-                .flag("--without-peer", "failover: measure only Moldau's nodes")
-                .value("--kafka", "directory", "an installation of Apache Kafka; without it, Maven fetches version "
-                        + PeerJars.KAFKA_VERSION)
-                .value("--out", "directory",
-                        "the directory for the results and temporary data (default: ./moldau-race)")
-                .withHelp(), words);
+        Arguments given = Session.read(terminal, grammar(), words);
         if (given == null) return Exit.OK;
         if (!given.words().isEmpty()) {
             throw given.grammar().misused("'" + given.words().getFirst() + "' is not an option");
         }
-        List<Heat> heats = Heat.ALL.stream().filter(each -> isWanted(given, each.id())).toList();
         checkLines(given);
         FailoverRace.Options failover = failoverOptions(given);
-        checkMachine();
+        ClusterOptions cluster = ClusterOptions.of(given);
+        if (given.has("--brokers") && (given.has("--kafka") || hasOtherLoads(given))) {
+            throw given.grammar().misused("--brokers runs only the cluster benchmarks, and needs no --kafka");
+        }
+        checkMachine(given);
         try {
-            return race(terminal, given, heats, failover);
+            return race(terminal, given, failover, cluster);
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, CODE, "the benchmark failed: " + e);
         } catch (InterruptedException e) {
@@ -57,8 +47,41 @@ public final class RaceCommand {
         }
     }
 
+    private static Grammar grammar() {
+        Grammar grammar = new Grammar("moldau race [--quick] [--only LINE]")
+                .flag("--quick", "run fewer and shorter rounds")
+                .value("--only", "line", "run only benchmarks whose names begin with this, such as node, broker,"
+                        + " client or streams-join; can be repeated. The cluster, failover and librdkafka benchmarks"
+                        + " run only when named")
+                .value("--partitions", "count", "failover: the partitions on each broker (default: 6)")
+                .value("--namespace", "name=address", "failover: run a node in this network namespace, at this"
+                        + " address; give three")
+                .flag("--without-peer", "failover: measure only Moldau's nodes");
+        return ClusterOptions.declare(grammar)
+                .value("--kafka", "directory", "an installation of Apache Kafka; without it, Maven fetches version "
+                        + PeerJars.KAFKA_VERSION)
+                .value("--out", "directory",
+                        "the directory for the results and temporary data (default: ./moldau-race)")
+                .withHelp();
+    }
+
     private static boolean isWanted(Arguments given, String id) {
         return !given.has("--only") || given.all("--only").stream().anyMatch(id::startsWith);
+    }
+
+    private static List<Heat> heats(Arguments given) {
+        return Heat.ALL.stream().filter(each -> isWanted(given, each.id())
+                && (given.has("--only") || each.rival() != Heat.Rival.LIBRDKAFKA)).toList();
+    }
+
+    /// Whether any benchmark but those of the cluster is wanted.
+    private static boolean hasOtherLoads(Arguments given) {
+        return !given.has("--only") ? !given.has("--brokers") : otherIds().anyMatch(id -> isWanted(given, id));
+    }
+
+    private static Stream<String> otherIds() {
+        return Stream.of(Stream.of(NODE_LINES, MirrorRace.ID, HttpRace.ID), Heat.ALL.stream().map(Heat::id),
+                Stream.of(NodeFault.values()).map(each -> each.id)).flatMap(each -> each);
     }
 
     /// They take longer than all other benchmarks together.
@@ -87,8 +110,7 @@ public final class RaceCommand {
     }
 
     private static void checkLines(Arguments given) {
-        List<String> ids = Stream.of(Stream.of(NODE_LINES, MirrorRace.ID, HttpRace.ID), Heat.ALL.stream().map(Heat::id),
-                Stream.of(NodeFault.values()).map(each -> each.id)).flatMap(each -> each).toList();
+        List<String> ids = Stream.concat(otherIds(), Stream.of(ClusterLoad.values()).map(each -> each.id)).toList();
         for (String each : given.all("--only")) {
             if (ids.stream().noneMatch(id -> id.startsWith(each))) {
                 throw given.grammar().misused("no benchmark's name begins with '" + each + "': "
@@ -97,44 +119,78 @@ public final class RaceCommand {
         }
     }
 
-    private static void checkMachine() {
+    private static void checkMachine(Arguments given) {
         if (!ProcessMeter.isPossible()) {
             throw Failure.of(Exit.FAILED, CODE,
                     "the benchmark needs Linux, because it reads CPU and memory use from /proc");
         }
-        if (!Files.isExecutable(Path.of(RaceFolder.tool("javac")))) {
+        if (hasOtherLoads(given) && !Files.isExecutable(Path.of(RaceFolder.tool("javac")))) {
             throw Failure.of(Exit.FAILED, CODE, "the benchmark compiles its workloads, but this Java has no javac")
                     .hint("with a JDK 25", "JAVA_HOME=/path/to/jdk moldau race");
         }
     }
 
-    private static int race(Terminal terminal, Arguments given, List<Heat> heats, FailoverRace.Options failover)
+    private static int race(Terminal terminal, Arguments given, FailoverRace.Options failover, ClusterOptions cluster)
             throws IOException, InterruptedException {
         Race.Size size = given.has("--quick") ? Race.Size.QUICK : Race.Size.FULL;
         PeerJars installed = given.has("--kafka") ? PeerJars.in(Path.of(given.get("--kafka", ""))) : null;
         Path out = Files.createDirectories(Path.of(given.get("--out", "moldau-race")));
-        long wantedBytes = (long) (DISK_BYTES_MIN * size.scale());
-        if (Files.getFileStore(out).getUsableSpace() < wantedBytes) {
-            throw Failure.of(Exit.FAILED, CODE,
-                    "the benchmark needs " + (wantedBytes >> 30) + " GB of free space in " + out)
-                    .hint("elsewhere", "moldau race --out DIRECTORY");
-        }
-        try (var folder = new RaceFolder(out)) {
+        checkDisk(out, Math.max(hasOtherLoads(given) ? (long) (DISK_BYTES_MIN * size.scale()) : 0,
+                cluster.diskBytes()));
+        var results = new RaceResults(line -> say(terminal, line), why -> say(terminal, "Not raced: " + why));
+        var method = new ArrayList<String>();
+        if (given.has("--brokers")) {
+            say(terminal, "Preparing. The loads write as fast as the brokers allow, to topics named moldau-race-*.");
+            method.addAll(RaceMethod.ofBrokers(given));
+            ClusterRace.ofBrokers(size, cluster, results).run();
+        } else {
             say(terminal, "Preparing. Keep the machine otherwise idle. Each ratio is Moldau's figure divided by the"
                     + " other system's.");
-            PeerJars peers = installed != null ? installed : PeerJars.fetched(cache(terminal), folder);
-            var race = new Race(folder, peers, size, line -> say(terminal, String.format(Locale.ROOT,
-                    "%7s  %s: %s; %s beside %s %s", line.ratioText(), line.section(), line.name(),
-                    RaceLine.figures(line.ours()), RaceLine.figures(line.theirs()), line.unit())));
-            race.run(heats, isWanted(given, NODE_LINES), isWanted(given, MirrorRace.ID));
-            if (isWanted(given, HttpRace.ID)) race.runHttp();
-            race.runFailover(faults(given), failover);
-            var report = new RaceReport(method(given, peers, size), race.lines(), race.leftOut());
-            race.leftOut().forEach(each -> say(terminal, "Not raced: " + each));
-            say(terminal, "The table: " + Files.writeString(out.resolve("performance.md"), report.markdown()));
-            say(terminal, "The page:  " + Files.writeString(out.resolve("performance.html"), RacePage.of(report)));
-            return race.hasFailures() ? Exit.FAILED : Exit.OK;
+            try (var folder = new RaceFolder(out)) {
+                PeerJars peers = installed != null ? installed : PeerJars.fetched(cache(terminal), folder);
+                method.addAll(RaceMethod.besideApache(given, peers));
+                // The clusters come first, because the other benchmarks leave their nodes running.
+                if (cluster.startsClusters()) ClusterRace.besideApache(folder, peers, size, cluster, results).run();
+                if (hasOtherLoads(given)) {
+                    method.addAll(RaceMethod.ofHeats(size));
+                    method.addAll(runOthers(given, new Race(folder, peers, size, results), failover));
+                }
+            }
         }
+        if (!cluster.loads().isEmpty()) method.addAll(RaceMethod.ofClusters(size, cluster));
+        var report = new RaceReport(given.has("--brokers") ? cluster.brokers().getFirst() : RaceReport.MOLDAU, method,
+                results.lines(), results.leftOut());
+        say(terminal, "The table: " + Files.writeString(out.resolve("performance.md"), report.markdown()));
+        say(terminal, "The page:  " + Files.writeString(out.resolve("performance.html"), RacePage.of(report)));
+        return results.hasFailures() ? Exit.FAILED : Exit.OK;
+    }
+
+    /// @return what the report must say about these benchmarks in particular
+    private static List<String> runOthers(Arguments given, Race race, FailoverRace.Options failover)
+            throws IOException, InterruptedException {
+        race.run(heats(given), isWanted(given, NODE_LINES), isWanted(given, MirrorRace.ID));
+        if (isWanted(given, HttpRace.ID)) race.runHttp();
+        race.runFailover(faults(given), failover);
+        var method = new ArrayList<String>();
+        if (!faults(given).isEmpty()) method.add(RaceMethod.FAILOVER);
+        if (heats(given).stream().anyMatch(each -> each.rival() == Heat.Rival.LIBRDKAFKA)) {
+            InstalledLibrdkafka.version().map(RaceMethod::ofLibrdkafka).ifPresent(method::add);
+        }
+        return method;
+    }
+
+    private static void checkDisk(Path out, long wantedBytes) throws IOException {
+        if (Files.getFileStore(out).getUsableSpace() < wantedBytes) {
+            throw Failure.of(Exit.FAILED, CODE,
+                    "the benchmark needs " + Math.ceilDiv(wantedBytes, 1L << 30) + " GB of free space in " + out)
+                    .hint("elsewhere", "moldau race --out DIRECTORY");
+        }
+    }
+
+    private static void say(Terminal terminal, RaceLine line) {
+        say(terminal, String.format(Locale.ROOT, "%7s  %s: %s; %s beside %s %s", line.ratioText(), line.section(),
+                line.name(), RaceLine.figures(line.ours()), RaceLine.figures(line.theirs()), line.unit()));
+        if (!line.note().isEmpty()) say(terminal, "         Note: " + line.note());
     }
 
     private static void say(Terminal terminal, String line) {
@@ -145,38 +201,5 @@ public final class RaceCommand {
     private static Path cache(Terminal terminal) {
         String home = Path.of(System.getProperty("user.home"), ".cache").toString();
         return Path.of(terminal.environment().getOrDefault("XDG_CACHE_HOME", home), "moldau");
-    }
-
-    private static List<String> method(Arguments given, PeerJars peers, Race.Size size) throws IOException {
-        var command = new ArrayList<>(List.of("moldau race"));
-        if (given.has("--quick")) command.add("--quick");
-        for (String option : List.of("--only", "--partitions", "--namespace")) {
-            given.all(option).forEach(each -> command.add(option + " " + each));
-        }
-        return List.of(
-                "Written by `" + String.join(" ", command) + "`: " + Version.text() + " beside Apache Kafka "
-                        + peers.version() + ", both with their default settings,",
-                "except that Moldau's broker lines name their number of event loops.",
-                "The machine, which nodes and loads share: " + machine() + ".",
-                "A ratio is Moldau's figure divided by the other system's, so lower is better. Each workload runs "
-                        + (size.warmUps() + size.rounds()) + " rounds on both sides,",
-                "of which the last " + size.rounds() + " count. The table gives the median, minimum and maximum. CPU"
-                        + " is measured for the process under test,",
-                "including kernel time and excluding JIT compilation. Brokers are tested with Apache Kafka's client,"
-                        + " and libraries against Moldau's broker." + (faults(given).isEmpty() ? ""
-                        : " Each round of a failover has a new cluster, and all count."));
-    }
-
-    private static String machine() throws IOException {
-        String processor = fact("/proc/cpuinfo", "model name", System.getProperty("os.arch"));
-        String kilobytes = fact("/proc/meminfo", "MemTotal", "").replaceAll("\\D", "");
-        return Runtime.getRuntime().availableProcessors() + " cores of " + processor + ", "
-                + (kilobytes.isEmpty() ? "" : Math.round(Long.parseLong(kilobytes) / 1048576.0) + " GB, ")
-                + "Linux " + System.getProperty("os.version").split("-")[0] + ", Java " + Runtime.version().feature();
-    }
-
-    private static String fact(String file, String label, String otherwise) throws IOException {
-        return Files.readAllLines(Path.of(file)).stream().filter(line -> line.startsWith(label))
-                .map(line -> line.substring(line.indexOf(':') + 1).strip()).findFirst().orElse(otherwise);
     }
 }

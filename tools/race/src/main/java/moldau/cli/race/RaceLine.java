@@ -5,14 +5,16 @@ import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 
-/// What was measured of one thing on both sides, a figure for each round. Less is better.
+/// What was measured of one thing on both sides, a figure for each round. Less is better, except for a rate.
 ///
 /// @param theirs empty if the other system did not run
 /// @param profile where our time goes; empty if none was taken
+/// @param note what a reader must know to trust the figures; empty if nothing
 record RaceLine(String section, String peer, String name, String unit, List<Double> ours, List<Double> theirs,
-        String profile) {
+        String profile, String note) {
     /// What we hold ourselves to, and above which a line of CPU gets a profile.
     static final double GOAL = 0.5;
+    static final String RATE_UNIT = "MB/s, higher is better";
 
     private static final MathContext DIGITS = new MathContext(3);
 
@@ -22,8 +24,13 @@ record RaceLine(String section, String peer, String name, String unit, List<Doub
         theirs = theirs.stream().sorted().toList();
     }
 
+    RaceLine(String section, String peer, String name, String unit, List<Double> ours, List<Double> theirs,
+            String profile) {
+        this(section, peer, name, unit, ours, theirs, profile, "");
+    }
+
     RaceLine profiled(String text) {
-        return new RaceLine(section, peer, name, unit, ours, theirs, text);
+        return new RaceLine(section, peer, name, unit, ours, theirs, text, note);
     }
 
     /// NaN if a side did not run, or used less than the meter can tell.
@@ -48,7 +55,7 @@ record RaceLine(String section, String peer, String name, String unit, List<Doub
         return number(median(sorted)) + (sorted.size() > 1 ? spread : "");
     }
 
-    private static String number(double figure) {
+    static String number(double figure) {
         return BigDecimal.valueOf(figure).round(DIGITS).stripTrailingZeros().toPlainString();
     }
 }

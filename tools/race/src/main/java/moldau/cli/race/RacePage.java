@@ -40,7 +40,8 @@ final class RacePage {
                 .append(" A bar is a median, and a dot is one round. The dashed line is half of the other system's"
                         + " figure.</p>\n");
         report.sections().forEach((section, lines) -> {
-            page.append("<h2>").append(escaped(section)).append(" <small><span class=ours>Moldau</span> beside ")
+            page.append("<h2>").append(escaped(section)).append(" <small><span class=ours>")
+                    .append(escaped(report.subject())).append("</span> beside ")
                     .append(escaped(lines.getFirst().peer())).append("</small></h2>\n");
             lines.forEach(each -> page.append(row(each)));
         });
@@ -55,15 +56,20 @@ final class RacePage {
                 <svg aria-hidden=true>%s</svg><small><span class=ours>%s</span><br>%s</small>%s</div>
                 """.formatted(line.ratioText(), escaped(line.name()), escaped(line.unit()), plot(line),
                 RaceLine.figures(line.ours()), RaceLine.figures(line.theirs()),
-                line.profile().isEmpty() ? "" : "<small class=profile>" + escaped(line.profile()) + "</small>");
+                remark(line.profile()) + remark(line.note()));
+    }
+
+    private static String remark(String text) {
+        return text.isEmpty() ? "" : "<small class=profile>" + escaped(text) + "</small>";
     }
 
     private static String plot(RaceLine line) {
         if (Double.isNaN(line.ratio())) return "";
         double percent = 100 / Math.max(line.ours().getLast(), line.theirs().getLast());
+        String bars = bar("ours", OUR_ROW, line.ours(), percent) + bar("theirs", THEIR_ROW, line.theirs(), percent);
+        if (line.unit().equals(RaceLine.RATE_UNIT)) return bars;
         double goal = RaceLine.median(line.theirs()) * RaceLine.GOAL * percent;
-        return bar("ours", OUR_ROW, line.ours(), percent) + bar("theirs", THEIR_ROW, line.theirs(), percent)
-                + String.format(Locale.ROOT, "<line x1=\"%.1f%%\" x2=\"%1$.1f%%\" y1=\"0\" y2=\"100%%\"/>", goal);
+        return bars + String.format(Locale.ROOT, "<line x1=\"%.1f%%\" x2=\"%1$.1f%%\" y1=\"0\" y2=\"100%%\"/>", goal);
     }
 
     private static String bar(String side, int y, List<Double> figures, double percent) {

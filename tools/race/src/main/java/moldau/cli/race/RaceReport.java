@@ -7,9 +7,16 @@ import java.util.stream.Collectors;
 
 /// What a race found, and how.
 ///
+/// @param subject what is compared with the peers
 /// @param method sentences on the command, the machine and the rounds
 /// @param leftOut why heats have no line
-record RaceReport(List<String> method, List<RaceLine> lines, List<String> leftOut) {
+record RaceReport(String subject, List<String> method, List<RaceLine> lines, List<String> leftOut) {
+    static final String MOLDAU = "Moldau";
+
+    RaceReport(List<String> method, List<RaceLine> lines, List<String> leftOut) {
+        this(MOLDAU, method, lines, leftOut);
+    }
+
     SequencedMap<String, List<RaceLine>> sections() {
         return lines.stream().collect(
                 Collectors.groupingBy(RaceLine::section, LinkedHashMap::new, Collectors.toList()));
@@ -22,7 +29,7 @@ record RaceReport(List<String> method, List<RaceLine> lines, List<String> leftOu
     String markdown() {
         var text = new StringBuilder("# Performance\n\n").append(String.join("\n", method)).append('\n');
         sections().forEach((section, rows) -> {
-            text.append("\n## ").append(section).append("\n\n| measurement | ratio | Moldau | ")
+            text.append("\n## ").append(section).append("\n\n| measurement | ratio | ").append(subject).append(" | ")
                     .append(rows.getFirst().peer()).append(" | unit |\n|---|---|---|---|---|\n");
             for (RaceLine each : rows) {
                 text.append(String.join(" | ", "| " + each.name(), "**" + each.ratioText() + "**",
@@ -31,6 +38,8 @@ record RaceReport(List<String> method, List<RaceLine> lines, List<String> leftOu
         });
         list(text, "Where Moldau uses more than half", profiled().stream()
                 .map(each -> each.section() + ", " + each.name() + ": " + each.profile() + ".").toList());
+        list(text, "Notes", lines.stream().filter(each -> !each.note().isEmpty())
+                .map(each -> each.section() + ", " + each.name() + ": " + each.note() + ".").toList());
         list(text, "Not measured", leftOut);
         return text.toString();
     }

@@ -29,13 +29,16 @@ final class RacedCluster implements AutoCloseable {
 
     private final RaceFolder folder;
     private final NodeSoftware software;
+    private final String moreSettings;
     private final List<Node> nodes = new ArrayList<>();
     private final List<Process> processes = new ArrayList<>();
     private final List<FetchRelay> relays = new ArrayList<>();
 
-    RacedCluster(RaceFolder folder, NodeSoftware software, List<NodeHost> hosts) throws IOException {
+    /// @param more lines of settings for each node
+    RacedCluster(RaceFolder folder, NodeSoftware software, List<NodeHost> hosts, String... more) throws IOException {
         this.folder = folder;
         this.software = software;
+        moreSettings = String.join("\n", more);
         int[] ports = RaceFolder.freePorts(3 * NODES);
         for (int i = 0; i < NODES; i++) {
             nodes.add(new Node(i + 1, hosts.get(i), ports[3 * i], ports[3 * i + 1], ports[3 * i + 2]));
@@ -72,7 +75,8 @@ final class RacedCluster implements AutoCloseable {
                 listener.security.protocol.map=PLAINTEXT:PLAINTEXT,REPLICATION:PLAINTEXT,CONTROLLER:PLAINTEXT
                 log.dirs=%s/data
                 """.formatted(node.id, node.at(node.port), node.at(node.replicationPort), node.at(node.controllerPort),
-                forBrokers, listed(each -> each.id + "@" + each.at(each.controllerPort)), name(node)));
+                forBrokers, listed(each -> each.id + "@" + each.at(each.controllerPort)), name(node))
+                + moreSettings);
     }
 
     private String name(Node node) {
@@ -130,6 +134,16 @@ final class RacedCluster implements AutoCloseable {
             }
         }
         throw folder.failed(name(nodes.getFirst()), "and its cluster did not " + what + " in time");
+    }
+
+    List<ProcessMeter> meters() {
+        return processes.stream().map(each -> new ProcessMeter(each.pid())).toList();
+    }
+
+    List<Path> dataFolders() throws IOException {
+        var folders = new ArrayList<Path>();
+        for (Node each : nodes) folders.add(settings(each).resolveSibling("data"));
+        return folders;
     }
 
     NodeHost host(int id) {

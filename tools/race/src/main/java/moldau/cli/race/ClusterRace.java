@@ -1,0 +1,191 @@
+package moldau.cli.race;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import moldau.base.fault.Malformed;
+import moldau.cli.race.ClusterRounds.Side;
+import moldau.cli.race.generator.LoadGenerator;
+import moldau.cli.race.generator.Traffic;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.wire.batch.Codec;
+
+/// Measures clusters under what production runs: three replicas, `acks=all`, idempotent producers, and a consumer that
+/// reads along. The last cluster is the reference, and fixed rates are parts of its highest rate.
+final class ClusterRace {
+    /// The first minute after a start is so many runs of the default length.
+    private static final int COLD_RUNS = 6;
+
+    private interface Opener {
+        LoadedCluster open() throws IOException, InterruptedException;
+    }
+
+    private record Contender(String name, Opener opener) {}
+
+    private interface Step {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private interface Running<L> {
+        ClusterRun run(L load, long nanos) throws IOException, InterruptedException;
+    }
+
+    private final List<Contender> contenders;
+    private final ClusterOptions options;
+    private final RaceResults results;
+    private final ClusterRounds rounds;
+    private final List<LoadedCluster> clusters = new ArrayList<>();
+    /// The reference's highest rate in MB/s, by whether the brokers flush.
+    private final Map<Boolean, Double> highestRates = new HashMap<>();
+
+    private ClusterRace(List<Contender> contenders, Race.Size size, ClusterOptions options, RaceResults results) {
+        this.contenders = contenders;
+        this.options = options;
+        this.results = results;
+        rounds = new ClusterRounds(size, options.seconds() * 1_000_000_000L, results);
+    }
+
+    /// Compares three nodes of Moldau with three of Apache Kafka, all on this machine.
+    static ClusterRace besideApache(RaceFolder folder, PeerJars peers, Race.Size size, ClusterOptions options,
+            RaceResults results) {
+        return new ClusterRace(List.of(starting(RaceReport.MOLDAU, folder, NodeSoftware.moldau()),
+                starting(Heat.Rival.BROKER.peer, folder, NodeSoftware.apache(peers))), size, options, results);
+    }
+
+    private static Contender starting(String name, RaceFolder folder, NodeSoftware software) {
+        return new Contender(name, () -> LoadedCluster.started(name, folder, software));
+    }
+
+    /// Loads the clusters that `--brokers` names.
+    static ClusterRace ofBrokers(Race.Size size, ClusterOptions options, RaceResults results) {
+        return new ClusterRace(options.brokers().stream()
+                .map(each -> new Contender(each, () -> LoadedCluster.at(each))).toList(), size, options, results);
+    }
+
+    void run() throws IOException, InterruptedException {
+        if (!options.startsClusters()) results.leaveOut("the brokers' CPU", "it is out of reach with --brokers");
+        try {
+            if (!attempt("cluster", this::openClusters)) return;
+            for (ClusterLoad each : options.loads()) attempt(each.id, () -> run(each));
+        } finally {
+            closeClusters();
+        }
+    }
+
+    private boolean attempt(String id, Step step) throws InterruptedException {
+        try {
+            step.run();
+            return true;
+        } catch (IOException | Refused | Unreachable | Malformed e) {
+            results.fail(id, e.getMessage());
+            return false;
+        }
+    }
+
+    private void openClusters() throws IOException, InterruptedException {
+        for (Contender each : contenders) clusters.add(each.opener.open());
+    }
+
+    private void closeClusters() throws IOException {
+        while (!clusters.isEmpty()) clusters.removeLast().close();
+    }
+
+    private void run(ClusterLoad load) throws IOException, InterruptedException {
+        switch (load) {
+            case RATE -> highestRate(false);
+            case LATENCY -> latencies(false);
+            case FLUSH -> latencies(true);
+            case LZ4 -> saturate("JSON in batches of lz4", Traffic.json(Codec.LZ4), false);
+            case ZSTD -> saturate("JSON in batches of zstd", Traffic.json(Codec.ZSTD), false);
+            case BACKLOG -> backlog();
+            case CONNECTIONS -> saturate("1,000 connections and partitions, batches of 1 KB", Traffic.CROWD, false);
+            case COLD -> cold();
+        }
+    }
+
+    /// Returns the reference's highest rate in MB/s, which is measured when it is first needed. Flushing has a rate of
+    /// its own, because a latency above the rate that a cluster sustains says only how long the run was.
+    private double highestRate(boolean flushes) throws IOException, InterruptedException {
+        if (!highestRates.containsKey(flushes)) {
+            RaceLine rate = saturate(kilobytes(flushes), Traffic.KILOBYTES, flushes).getFirst();
+            highestRates.put(flushes, RaceLine.median(rate.theirs().isEmpty() ? rate.ours() : rate.theirs()));
+        }
+        return highestRates.get(flushes);
+    }
+
+    private static String kilobytes(boolean flushes) {
+        return "1 KB records on 100 partitions" + (flushes ? ", flushed" : "");
+    }
+
+    private static String at(double megabytesPerSecond) {
+        return "at " + RaceLine.number(megabytesPerSecond) + " MB/s";
+    }
+
+    private List<RaceLine> saturate(String name, Traffic traffic, boolean flushes)
+            throws IOException, InterruptedException {
+        return measure(name, cluster -> new TopicLoad(cluster, traffic, flushes),
+                (load, nanos) -> ClusterRun.ofHighestRate(load.run(LoadGenerator.HIGHEST_RATE, nanos)));
+    }
+
+    private void latencies(boolean flushes) throws IOException, InterruptedException {
+        for (double rate : List.of(highestRate(flushes) / 4, highestRate(flushes) / 2)) {
+            measure(kilobytes(flushes) + ", " + at(rate), cluster -> new TopicLoad(cluster, Traffic.KILOBYTES, flushes),
+                    (load, nanos) -> ClusterRun.ofFixedRate(load.run(rate * 1e6, nanos)));
+        }
+    }
+
+    private void backlog() throws IOException, InterruptedException {
+        if (options.backlogBytes() == 0) {
+            results.leaveOut(ClusterLoad.BACKLOG.id, "give --backlog a size that the brokers' page caches cannot hold");
+            return;
+        }
+        double rate = highestRate(false) / 4;
+        measure("a backlog of " + options.backlogBytes() / 1_000_000 + " MB beside producers " + at(rate),
+                cluster -> new BacklogLoad(cluster, options.backlogBytes()),
+                (load, nanos) -> load.run(rate * 1e6, nanos));
+    }
+
+    /// Each run has new processes, and the machine to itself.
+    private void cold() throws IOException, InterruptedException {
+        if (!options.startsClusters()) {
+            results.leaveOut(ClusterLoad.COLD.id, "the race restarts no cluster that --brokers names");
+            return;
+        }
+        double rate = highestRate(false) / 4;
+        closeClusters();
+        List<Side> sides = contenders.stream().map(each -> side(each.name, each, (contender, nanos) -> {
+            try (LoadedCluster cluster = contender.opener.open();
+                    var load = new TopicLoad(cluster, Traffic.KILOBYTES, false)) {
+                return ClusterRun.ofColdBrokers(load.run(rate * 1e6, nanos));
+            }
+        })).toList();
+        int seconds = COLD_RUNS * options.seconds();
+        rounds.measureCold("the first " + seconds + " s after a start, " + at(rate), sides, seconds * 1_000_000_000L);
+    }
+
+    private <L extends Closeable> List<RaceLine> measure(String name, Function<LoadedCluster, L> loadOf,
+            Running<L> running) throws IOException, InterruptedException {
+        try (L ours = loadOf.apply(clusters.getFirst());
+                L theirs = clusters.size() > 1 ? loadOf.apply(clusters.getLast()) : null) {
+            var sides = new ArrayList<>(List.of(side(clusters.getFirst().name(), ours, running)));
+            if (theirs != null) sides.add(side(clusters.getLast().name(), theirs, running));
+            return rounds.measureWarm(name, sides);
+        }
+    }
+
+    /// A failure names the cluster in which it happened.
+    private static <L> Side side(String name, L load, Running<L> running) {
+        return new Side(name, nanos -> {
+            try {
+                return running.run(load, nanos);
+            } catch (IOException | Refused | Unreachable | Malformed e) {
+                throw new IOException(name + ": " + e.getMessage(), e);
+            }
+        });
+    }
+}

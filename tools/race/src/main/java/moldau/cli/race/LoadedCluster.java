@@ -1,0 +1,167 @@
+package moldau.cli.race;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.wire.Errors;
+import moldau.wire.message.MetadataResponse;
+
+/// One side of the cluster benchmark: nodes that the race has started, or a cluster of the user's, whose processes and
+/// files are out of reach. The race's topics in the latter are deleted at the end, also after Ctrl-C.
+final class LoadedCluster implements AutoCloseable {
+    private static final long PATIENCE_NANOS = 180_000_000_000L;
+    private static final int PROBE_MS = 200;
+    private static final Map<String, String> MOLDAU_FLUSHES = Map.of("moldau.durability", "fsync");
+    private static final Map<String, String> KAFKA_FLUSHES = Map.of("flush.messages", "1");
+
+    private final String name;
+    /// Null for a cluster of the user's.
+    private final RacedCluster nodes;
+    private final Admin admin;
+    private final Set<String> topics = ConcurrentHashMap.newKeySet();
+    private final Thread onSignal = new Thread(this::deleteTopics, "delete the race's topics");
+    private boolean isOver;
+
+    private LoadedCluster(String name, String bootstrapServers, RacedCluster nodes) {
+        this.name = name;
+        this.nodes = nodes;
+        admin = Admin.open(Map.of("bootstrap.servers", bootstrapServers));
+        if (nodes == null) Runtime.getRuntime().addShutdownHook(onSignal);
+    }
+
+    static LoadedCluster at(String bootstrapServers) throws IOException {
+        LoadedCluster cluster;
+        try {
+            cluster = new LoadedCluster(bootstrapServers, bootstrapServers, null);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        try {
+            int brokers = cluster.admin.describeCluster().brokers().size();
+            if (brokers >= RacedCluster.NODES) return cluster;
+            throw new IOException("the loads need three brokers, but " + bootstrapServers + " has " + brokers);
+        } catch (IOException | RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
+    }
+
+    static LoadedCluster started(String name, RaceFolder folder, NodeSoftware software)
+            throws IOException, InterruptedException {
+        // Deleted topics must leave the disk soon. With no delay at all, Apache Kafka would poll for them.
+        var nodes = new RacedCluster(folder, software, Collections.nCopies(RacedCluster.NODES, NodeHost.THIS),
+                "log.segment.delete.delay.ms=500");
+        try {
+            nodes.start(false);
+            return new LoadedCluster(name, nodes.bootstrapServers(), nodes);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            nodes.close();
+            throw e;
+        }
+    }
+
+    String name() {
+        return name;
+    }
+
+    Admin admin() {
+        return admin;
+    }
+
+    /// Empty for a cluster of the user's.
+    List<ProcessMeter> meters() {
+        return nodes == null ? List.of() : nodes.meters();
+    }
+
+    /// Empty for a cluster of the user's.
+    List<Path> dataFolders() throws IOException {
+        return nodes == null ? List.of() : nodes.dataFolders();
+    }
+
+    /// Creates a topic with three replicas, of which two must be in sync, and returns its name once its leaders serve.
+    ///
+    /// @param flushes whether replicas flush to the disk before a write is acknowledged
+    String createTopic(int partitions, boolean flushes) throws IOException, InterruptedException {
+        String topic = "moldau-race-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
+        var settings = new HashMap<>(Map.of("min.insync.replicas", "2"));
+        if (flushes) settings.putAll(isMoldau(topic) ? MOLDAU_FLUSHES : KAFKA_FLUSHES);
+        create(new Admin.NewTopic(topic, partitions, (short) RacedCluster.NODES, settings));
+        for (long began = System.nanoTime(); ; Thread.sleep(PROBE_MS)) {
+            try {
+                admin.offsets(admin.partitions(topic), Admin.LATEST);
+                return topic;
+            } catch (Refused e) {
+                if (!Errors.retriable(e.code()) || System.nanoTime() - began > PATIENCE_NANOS) throw e;
+            }
+        }
+    }
+
+    /// After Ctrl-C the race goes on until the process ends, and must leave no new topic behind.
+    private synchronized void create(Admin.NewTopic topic) throws IOException {
+        if (isOver) throw new IOException("the benchmark was stopped");
+        topics.add(topic.name());
+        admin.createTopic(topic, false);
+    }
+
+    private boolean isMoldau(String unusedTopic) {
+        try {
+            admin.createTopic(new Admin.NewTopic(unusedTopic, 1, (short) RacedCluster.NODES, MOLDAU_FLUSHES), true);
+            return true;
+        } catch (Refused e) {
+            if (e.code() != Errors.INVALID_CONFIG) throw e;
+            return false;
+        }
+    }
+
+    /// A cluster that has dropped a follower does less work and waits for less, so its figures must not count.
+    void checkInSync(String topic) throws IOException {
+        MetadataResponse.Topic described = admin.topic(topic);
+        if (described == null) throw new IOException("the topic " + topic + " was deleted");
+        for (var each : described.partitions()) {
+            if (each.isrNodes().size() < RacedCluster.NODES) {
+                throw new IOException("the ISR of " + topic + "-" + each.partitionIndex() + " shrank to "
+                        + each.isrNodes());
+            }
+        }
+    }
+
+    /// Returns when the brokers have done the work that follows, so that it counts for no run.
+    void deleteTopic(String topic) throws IOException, InterruptedException {
+        admin.deleteTopic(topic);
+        topics.remove(topic);
+        Thread.sleep(1000);
+        ProcessMeter.awaitRest(meters());
+    }
+
+    private synchronized void deleteTopics() {
+        isOver = true;
+        for (String each : topics) {
+            try {
+                admin.deleteTopic(each);
+            } catch (Refused | Unreachable e) {
+                if (e instanceof Refused refused && refused.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION) continue;
+                System.err.println("moldau: could not delete the topic " + each + ": " + e.getMessage());
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (nodes; admin) {
+            if (nodes != null) return;
+            deleteTopics();
+            Runtime.getRuntime().removeShutdownHook(onSignal);
+        } catch (IllegalStateException _) {
+            // The process is ending, and the hook deletes the topics.
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package moldau.cli.race;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import moldau.cli.options.Arguments;
+import moldau.server.Version;
+
+/// The sentences at the top of a report, which say how its figures came about.
+final class RaceMethod {
+    static final String FAILOVER = "Each round of a failover has a new cluster, and all count.";
+
+    private RaceMethod() {}
+
+    static List<String> besideApache(Arguments given, PeerJars peers) throws IOException {
+        return List.of(
+                writtenBy(given) + Version.text() + " beside Apache Kafka " + peers.version()
+                        + ", both with their default settings,",
+                "except that Moldau's broker lines name their number of event loops.",
+                "The machine, which nodes and loads share: " + machine() + ".",
+                "A ratio is Moldau's figure divided by the other system's, so lower is better unless the unit says"
+                        + " otherwise.");
+    }
+
+    static List<String> ofBrokers(Arguments given) throws IOException {
+        return List.of(writtenBy(given) + "the load came from " + machine() + ".",
+                "A ratio is the first cluster's figure divided by the second's.");
+    }
+
+    static List<String> ofHeats(Race.Size size) {
+        return List.of("Each workload runs " + (size.warmUps() + size.rounds()) + " rounds on both sides,",
+                "of which the last " + size.rounds() + " count. The table gives the median, minimum and maximum. CPU"
+                        + " is measured for the process under test,",
+                "including kernel time and excluding JIT compilation. Brokers are tested with Apache Kafka's client,"
+                        + " and libraries against Moldau's broker.");
+    }
+
+    static String ofLibrdkafka(String version) {
+        return "librdkafka " + version + " is called from Java, with `enable.idempotence` and `check.crcs` turned on."
+                + " It passes bytes where Moldau's client makes strings, and reports no outcome for each record.";
+    }
+
+    static List<String> ofClusters(Race.Size size, ClusterOptions options) {
+        return List.of("A cluster's topics have three replicas and `min.insync.replicas=2`. Idempotent producers send"
+                        + " prepared batches with `acks=all`, and a consumer checks each.",
+                "After a warm-up, the clusters take turns for " + size.rounds() + " runs of " + options.seconds()
+                        + " s; five runs that disagree by more than 15 % are repeated once at twice the length.",
+                "The table gives the median, minimum and maximum. CPU is that of all brokers, with the kernel and"
+                        + " without JIT compilation, and bytes are the records' values before compression.",
+                "Fixed rates are a quarter or half of the last cluster's highest rate, and latency counts from when a"
+                        + " batch was due.");
+    }
+
+    private static String writtenBy(Arguments given) {
+        var command = new ArrayList<>(List.of("moldau race"));
+        if (given.has("--quick")) command.add("--quick");
+        for (String option : List.of("--only", "--partitions", "--namespace", "--brokers", "--seconds", "--backlog")) {
+            given.all(option).forEach(each -> command.add(option + " " + each));
+        }
+        return "Written by `" + String.join(" ", command) + "`: ";
+    }
+
+    private static String machine() throws IOException {
+        String processor = fact("/proc/cpuinfo", "model name", System.getProperty("os.arch"));
+        String kilobytes = fact("/proc/meminfo", "MemTotal", "").replaceAll("\\D", "");
+        return Runtime.getRuntime().availableProcessors() + " cores of " + processor + ", "
+                + (kilobytes.isEmpty() ? "" : Math.round(Long.parseLong(kilobytes) / 1048576.0) + " GB, ")
+                + "Linux " + System.getProperty("os.version").split("-")[0] + ", Java " + Runtime.version().feature();
+    }
+
+    private static String fact(String file, String label, String otherwise) throws IOException {
+        return Files.readAllLines(Path.of(file)).stream().filter(line -> line.startsWith(label))
+                .map(line -> line.substring(line.indexOf(':') + 1).strip()).findFirst().orElse(otherwise);
+    }
+}
