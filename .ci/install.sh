@@ -110,6 +110,13 @@ install_packagers() {
   need ip iproute2
 }
 
+install_network_tools() {
+  need ip iproute2
+  need nft nftables
+  need vde_switch vde-switch
+  need wirefilter vde-wirefilter
+}
+
 install_kubernetes() {
   provide KUBERNETES_TOOLS \
     "$(conda_programs kubernetes kubernetes-helm=4 kubernetes-server=1.34 kubernetes-client=1.34 etcd=3.4)"

@@ -62,6 +62,13 @@ console_tabs() {
   . .ci/install.sh && install_browser && .ci/test system TabsInBrowserTest -Dconsole.timed=true
 }
 
+failover() { ./moldau race --only failover --out "$RESULT" "$@"; }
+
+failover_between_hosts() {
+  . .ci/install.sh && install_network_tools \
+    && tests/system/benchmarks/failover-between-hosts.sh --without-peer --out "$RESULT"
+}
+
 # The race measures starts too, so the caches for quick starts must be ready before it.
 benchmarks() { find_lib && train && ./moldau race --quick --out "$RESULT"; }
 
@@ -108,6 +115,9 @@ step calm '.ci/test system CalmUnderLoad -Dcalm.minutes=30 -Dcalm.busy=6 -Dcalm.
 step values '.ci/test cli ValuesByEveryWayTest -Dvalues.count=10000' "${product[@]}" tools/cli
 step sql-memory '.ci/test cli SqlMemoryTest -Dsql.records=30000000' "${product[@]}" tools/cli
 step console-tabs console_tabs "${product[@]}" "${ci[@]}" tests/system
+step failover failover "${product[@]}" @machine
+step failover-partitions 'failover --partitions 3000 --without-peer' "${product[@]}" @machine
+step failover-hosts failover_between_hosts "${product[@]}" tests/system/benchmarks @machine
 if step benchmarks benchmarks "${product[@]}" @machine && [ -z "$PLAN" ]; then
   "$JDK/bin/java" .ci/RaceFigures.java "$RESULT/performance.md" docs/reference/benchmarks.md README.md \
     || failures=$((failures + 1))

@@ -57,9 +57,8 @@ final class LoadedCluster implements AutoCloseable {
 
     static LoadedCluster started(String name, RaceFolder folder, NodeSoftware software)
             throws IOException, InterruptedException {
-        // Deleted topics must leave the disk soon. With no delay at all, Apache Kafka would poll for them.
         var nodes = new RacedCluster(folder, software, Collections.nCopies(RacedCluster.NODES, NodeHost.THIS),
-                "log.segment.delete.delay.ms=500");
+                NodeSoftware.QUICK_DELETION);
         try {
             nodes.start(false);
             return new LoadedCluster(name, nodes.bootstrapServers(), nodes);

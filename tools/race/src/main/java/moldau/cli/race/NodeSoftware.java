@@ -9,6 +9,9 @@ import moldau.cli.local.Launcher;
 /// How a node of Moldau or of Apache Kafka is formatted and started. Each has the flags of the JVM that its own start
 /// script gives it.
 record NodeSoftware(String name, List<String> format, List<String> start) {
+    /// Deleted topics must leave the disk soon. With no delay at all, Apache Kafka would poll for them.
+    static final String QUICK_DELETION = "log.segment.delete.delay.ms=500";
+
     private static final String CLUSTER_ID = "bW9sZGF1LXJhY2UtaWQtMQ";
     private static final List<String> APACHE_FLAGS = List.of("-Xms1G", "-Xmx1G", "-XX:+UseG1GC",
             "-XX:MaxGCPauseMillis=20", "-XX:InitiatingHeapOccupancyPercent=35", "-XX:+ExplicitGCInvokesConcurrent");

@@ -52,9 +52,9 @@ final class RacedNode {
                 share.coordinator.state.topic.replication.factor=1
                 share.coordinator.state.topic.min.isr=1
                 group.initial.rebalance.delay.ms=0
-                log.segment.delete.delay.ms=0
                 """.formatted(port, tlsPort, RaceFolder.freePort(), name)
-                + String.join("\n", NodeSoftware.joined(keys.ofNode(), more)) + "\n");
+                + String.join("\n", NodeSoftware.joined(keys.ofNode(), more)) + "\n"
+                + NodeSoftware.QUICK_DELETION + "\n");
     }
 
     static RacedNode moldau(RaceFolder folder, RaceKeys keys) throws IOException {
