@@ -18,6 +18,7 @@ import moldau.base.settings.Settings;
 import moldau.broker.api.SchemaIds;
 import moldau.broker.audit.NodeAudit;
 import moldau.broker.audit.OwnChanges;
+import moldau.broker.audit.SchemaWrites;
 import moldau.broker.config.AuditSettings;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.Configs;
@@ -390,6 +391,11 @@ public final class Node {
     /// Says who knows the schemas that topics may ask for. Without the role broker nobody asks.
     public void knowSchemasBy(SchemaIds.Source source) {
         if (broker != null) broker.schemaIds().answerBy(source);
+    }
+
+    /// Says who describes, for the audit log, the records that clients produce to the registry's topic.
+    public void describeSchemasBy(SchemaWrites.Describer describer) {
+        audit.schemas().describeBy(describer);
     }
 
     public NodeSettings settings() {

@@ -166,9 +166,9 @@ final class NodeClients {
     /// @return null before the node is ready and registered
     private static Map<String, String> withPass(
             Map<String, String> connection, Node node, Function<BrokerImage, String> pass) {
-        // Without an authorizer, brokers have no use for a pass.
+        // Without an authorizer or an audit log, brokers have no use for a pass.
         boolean hasAuthorizer = !node.settings().settings().get(AccessSettings.AUTHORIZER_CLASS_NAME).isEmpty();
-        if (connection == null || !hasAuthorizer) return connection;
+        if (connection == null || !hasAuthorizer && !node.audit().isOn()) return connection;
         ClusterImage image = node.vitals().image();
         BrokerImage self = image == null ? null : image.broker(node.settings().nodeId());
         if (self == null) return null;

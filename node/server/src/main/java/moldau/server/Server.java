@@ -17,6 +17,7 @@ import moldau.broker.config.SettingsRefused;
 import moldau.http.ServiceContext;
 import moldau.http.ServiceMemory;
 import moldau.server.audit.AuditedWorld;
+import moldau.server.audit.SchemaChanges;
 import moldau.server.backup.BackupSchedule;
 import moldau.server.client.NodeConnection;
 import moldau.server.watch.NodeWatch;
@@ -62,6 +63,7 @@ public final class Server implements AutoCloseable {
         this.registry = new NodeRegistry(node, connection, services.memory().schemas());
         node.knowSchemasBy(registry);
         node.importSchemasBy(registry::importFrom);
+        if (world.audit().isOn()) node.describeSchemasBy(SchemaChanges::produced);
     }
 
     /// Starts a server and waits until clients can use it.

@@ -32,12 +32,27 @@ import moldau.client.Refused;
 import moldau.server.audit.AuditLine;
 import moldau.state.cluster.Bootstrap;
 import moldau.state.cluster.Features;
+import moldau.wire.Errors;
 import moldau.wire.ScramMechanism;
 import moldau.wire.WireWriter;
+import moldau.wire.acl.AclOperation;
+import moldau.wire.acl.AclPermission;
+import moldau.wire.acl.PatternType;
+import moldau.wire.acl.ResourceType;
 import moldau.wire.message.Api;
+import moldau.wire.message.CreateAclsRequest;
+import moldau.wire.message.CreateAclsResponse;
+import moldau.wire.message.CreateDelegationTokenRequest;
+import moldau.wire.message.CreateDelegationTokenResponse;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.DeleteTopicsRequest;
 import moldau.wire.message.DeleteTopicsResponse;
+import moldau.wire.message.DescribeAclsRequest;
+import moldau.wire.message.DescribeAclsResponse;
+import moldau.wire.message.DescribeDelegationTokenRequest;
+import moldau.wire.message.DescribeDelegationTokenResponse;
+import moldau.wire.message.DescribeUserScramCredentialsRequest;
+import moldau.wire.message.DescribeUserScramCredentialsResponse;
 import moldau.wire.message.EnvelopeRequest;
 import moldau.wire.message.RequestHeader;
 import org.junit.jupiter.api.AfterAll;
@@ -72,8 +87,8 @@ class AuditTrailTest {
         HELD.setReuseAddress(true);
         HELD.bind(null);
         String quorum = "127.0.0.1:" + HELD.getLocalPort();
-        String users = PLAIN + "username=node password=? user_node=? user_admin=? user_bob=?;".replace("?",
-                '"' + PASSWORD + '"');
+        String users = PLAIN + "username=node password=? user_node=? user_admin=? user_bob=? user_eve=?;"
+                .replace("?", '"' + PASSWORD + '"');
         var settings = new HashMap<>(Map.of("log.dirs", dir.resolve("1").toString(), "process.roles", "controller",
                 "listeners", "CONTROLLER://" + quorum, "controller.quorum.bootstrap.servers", quorum,
                 "listener.security.protocol.map", "CLIENTS:SASL_PLAINTEXT,CONTROLLER:SASL_PLAINTEXT",
@@ -84,7 +99,8 @@ class AuditTrailTest {
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "moldau.durability", "replicated", "broker.session.timeout.ms", "60000",
                 "offsets.topic.num.partitions", "1", "moldau.audit.dir", dir.resolve("audit").toString(),
-                "moldau.topic.undelete.hours", "1", "auto.create.topics.enable", "true"));
+                "moldau.topic.undelete.hours", "1", "auto.create.topics.enable", "true",
+                "delegation.token.secret.key", PASSWORD));
         NodeSettings first = ((NodeSettings.Read.Good) NodeSettings.development(settings)).node();
         var storage = new NodeStorage(first);
         storage.format("audited", storage.standalone(), Bootstrap.atFormat(Features.METADATA_LATEST), false);
@@ -208,6 +224,52 @@ class AuditTrailTest {
     }
 
     @Test
+    void eachDelegationTokenThatIsHandedOutHasAnEntryWithoutItsSecret() throws Exception {
+        var token = admin.links().askAny(CreateDelegationTokenRequest.DEFAULT.withMaxLifetimeMs(-1),
+                CreateDelegationTokenResponse.class);
+        var all = DescribeDelegationTokenRequest.DEFAULT;
+        // The broker learns of the token after the controller has responded.
+        while (admin.links().askAny(all, DescribeDelegationTokenResponse.class).tokens().isEmpty()) Thread.sleep(5);
+        try (Admin bob = Admin.open(as("bob", PASSWORD, "shop"))) {
+            assertEquals(List.of(), bob.links().askAny(all, DescribeDelegationTokenResponse.class).tokens());
+        }
+
+        assertEquals(List.of("User:admin DescribeDelegationToken success owner=User:admin"),
+                log.about(token.tokenId()).stream().filter(each -> !each.contains("Create")).toList());
+    }
+
+    @Test
+    void onlyAUserWithThePermissionsOfABackupCanReportOne() throws Exception {
+        var report = DescribeUserScramCredentialsRequest.DEFAULT.withIncludeKeys(true)
+                .withBackup(new DescribeUserScramCredentialsRequest.Backup("s3://me:sesame@bucket", true, "mine", 3));
+        admin.users().set("dave", ScramMechanism.SHA_512, 4096, new Secret("sesame"));
+        try (Admin eve = Admin.open(as("eve", PASSWORD, "moldau-backup"))) {
+            for (var each : List.of(AclOperation.DESCRIBE_CONFIGS, AclOperation.DESCRIBE, AclOperation.ALTER)) {
+                assertEquals(Errors.CLUSTER_AUTHORIZATION_FAILED,
+                        eve.links().askAny(report, DescribeUserScramCredentialsResponse.class).errorCode());
+                grantOnCluster("User:eve", each);
+            }
+            assertEquals(List.of(), eve.links().askAny(report, DescribeUserScramCredentialsResponse.class).results());
+        }
+
+        String denied = "User:eve ReportBackup denied CLUSTER_AUTHORIZATION_FAILED";
+        assertEquals(List.of(denied, denied, denied,
+                "User:eve Backup success topics=3 location=[hidden] reported_by=client"), log.all().stream()
+                .filter(it -> it.user().equals("User:eve") && !it.operation().equals("Logon"))
+                .map(AuditProbe::summary).toList());
+    }
+
+    /// Returns when the broker knows the ACL.
+    private static void grantOnCluster(String principal, AclOperation operation) throws InterruptedException {
+        var acl = new CreateAclsRequest.Creation(ResourceType.CLUSTER.code(), ResourceType.CLUSTER_NAME,
+                PatternType.LITERAL.code(), principal, "*", operation.code(), AclPermission.ALLOW.code());
+        admin.links().askAny(new CreateAclsRequest(List.of(acl)), CreateAclsResponse.class);
+        var same = new DescribeAclsRequest(acl.resourceType(), acl.resourceName(), acl.resourcePatternType(),
+                principal, acl.host(), acl.operation(), acl.permissionType());
+        while (admin.links().askAny(same, DescribeAclsResponse.class).resources().isEmpty()) Thread.sleep(5);
+    }
+
+    @Test
     void whatNodesDoByThemselvesIsRecordedOnce() throws Exception {
         admin.links().coordinator("billing");
         var id = admin.createTopic(new Admin.NewTopic("gone", 1, (short) 1, Map.of()), false).topicId();
@@ -224,7 +286,8 @@ class AuditTrailTest {
         log.await(it -> it.get("resources", "name").equals("__consumer_offsets") && it.isSuccess());
         assertEquals(1, log.about("__consumer_offsets").stream()
                 .filter(each -> each.startsWith("User:node CreateTopics success")).count());
-        assertEquals("node", log.await(it -> it.operation().equals("Backup")).user());
+        assertEquals("node", log.await(it -> it.operation().equals("Backup") && !it.details().contains("reported_by"))
+                .user());
         assertEquals("2", log.await(it -> it.operation().equals("BrokerRegistration")).get("resources", "name"));
     }
 

@@ -25,4 +25,8 @@ public record AuditEntry(Actor actor, Activity activity, String operation, Resou
     public static AuditEntry login(Actor actor, String mechanism, Outcome outcome) {
         return new AuditEntry(actor, Activity.LOGIN, mechanism, Resource.CLUSTER, outcome);
     }
+
+    public AuditEntry withOutcome(Outcome other) {
+        return new AuditEntry(actor, activity, operation, resource, other);
+    }
 }

@@ -186,10 +186,13 @@ public final class Rights {
         };
     }
 
-    /// The keys are for whoever could set any password, or could read the keys in the metadata log.
+    /// The keys are for whoever could set any password, or could read the keys in the metadata log. The end of
+    /// a backup is reported by somebody who has all that a backup needs on the cluster.
     private static Screened scrams(Access access, DescribeUserScramCredentialsRequest question) {
-        boolean may = access.may(AclOperation.DESCRIBE) && (!question.includeKeys()
-                || access.sees(AclOperation.CLUSTER_ACTION) || access.may(AclOperation.ALTER));
+        boolean isReport = question.backup() != null;
+        boolean may = access.may(AclOperation.DESCRIBE) && (!isReport || access.may(AclOperation.DESCRIBE_CONFIGS))
+                && (!question.includeKeys() && !isReport
+                        || access.sees(AclOperation.CLUSTER_ACTION) || access.may(AclOperation.ALTER));
         return may ? Screened.all(question) : Screened.refused(Refusals.whole(question, access.version()));
     }
 

@@ -56,7 +56,7 @@ public final class BrokerApis {
         public static Shared of(Parts parts) {
             var produce = new Produce(
                     parts.shards(), new ProduceAnswers(), parts.each(Local::participation, Participation[]::new),
-                    parts.schemaIds(), parts.firstBatches(), parts.audit().uses());
+                    parts.schemaIds(), parts.firstBatches(), parts.audit());
             return new Shared(produce, new Fetch(parts.shards(), parts.random(),
                     parts.settings().get(BrokerSettings.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS),
                     new Fetch.Choice(parts.nodeId(), parts.settings().get(BrokerSettings.FETCH_MAX_BYTES),

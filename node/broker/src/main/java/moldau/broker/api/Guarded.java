@@ -52,9 +52,10 @@ final class Guarded implements Handler {
     /// @param audit is told of refusals
     static Map<Api, Handler> all(
             Map<Api, Handler> table, Policy policy, Function<Loop, ClusterImage> images, Audit audit) {
-        if (policy == null) return table;
+        // The audit log needs passes too, to tell a node's schema registry from a client that takes its name.
+        if (policy == null && !audit.isOn()) return table;
         var guarded = new EnumMap<Api, Handler>(Api.class);
-        table.forEach((api, handler) -> guarded.put(api, Rights.of(api) instanceof Rights.Right.None
+        table.forEach((api, handler) -> guarded.put(api, policy == null || Rights.of(api) instanceof Rights.Right.None
                 ? handler : new Guarded(api, handler, policy, images, audit)));
         guarded.computeIfPresent(Api.API_VERSIONS, (_, versions) -> (request, responder) -> {
             String pass = request.nodePass();

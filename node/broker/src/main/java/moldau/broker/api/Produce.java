@@ -1,6 +1,10 @@
 package moldau.broker.api;
 
+import moldau.base.audit.Audit;
+import moldau.broker.audit.Actors;
 import moldau.broker.audit.FirstUses;
+import moldau.broker.audit.NodeAudit;
+import moldau.broker.audit.SchemaWrites;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.coordinator.CoordinatorTopics;
@@ -23,12 +27,14 @@ public final class Produce implements Handler {
     private final ProduceAnswers answers;
     private final FirstBatches firstBatches;
     private final FirstUses uses;
+    private final SchemaWrites schemaWrites;
 
     /// @param answers who turns what became of the batches into a response
     /// @param participations one for each shard
     Produce(Shards shards, ProduceAnswers answers, Participation[] participations, SchemaIds schemaIds,
-            FirstBatches firstBatches, FirstUses uses) {
-        this.uses = uses;
+            FirstBatches firstBatches, NodeAudit audit) {
+        this.uses = audit.uses();
+        this.schemaWrites = audit.schemas();
         this.shards = shards;
         this.answers = answers;
         this.firstBatches = firstBatches;
@@ -52,10 +58,16 @@ public final class Produce implements Handler {
                     : home.image().topic(topic.name());
             short wrong = !legalAcks ? Errors.INVALID_REQUIRED_ACKS : check(request, topic, image);
             if (wrong == Errors.NONE) uses.writes(request, image.name());
+            boolean isWatched = wrong == Errors.NONE && schemaWrites.watches(request, image.name());
             for (ProduceRequest.Partition row : topic.partitionData()) {
                 Producing.Part part = producing.part(topic, row);
-                if (wrong != Errors.NONE) part.refuse(wrong, null);
-                else owners |= 1L << hand(part, image, row, request).loop().index();
+                if (wrong != Errors.NONE) {
+                    part.refuse(wrong, null);
+                } else if (isWatched && !watch(producing, part, row, request)) {
+                    part.refuse(Errors.POLICY_VIOLATION, Audit.REFUSAL);
+                } else {
+                    owners |= 1L << hand(part, image, row, request).loop().index();
+                }
             }
         }
         request.client().uses(owners);
@@ -72,6 +84,16 @@ public final class Produce implements Handler {
             return Errors.INVALID_TOPIC_EXCEPTION;
         }
         return Errors.NONE;
+    }
+
+    /// Sees to it that the audit log learns what becomes of a batch of schemas.
+    ///
+    /// @return whether the batch may be appended
+    private boolean watch(Producing producing, Producing.Part part, ProduceRequest.Partition row, Request request) {
+        if (row.records() == null) return true;
+        SchemaWrites.Write write = schemaWrites.begin(Actors.of(request), row.records(), !producing.isAudited());
+        part.auditedAs(write);
+        return !write.isRefused();
     }
 
     /// @return the owner of the partition

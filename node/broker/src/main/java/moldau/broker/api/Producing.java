@@ -5,6 +5,7 @@ import java.util.List;
 import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.Task;
+import moldau.broker.audit.SchemaWrites;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.logging.Refused;
@@ -44,6 +45,7 @@ final class Producing implements Shard.Written {
     private boolean answered;
     private Loop.Timer timer;
     private int graces;
+    private boolean isAudited;
 
     Producing(
             Request request, ProduceRequest body, Responder responder, Shard home,
@@ -62,6 +64,11 @@ final class Producing implements Shard.Written {
 
     List<Part> parts() {
         return parts;
+    }
+
+    /// Whether one of the parts so far has entries in the audit log.
+    boolean isAudited() {
+        return isAudited;
     }
 
     /// The next partition's share, in the order of the request.
@@ -110,6 +117,7 @@ final class Producing implements Shard.Written {
             home.waits().writeEnds();
             timer.cancel();
         }
+        if (isAudited) parts.forEach(Part::audit);
         if (body.acks() != NONE) {
             responder.send((out, version) -> answers.write(out, version, this, request, home.image()));
             return;
@@ -144,6 +152,8 @@ final class Producing implements Shard.Written {
         private Partition partition;
         /// The outbox of the partition's loop; null if that is the connection's loop.
         private Outbox<Task> results;
+        /// Null unless the batch changes schemas and has entries in the audit log.
+        private SchemaWrites.Write schemaWrite;
         private long lastOffset = -1;
         private boolean done;
         private volatile boolean awaitsReplicas;
@@ -200,6 +210,15 @@ final class Producing implements Shard.Written {
 
         void returnsThrough(Outbox<Task> outbox) {
             results = outbox;
+        }
+
+        void auditedAs(SchemaWrites.Write write) {
+            schemaWrite = write;
+            isAudited = true;
+        }
+
+        private void audit() {
+            if (schemaWrite != null) schemaWrite.ended(error, lastOffset >= 0);
         }
 
         void startOffset(long offset) {

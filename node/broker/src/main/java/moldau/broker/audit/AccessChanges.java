@@ -22,6 +22,7 @@ import moldau.wire.message.CreateDelegationTokenRequest;
 import moldau.wire.message.CreateDelegationTokenResponse;
 import moldau.wire.message.DeleteAclsRequest;
 import moldau.wire.message.DeleteAclsResponse;
+import moldau.wire.message.DescribeDelegationTokenResponse;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 import moldau.wire.message.ExpireDelegationTokenResponse;
@@ -109,6 +110,16 @@ final class AccessChanges {
             token = token.with("owner", question.ownerPrincipalType() + ":" + question.ownerPrincipalName());
         }
         return token(Activity.CREATE, token, answer.errorCode(), answer.expiryTimestampMs());
+    }
+
+    /// Each token whose secret the response hands out has an entry.
+    static List<Change> of(DescribeDelegationTokenResponse answer) {
+        if (answer.errorCode() != Errors.NONE) {
+            return List.of(new Change(Activity.READ, new Resource(TOKEN, ANY), answer.errorCode()));
+        }
+        return answer.tokens().stream().map(it -> new Change(Activity.READ,
+                new Resource(TOKEN, it.tokenId()).with("owner", it.principalType() + ":" + it.principalName()),
+                Errors.NONE)).toList();
     }
 
     /// The request names the token only by its secret, so the entry does not name it.

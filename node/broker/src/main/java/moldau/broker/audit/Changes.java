@@ -32,6 +32,8 @@ import moldau.wire.message.DeleteShareGroupOffsetsRequest;
 import moldau.wire.message.DeleteShareGroupOffsetsResponse;
 import moldau.wire.message.DeleteTopicsRequest;
 import moldau.wire.message.DeleteTopicsResponse;
+import moldau.wire.message.DescribeDelegationTokenRequest;
+import moldau.wire.message.DescribeDelegationTokenResponse;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 import moldau.wire.message.ExpireDelegationTokenRequest;
@@ -67,8 +69,8 @@ public final class Changes {
                     WRITE_TXN_MARKERS, UPDATE_FEATURES, ADD_RAFT_VOTER, REMOVE_RAFT_VOTER, BROKER_REGISTRATION,
                     CONTROLLER_REGISTRATION, UNREGISTER_BROKER, UNREGISTER_CONTROLLER -> true;
 
-            // It reads secrets if it asks for the keys, as a backup does.
-            case DESCRIBE_USER_SCRAM_CREDENTIALS -> true;
+            // These can read secrets. The first also carries the report of a backup.
+            case DESCRIBE_USER_SCRAM_CREDENTIALS, DESCRIBE_DELEGATION_TOKEN -> true;
 
             // What producers and consumers do all day. Their first use of a topic is recorded instead.
             case PRODUCE, FETCH, SHARE_FETCH, SHARE_ACKNOWLEDGE, INIT_PRODUCER_ID, ADD_PARTITIONS_TO_TXN,
@@ -88,7 +90,7 @@ public final class Changes {
                     LIST_PARTITION_REASSIGNMENTS, DESCRIBE_PRODUCERS, DESCRIBE_TRANSACTIONS, DESCRIBE_TOPIC_PARTITIONS,
                     DESCRIBE_GROUPS, CONSUMER_GROUP_DESCRIBE, STREAMS_GROUP_DESCRIBE, SHARE_GROUP_DESCRIBE,
                     DESCRIBE_SHARE_GROUP_OFFSETS, DESCRIBE_CONFIGS, DESCRIBE_CLIENT_QUOTAS, DESCRIBE_CLUSTER,
-                    DESCRIBE_ACLS, DESCRIBE_LOG_DIRS, DESCRIBE_QUORUM, DESCRIBE_DELEGATION_TOKEN -> false;
+                    DESCRIBE_ACLS, DESCRIBE_LOG_DIRS, DESCRIBE_QUORUM -> false;
         };
     }
 
@@ -104,7 +106,7 @@ public final class Changes {
             case UpdateFeaturesRequest it -> !it.validateOnly();
             case OffsetCommitRequest it -> it.generationIdOrMemberEpoch() < 0;
             case LeaveGroupRequest it -> GroupChanges.isRemoval(it);
-            case DescribeUserScramCredentialsRequest it -> it.includeKeys();
+            case DescribeUserScramCredentialsRequest it -> it.includeKeys() || it.backup() != null;
             default -> mayBeOf(question.api());
         };
     }
@@ -114,6 +116,9 @@ public final class Changes {
     /// @param answer null if there will be none
     /// @param image from before the request, for the names of topics that it gives by id
     public static List<AuditEntry> entries(Actor actor, Request question, Response answer, ClusterImage image) {
+        if (question instanceof DescribeUserScramCredentialsRequest it && it.backup() != null) {
+            return List.of(BackupReports.entry(actor, it.backup(), (DescribeUserScramCredentialsResponse) answer));
+        }
         boolean isRestore = question instanceof WriteTxnMarkersRequest it && !it.restores().isEmpty();
         String operation = isRestore ? TopicChanges.RESTORE : question.api().apiName();
         return changes(question, answer != null ? answer : FailedChanges.of(question, Change.UNANSWERED, null), image)
@@ -139,6 +144,7 @@ public final class Changes {
             case DescribeUserScramCredentialsRequest it ->
                     AccessChanges.of(it, (DescribeUserScramCredentialsResponse) answer);
             case CreateDelegationTokenRequest it -> AccessChanges.of(it, (CreateDelegationTokenResponse) answer);
+            case DescribeDelegationTokenRequest _ -> AccessChanges.of((DescribeDelegationTokenResponse) answer);
             case RenewDelegationTokenRequest _ -> AccessChanges.of((RenewDelegationTokenResponse) answer);
             case ExpireDelegationTokenRequest _ -> AccessChanges.of((ExpireDelegationTokenResponse) answer);
             case OffsetCommitRequest it -> GroupChanges.of(it, (OffsetCommitResponse) answer, image);

@@ -35,7 +35,11 @@ final class ConfigChanges {
     /// Hides what DescribeConfigs hides, which includes every unknown setting, and a URL that may carry a password.
     static String shown(byte type, String key, String value) {
         if (value == null) return REMOVED;
-        return ConfigDescriptions.isShown(type, key) && !URL_WITH_SECRET.matcher(value).find() ? value : HIDDEN;
+        return ConfigDescriptions.isShown(type, key) ? withoutSecret(value) : HIDDEN;
+    }
+
+    static String withoutSecret(String url) {
+        return URL_WITH_SECRET.matcher(url).find() ? HIDDEN : url;
     }
 
     static List<Change> of(AlterConfigsRequest question, AlterConfigsResponse answer) {

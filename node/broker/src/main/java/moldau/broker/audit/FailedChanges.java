@@ -15,6 +15,8 @@ import moldau.wire.message.DeleteRecordsRequest;
 import moldau.wire.message.DeleteRecordsResponse;
 import moldau.wire.message.DeleteShareGroupOffsetsRequest;
 import moldau.wire.message.DeleteShareGroupOffsetsResponse;
+import moldau.wire.message.DescribeDelegationTokenRequest;
+import moldau.wire.message.DescribeDelegationTokenResponse;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 import moldau.wire.message.LeaveGroupRequest;
@@ -34,11 +36,13 @@ public final class FailedChanges {
 
     /// Returns the response to a change while the audit log refuses changes.
     ///
-    /// @return null for a node's registration, without which the cluster would lose that node
+    /// @return null for a node's registration, without which the cluster would lose that node, and for the report of a
+    ///     backup, which has already happened
     public static Response refusal(Request question) {
         boolean isRegistration = question instanceof BrokerRegistrationRequest
                 || question instanceof ControllerRegistrationRequest;
-        return isRegistration ? null : of(question, Errors.POLICY_VIOLATION, Audit.REFUSAL);
+        boolean isReport = question instanceof DescribeUserScramCredentialsRequest it && it.backup() != null;
+        return isRegistration || isReport ? null : of(question, Errors.POLICY_VIOLATION, Audit.REFUSAL);
     }
 
     /// @param why null for the error's usual text
@@ -70,6 +74,7 @@ public final class FailedChanges {
             case WriteTxnMarkersRequest it -> markers(it, error, why);
             case DescribeUserScramCredentialsRequest _ ->
                     DescribeUserScramCredentialsResponse.DEFAULT.withErrorCode(error).withErrorMessage(why);
+            case DescribeDelegationTokenRequest _ -> DescribeDelegationTokenResponse.DEFAULT.withErrorCode(error);
             default -> Unanswered.any(question, error, why);
         };
     }

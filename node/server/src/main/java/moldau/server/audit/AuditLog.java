@@ -105,7 +105,7 @@ final class AuditLog implements Audit {
         if (wasEmpty) LockSupport.unpark(writer);
     }
 
-    private static AuditEntry cut(AuditEntry it) {
+    static AuditEntry cut(AuditEntry it) {
         Actor who = it.actor();
         var details = new LinkedHashMap<String, String>();
         it.resource().details().forEach((key, value) -> details.put(cut(key), cut(value)));

@@ -1,5 +1,6 @@
 package moldau.server.audit;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import moldau.base.audit.Actor;
@@ -10,6 +11,7 @@ import moldau.base.audit.Outcome;
 import moldau.base.audit.Resource;
 import moldau.http.CallAudit;
 import moldau.registry.json.JsonFields;
+import moldau.registry.json.PlainJson;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaRecord;
 import moldau.registry.store.SchemaStore;
@@ -19,6 +21,7 @@ import moldau.registry.store.SchemaStore;
 /// refused. The text of a schema is left out.
 public record SchemaChanges(Audit audit) implements SchemaStore.Watcher {
     private static final List<String> DETAILS = List.of("version", "id", "compatibilityLevel", "mode");
+    private static final int TREE_BYTES_MAX = 16 << 20;
 
     @Override
     public void check() {
@@ -33,33 +36,58 @@ public record SchemaChanges(Audit audit) implements SchemaStore.Watcher {
         Actor actor = CallAudit.current() instanceof CallAudit call ? call.actor() : Actor.node("mirror");
         Outcome outcome = isCommitted ? Outcome.SUCCESS : Outcome.unknown("the write was not confirmed");
         for (SchemaRecord each : records) {
-            JsonFields key = JsonFields.read(each.key());
-            JsonFields value = each.value() == null ? new JsonFields(Map.of()) : JsonFields.read(each.value());
-            boolean deletes = each.value() == null || value.flag("deleted");
-            Activity change = deletes ? Activity.DELETE : Activity.UPDATE;
-            Resource subject = subject(key, value);
-            AuditEntry entry = switch (key.text("keytype")) {
-                case "SCHEMA" -> !deletes ? new AuditEntry(actor, Activity.CREATE, "RegisterSchema", subject, outcome)
-                        : new AuditEntry(actor, change, "DeleteSchema", subject.with("permanent", each.value() == null),
-                                outcome);
-                // The tombstone of this record only tidies up after the versions have been deleted for good.
-                case "DELETE_SUBJECT" ->
-                        deletes ? null : new AuditEntry(actor, Activity.DELETE, "DeleteSubject", subject, outcome);
-                case "CONFIG" -> new AuditEntry(actor, change, "AlterSubjectConfig", subject, outcome);
-                case "MODE" -> new AuditEntry(actor, change, "AlterSubjectMode", subject, outcome);
-                case "CONTEXT" -> new AuditEntry(actor, deletes ? change : Activity.CREATE, "AlterContext",
-                        new Resource("context", key.text("context")), outcome);
-                default -> null;
-            };
-            if (entry != null) audit.record(entry);
+            if (entry(actor, each) instanceof AuditEntry it) audit.record(it.withOutcome(outcome));
         }
+    }
+
+    /// Describes a record that a client has produced to the registry's topic, and which may therefore be anything.
+    ///
+    /// @see moldau.broker.audit.SchemaWrites.Describer#entry
+    public static AuditEntry produced(Actor actor, byte[] key, byte[] value) {
+        if (PlainJson.treeBytes(key) + (value == null ? 0 : PlainJson.treeBytes(value)) > TREE_BYTES_MAX) {
+            throw new IllegalArgumentException("the record is too large to be parsed on an event loop");
+        }
+        AuditEntry entry = entry(actor, new SchemaRecord(new String(key, StandardCharsets.UTF_8),
+                value == null ? null : new String(value, StandardCharsets.UTF_8)));
+        // The entry stays in memory until the replicas have the record.
+        return entry == null ? null : AuditLog.cut(entry);
+    }
+
+    /// @return null if the record changes nothing
+    private static AuditEntry entry(Actor actor, SchemaRecord record) {
+        JsonFields key = JsonFields.read(record.key());
+        boolean isTombstone = record.value() == null;
+        JsonFields value = isTombstone ? new JsonFields(Map.of()) : JsonFields.read(record.value());
+        Activity change = isTombstone ? Activity.DELETE : Activity.UPDATE;
+        Resource subject = subject(key, value);
+        return switch (key.text("keytype")) {
+            case "SCHEMA" -> isTombstone || value.flag("deleted")
+                    ? stored(actor, Activity.DELETE, "DeleteSchema", subject.with("permanent", isTombstone))
+                    : stored(actor, Activity.CREATE, "RegisterSchema", subject);
+            // The tombstones of these two only tidy up after the versions have been deleted for good.
+            case "DELETE_SUBJECT" -> isTombstone ? null : stored(actor, Activity.DELETE, "DeleteSubject", subject);
+            case "CLEAR_SUBJECT" -> isTombstone ? null
+                    : stored(actor, Activity.DELETE, "DeleteSubject", subject.with("permanent", true));
+            case "CONFIG" -> stored(actor, change, "AlterSubjectConfig", subject);
+            case "MODE" -> stored(actor, change, "AlterSubjectMode", subject);
+            case "CONTEXT" -> stored(actor, isTombstone ? change : Activity.CREATE, "AlterContext",
+                    new Resource("context", key.text("context")));
+            case "NOOP" -> null;
+            default -> throw new IllegalArgumentException("the record has an unknown keytype");
+        };
+    }
+
+    private static AuditEntry stored(Actor actor, Activity activity, String operation, Resource resource) {
+        return new AuditEntry(actor, activity, operation, resource, Outcome.SUCCESS);
     }
 
     private static Resource subject(JsonFields key, JsonFields value) {
         var subject = new Resource("subject", key.text("subject", "<default>"));
         for (String each : DETAILS) {
-            Object detail = value.all().getOrDefault(each, key.all().get(each));
-            if (detail != null) subject = subject.with(each, detail);
+            // The registry takes the version of a schema from the key.
+            Object detail = key.text("keytype").equals("SCHEMA") && each.equals("version") ? key.all().get(each)
+                    : value.all().get(each);
+            if (detail instanceof String || detail instanceof Number) subject = subject.with(each, detail);
         }
         return subject;
     }

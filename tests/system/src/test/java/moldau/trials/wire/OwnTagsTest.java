@@ -2,12 +2,15 @@ package moldau.trials.wire;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.List;
 import moldau.wire.Uuid;
+import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.EnvelopeRequest;
 import moldau.wire.message.ReadShareGroupStateResponse;
 import moldau.wire.record.ShareSnapshotValue;
+import org.apache.kafka.common.message.DescribeUserScramCredentialsRequestData;
 import org.apache.kafka.common.message.EnvelopeRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateResponseData;
 import org.junit.jupiter.api.Test;
@@ -38,6 +41,18 @@ class OwnTagsTest {
         var theirs = (EnvelopeRequestData) Apache.of("EnvelopeRequest").read(Ours.write(ours, 0), 0);
 
         assertArrayEquals(address, theirs.clientHostAddress());
+    }
+
+    @Test
+    void theReportOfABackup() throws Exception {
+        var ours = DescribeUserScramCredentialsRequest.DEFAULT
+                .withBackup(new DescribeUserScramCredentialsRequest.Backup("s3://bucket", true, "id", 3));
+
+        var theirs = (DescribeUserScramCredentialsRequestData)
+                Apache.of("DescribeUserScramCredentialsRequest").read(Ours.write(ours, 0), 0);
+
+        assertNull(theirs.users());
+        assertEquals(1, theirs.unknownTaggedFields().size());
     }
 
     @Test

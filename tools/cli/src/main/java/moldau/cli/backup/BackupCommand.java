@@ -56,7 +56,8 @@ public final class BackupCommand {
             var settings = new HashMap<>(cluster.settings());
             settings.replace("client.id", "moldau", Backup.CLIENT_ID);
             try (Admin admin = cluster.admin().openAnother(settings)) {
-                Manifest done = new Backup(admin, store, options, Location.notes(terminal)).run();
+                var backup = new Backup(admin, store, options, Location.notes(terminal));
+                Manifest done = BackupReport.around(backup, admin.links(), store.toString(), Location.notes(terminal));
                 Manifest.Summary it = done.summary();
                 if (given.has("--topics") && done.topics().stream().noneMatch(
                         each -> options.topics().matcher(each.name()).matches())) {

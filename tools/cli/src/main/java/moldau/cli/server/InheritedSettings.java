@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import moldau.base.settings.Setting;
+import moldau.broker.config.AuditSettings;
 import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.ConfigSource;
 import moldau.broker.config.EnvironmentSettings;
@@ -30,7 +31,7 @@ import moldau.wire.message.DescribeConfigsResponse.Config;
 final class InheritedSettings {
     private static final Pattern COPIED = Pattern.compile("(remote|rsm\\.config|rlmm\\.config|log|compression|group"
             + "|offsets?|share|transaction|transactional|errors)\\..*"
-            + "|moldau\\.(backup|balance|warnings|topic\\.undelete)(\\..*)?"
+            + "|moldau\\.(audit|backup|balance|warnings|topic\\.undelete)(\\..*)?"
             + "|follower\\.fetch\\..*|replica\\.(fetch|lag)\\..*|(max\\.decompressed\\.message|message\\.max)\\.bytes"
             + "|num\\.partitions|producer\\.id\\.expiration\\.ms|moldau\\.durability"
             + "|(auto\\.create\\.topics|delete\\.topic|unclean\\.leader\\.election)\\.enable");
@@ -45,14 +46,18 @@ final class InheritedSettings {
     private static final String STORE = "rsm.config.";
     private static final String CREDENTIALS = STORE + "storage.aws.";
     private static final String TIER = TieringSettings.REMOTE_LOG_STORAGE_SYSTEM_ENABLE.key();
+    private static final String AUDIT_DIR = AuditSettings.DIR.key();
     private static final int BROKERS_ASKED_MAX = 5;
 
     private final Map<String, String> own;
+    private final Path folder;
     private final PrintStream err;
 
     /// @param own what the new node is given by options, variables or an invitation
-    InheritedSettings(Map<String, String> own, PrintStream err) {
+    /// @param folder of the new node
+    InheritedSettings(Map<String, String> own, Path folder, PrintStream err) {
         this.own = own;
+        this.folder = folder;
         this.err = err;
     }
 
@@ -60,7 +65,7 @@ final class InheritedSettings {
     ///
     /// @param decided settings that the new node has anyway
     /// @throws Failure if the node could not use the cluster's remote storage
-    static Map<String, String> of(ClusterClients cluster, Terminal terminal, Arguments given,
+    static Map<String, String> of(ClusterClients cluster, Terminal terminal, Arguments given, Path folder,
             Map<String, String> decided) {
         var own = new TreeMap<>(decided);
         own.putAll(EnvironmentSettings.read(terminal.environment()));
@@ -69,7 +74,7 @@ final class InheritedSettings {
             SortedMap<String, String> configured = configured(cluster.admin());
             // A new node keeps deleted topics by default, but not in a cluster that does not.
             configured.putIfAbsent(BrokerSettings.MOLDAU_TOPIC_UNDELETE_HOURS.key(), "0");
-            return new InheritedSettings(own, terminal.err()).from(configured);
+            return new InheritedSettings(own, folder, terminal.err()).from(configured);
         } catch (Refused e) {
             terminal.err().println("warning the cluster's settings, such as those for remote storage, were not copied: "
                     + e.getMessage());
@@ -131,6 +136,9 @@ final class InheritedSettings {
                 copied.put(key, value);
             }
         });
+        // Without a directory, the other settings of the audit log would do nothing. The broker's is on its machine.
+        copied.computeIfPresent(AUDIT_DIR, (key, theirs) ->
+                own.getOrDefault(key, theirs.isEmpty() ? null : auditDir(folder)));
         if (!lacking.isEmpty()) {
             throw cannotJoin("its brokers do not reveal " + String.join(", ", lacking))
                     .hint("copy each from a broker", "--set " + lacking.getFirst() + "=VALUE");
@@ -140,6 +148,11 @@ final class InheritedSettings {
                     + String.join(", ", advised) + ". Add them to this node's server.properties, and restart it.");
         }
         return copied;
+    }
+
+    /// Where a node that a command has made keeps its audit log.
+    static String auditDir(Path folder) {
+        return folder.resolve("audit").toAbsolutePath().toString();
     }
 
     private static void expectExists(String key, String path) {

@@ -118,8 +118,8 @@ final class Securing {
                 "ssl.keystore.location", folder.resolve("node.pem").toString(), "ssl.truststore.type", "PEM",
                 "ssl.truststore.location", folder.resolve("ca.pem").toString());
         Session.run(welcome.brokers(), asNode, cluster -> {
-            make(Place.in(cluster), welcome, InheritedSettings.of(cluster, terminal, given, welcome.shared()), host,
-                    port(host));
+            make(Place.in(cluster), welcome, InheritedSettings.of(cluster, terminal, given, folder, welcome.shared()),
+                    host, port(host));
             return Exit.OK;
         });
     }
@@ -175,7 +175,7 @@ final class Securing {
         settings.put("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
         settings.put("super.users", "User:" + USER + ";User:CN=" + NODES);
         settings.put("moldau.durability", "fsync");
-        settings.put(AuditSettings.DIR.key(), folder.resolve("audit").toAbsolutePath().toString());
+        settings.put(AuditSettings.DIR.key(), InheritedSettings.auditDir(folder));
         return settings;
     }
 }

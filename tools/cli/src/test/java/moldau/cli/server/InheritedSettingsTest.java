@@ -33,7 +33,8 @@ class InheritedSettingsTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     private Map<String, String> inherit(SortedMap<String, String> configured, Map<String, String> own) {
-        return new InheritedSettings(own, new PrintStream(err, true, StandardCharsets.UTF_8)).from(configured);
+        return new InheritedSettings(own, folder.resolve("new"), new PrintStream(err, true, StandardCharsets.UTF_8))
+                .from(configured);
     }
 
     @Test
@@ -57,6 +58,27 @@ class InheritedSettingsTest {
             assertNull(admin.configs(Admin.BROKER, "1", List.of(SECRET)).getFirst().value());
             assertNull(admin.configs(Admin.BROKER, "1", null).stream().filter(each -> each.name().equals(ROOT))
                     .findFirst().orElseThrow().value(), "a listing hides it, as Apache Kafka does");
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void aNodeCopiesTheRulesOfTheAuditLogAndGetsADirectoryOfItsOwn() {
+        String dir = "moldau.audit.dir";
+        var rules = Map.of("moldau.audit.required", "true", "moldau.audit.files", "0",
+                "moldau.audit.file.bytes", "4096");
+        var settings = new TreeMap<>(rules);
+        settings.putAll(Map.of("log.dirs", folder.resolve("data").toString(), dir, folder.resolve("audit").toString(),
+                "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "moldau.http.listeners", ""));
+        try (Server server = Server.startDevelopment(settings);
+                Admin admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            SortedMap<String, String> configured = InheritedSettings.configured(admin);
+            Map<String, String> copied = inherit(configured, Map.of());
+
+            rules.forEach((key, value) -> assertEquals(value, copied.get(key), key));
+            assertEquals(folder.resolve("new/audit").toString(), copied.get(dir));
+            assertEquals("elsewhere", inherit(configured, Map.of(dir, "elsewhere")).get(dir));
+            assertEquals(Map.of(), inherit(new TreeMap<>(Map.of(dir, "")), Map.of()));
         }
     }
 
