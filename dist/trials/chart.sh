@@ -70,11 +70,13 @@ ssl.truststore.location=/home/appuser/ca.crt
 sasl.mechanism=SCRAM-SHA-512
 sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="admin" password="a \\"secret\\" $";
 END
-  # The first pods get no preStop hook, so that only the probes pace their replacement.
+  # The first pods get no preStop hook, so that only the probes pace their replacement. Without fast failover, only a
+  # restart shrinks an ISR, however busy the machine is.
   jq -n '{racks: {nodeLabel: "topology.kubernetes.io/zone"}, tls: {secretName: "tls"}, users: {secretName: "users"},
     external: {domain: "kafka.test"}, schemaRegistry: {enabled: true}, serviceMonitor: {enabled: true},
     probes: {periodSeconds: 1},
-    config: {"offsets.topic.num.partitions": 3, "log.retention.ms": 864000000, "moldau.balance.delay.ms": 5000},
+    config: {"offsets.topic.num.partitions": 3, "log.retention.ms": 864000000, "moldau.balance.delay.ms": 5000,
+      "moldau.fast.failover": false},
     extraEnv: [{name: "KAFKA_JVM_PERFORMANCE_OPTS", value: "-Xmx256m -XX:TieredStopAtLevel=1"}]}' > "$WORK/values.json"
   refuse_values
   release --set stopWaitSeconds=0 > /dev/null

@@ -89,7 +89,7 @@ public final class Controller implements Machine<MetadataRecord> {
     private final Random random;
     private final ClusterFold fold;
     private final Leases leases;
-    private final Suspects suspects = new Suspects();
+    private final Suspects suspects;
     private final DeletionProgress deletions;
     private final Sorted<String, BrokerImage.FeatureRange> supported;
     /// Offsets of the registrations seen in the log; for others the epoch is close enough.
@@ -117,6 +117,7 @@ public final class Controller implements Machine<MetadataRecord> {
         this.random = random;
         this.fold = new ClusterFold(from);
         this.leases = new Leases(limits.leaseMs(), limits.nodeId());
+        this.suspects = new Suspects(leases);
         this.deletions = new DeletionProgress(leases);
         this.supported = Features.supported(limits.unstable());
     }

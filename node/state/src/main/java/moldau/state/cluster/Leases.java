@@ -93,6 +93,15 @@ final class Leases {
                 && nowMs - lease.lastMs < leaseMs;
     }
 
+    /// Whether every active broker has sent a heartbeat at `sinceMs` or later.
+    boolean areAllHeardSince(ClusterImage image, long sinceMs) {
+        for (var entry : image.brokers()) {
+            boolean isHeard = leases.get(entry.getKey()) instanceof Lease it && it.isHeard && it.lastMs >= sinceMs;
+            if (entry.getValue().isActive() && !isHeard) return false;
+        }
+        return true;
+    }
+
     /// Whether a heartbeat has said that all event loops of the broker act on the record at `offset`.
     boolean hasApplied(int broker, long offset) {
         Lease lease = leases.get(broker);

@@ -32,9 +32,12 @@ final class Suspects {
     private static final long AFTERMATH_MS = 10_000;
     /// An overload makes one broker after the other complain about itself, each when the one before is back.
     private static final long OVERLOAD_MS = 120_000;
+    /// A leader's writes have been late for longer than this when it begins to complain.
+    private static final long BEFORE_COMPLAINT_MS = 1_000;
 
     private final Map<Integer, Suspect> suspects = new TreeMap<>();
     private final Testimonies testimonies = new Testimonies(this::isOut);
+    private final Leases leases;
 
     private static final class Suspect {
         long epoch;
@@ -56,6 +59,10 @@ final class Suspects {
                     && (symptom != Symptom.SILENT || next != Symptom.SILENT);
             return mayBeOverload ? nowMs - outSinceMs < OVERLOAD_MS : isOut && nowMs - outSinceMs < AFTERMATH_MS;
         }
+    }
+
+    Suspects(Leases leases) {
+        this.leases = leases;
     }
 
     void begin(long nowMs) {
@@ -122,6 +129,10 @@ final class Suspects {
         if (broker == null || !broker.isActive() || !broker.hasFastFailover()) return null;
         Evidence evidence = testimonies.against(broker, scene.image(), nowMs);
         if (evidence == null || isWave(broker, evidence, scene.image(), nowMs)) return null;
+        // A healthy leader complains too if its followers have died, and they must not be given its partitions.
+        boolean mayBeLastAlive = evidence.symptom() == Symptom.SLOW_LEADER
+                && !leases.areAllHeardSince(scene.image(), nowMs - evidence.forMs() - BEFORE_COMPLAINT_MS);
+        if (mayBeLastAlive) return null;
         List<MetadataRecord> records = Heartbeats.evict(scene, broker);
         if (records.isEmpty()) return null;
         // The sender may know of a second suspect, which has to wait until these records are applied.

@@ -162,6 +162,36 @@ class SuspectsTest {
     }
 
     @Test
+    void aLeaderWhoseFollowersHaveDiedKeepsItsPartition() {
+        start(null, 1, 2, 3);
+        stage.start(4);
+        stage.start(5);
+        stage.create(Stage.topic("t", new int[] {1, 4, 5}));
+        pass(2_500);
+
+        observes(1, 1, Symptom.SLOW_LEADER);
+        pass(10_000);
+
+        assertEquals(Set.of(4, 5), fenced());
+        assertEquals(1, stage.partition("t", 0).leader());
+    }
+
+    @Test
+    void aSlowLeaderHandsOverWhenTheOthersHaveBeenHeard() {
+        start(null, 1, 2, 3);
+        stage.start(4);
+        stage.create(Stage.topic("t", new int[] {1, 4, 2}));
+        pass(2_500);
+        observes(1, 1, Symptom.SLOW_LEADER);
+        assertEquals(1, stage.partition("t", 0).leader());
+
+        stage.heartbeat(stage.beat(4));
+        pass(BEAT_MS);
+
+        assertEquals(4, stage.partition("t", 0).leader());
+    }
+
+    @Test
     void oneRackMayGoAtOnceButNotBrokersOfTwo() {
         start("a", 1, 2);
         start("b", 3, 4);

@@ -70,7 +70,7 @@ class BrokerRemovalTest {
     @Test
     void aBrokerIsDrainedRefilledRemovedAndComesBack() throws Exception {
         int port = FreePort.next();
-        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), Map.of());
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
                 var first = broker(1, "a", port); var _ = broker(2, "b", port); var third = broker(3, "a", port);
                 var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()))) {
             String at = first.bootstrap();

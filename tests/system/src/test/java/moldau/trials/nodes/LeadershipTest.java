@@ -26,7 +26,7 @@ class LeadershipTest {
     Path dir;
 
     private ThreeBrokers cluster() {
-        return new ThreeBrokers(dir, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU).start();
+        return new ThreeBrokers(dir, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU).withoutFastFailover().start();
     }
 
     @Test

@@ -75,7 +75,7 @@ class ReplicationTest {
     @Test
     void replicasBeginWithinABatch() throws Exception {
         try (var cluster = new ThreeBrokers(dir, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU)
-                .start()) {
+                .withoutFastFailover().start()) {
             cluster.create("cut", List.of(1), 1);
             try (var producer = cluster.producer()) {
                 for (int i = 0; i < 100; i++) producer.send(new ProducerRecord<>("cut", 0, null, "v" + i));

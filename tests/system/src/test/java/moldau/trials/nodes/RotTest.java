@@ -183,7 +183,7 @@ class RotTest {
     private ThreeBrokers unscrubbed() {
         var brokers = new ThreeBrokers(dir, Map.of("moldau.scrub.bytes.per.second", "0"),
                 Make.MOLDAU, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU);
-        return brokers.start();
+        return brokers.withoutFastFailover().start();
     }
 
     /// Each value a batch of its own.

@@ -54,6 +54,13 @@ final class ThreeBrokers implements AutoCloseable {
         return this;
     }
 
+    /// For a test that counts on who leads or is in sync. A busy machine may stall a broker for seconds.
+    ThreeBrokers withoutFastFailover() {
+        controller.with("moldau.fast.failover", "false");
+        for (Member each : brokers) each.with("moldau.fast.failover", "false");
+        return this;
+    }
+
     ThreeBrokers start() {
         controller.start();
         for (Member each : brokers) each.start();

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import moldau.base.Endpoint;
 import moldau.broker.metadata.Format;
 import moldau.replication.raft.ReplicaKey;
@@ -18,6 +19,7 @@ import moldau.wire.Uuid;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.QuorumInfo;
+import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.TopicExistsException;
 
 /// Three nodes, each a process with both roles, that vote on metadata.
@@ -124,10 +126,20 @@ final class ThreeVoters implements AutoCloseable {
 
     /// A topic of one partition on a node that runs, whatever leads at the moment.
     void create(String topic) throws Exception {
+        create(topic, 60);
+    }
+
+    private void create(String topic, int triesLeft) throws Exception {
         int on = nodes.stream().filter(Member::isRunning).findFirst().orElseThrow().id();
         try (Admin admin = admin()) {
             admin.createTopics(List.of(new NewTopic(topic, Map.of(0, List.of(on))))).all().get();
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof InvalidReplicaAssignmentException && triesLeft > 0) {
+                // A node that has stalled is fenced as a suspect for a while.
+                TimeUnit.SECONDS.sleep(1);
+                create(topic, triesLeft - 1);
+                return;
+            }
             // Asked twice because the first answer was lost with its controller.
             if (!(e.getCause() instanceof TopicExistsException)) throw e;
         }
