@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaField;
 import com.tngtech.archunit.core.domain.JavaFieldAccess;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -91,6 +92,8 @@ class EverySettingTest {
     private void note(JavaClass reader, JavaFieldAccess access) throws IllegalAccessException {
         JavaField field = (JavaField) access.getTarget().resolveMember().orElse(null);
         if (field == null || !field.getRawType().isEquivalentTo(Setting.class)) return;
+        // A field of an object holds a setting that was read from its table elsewhere.
+        if (!field.getModifiers().contains(JavaModifier.STATIC)) return;
         String table = field.getOwner().getName();
         boolean judges = reader.getName().startsWith(CONFIG)
                 && (reader.getSimpleName().endsWith("Checks")

@@ -122,7 +122,7 @@ final class TwinConsumer {
                     // Apache's consumer also names partitions whose fetch came back empty, if it did so in time.
                     boolean hasMoved = !records.records(partition).isEmpty()
                             || its.offset() > next.getOrDefault(partition, start.get(partition)).offset()
-                                    && inRange.contains(partition);
+                                    && (inRange.contains(partition) || next.containsKey(partition));
                     if (hasMoved) next.put(partition, its);
                 });
             } catch (OffsetOutOfRangeException e) {
