@@ -21,6 +21,7 @@ import moldau.broker.config.BalanceSettings;
 import moldau.cli.Main;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
+import moldau.client.TopicTrash;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -146,6 +147,10 @@ class BrokerRemovalTest {
 
             assertTrue(moldau(Exit.FAILED, at, "broker", "remove", "2", "--yes").contains("deleted topic only,"));
             moldau(Exit.OK, at, "topic", "delete", "only", "--purge", "--yes");
+            // The broker learns of the purge a moment after the controller has answered.
+            try (var own = moldau.client.Admin.open(Map.of("bootstrap.servers", at))) {
+                await(() -> new TopicTrash(own).list().stream().noneMatch(each -> each.name().equals("only")));
+            }
 
             // The removal fails after it has begun, because a topic that cannot leave appears during the question.
             var said = new ByteArrayOutputStream();
