@@ -107,6 +107,8 @@ step soak "soak $PREVIOUS_RELEASE" "${product[@]}" tests/system
 step month '.ci/test system MonthOfUse' "${product[@]}" tests/system
 step delayed-jobs '.ci/test system DelayedJobsTest -Djobs=200000 -Djobs.partitions=12 -Djobs.seconds=60 -Djobs.late.ms=2000' \
   "${product[@]}" tests/system
+step deployment '.ci/test system StateBenchmark#deployment -Dkeys=1440000 -Dvalue.bytes=4096 -Dpartitions=12' \
+  "${product[@]}" tests/system
 step move '.ci/test system MoveByTheManual' "${product[@]}" tests/system @commands_of_a_move
 step planted-bugs '.ci/test system PlantedBugsTest -Dplanted.count=200' "${product[@]}" tests/system tests/simulator
 step slow-readers '.ci/test system SlowReadersTest -Dreaders=1000 -Dreaders.seconds=20 -Dreaders.p99.ms=1000' \
