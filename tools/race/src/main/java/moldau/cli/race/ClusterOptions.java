@@ -16,8 +16,8 @@ record ClusterOptions(List<ClusterLoad> loads, List<String> brokers, int seconds
     private static final int BACKLOG_MEGABYTES_MAX = 10_000_000;
 
     static Grammar declare(Grammar grammar) {
-        return grammar.value("--brokers", "host:port", "cluster: load this running cluster, through a listener without"
-                        + " TLS or SASL, and start none; give it twice to compare two clusters")
+        return grammar.value("-b,--brokers", "host:port", "cluster: load this running cluster, through a listener"
+                        + " without TLS or SASL, and start none; give it twice to compare two clusters")
                 .value("--seconds", "count", "cluster: the length of a run (default: 10, or 5 with --quick)")
                 .value("--backlog", "megabytes", "cluster: the size of the backlog (default: 1000); with --brokers"
                         + " there is no default, and it must exceed the brokers' memory");
