@@ -9,6 +9,8 @@ final class TransactionErrors {
     private static final int PRODUCE_ABORTABLE_SINCE = 11;
     /// The same of TxnOffsetCommit.
     private static final int OFFSETS_ABORTABLE_SINCE = 4;
+    /// The first Produce whose clients retry CONCURRENT_TRANSACTIONS.
+    private static final int PRODUCE_CONCURRENT_SINCE = 12;
 
     private TransactionErrors() {}
 
@@ -28,8 +30,9 @@ final class TransactionErrors {
             case Errors.PRODUCER_FENCED -> Errors.INVALID_PRODUCER_EPOCH;
             case Errors.TRANSACTION_ABORTABLE ->
                     version >= PRODUCE_ABORTABLE_SINCE ? verdict : Errors.INVALID_TXN_STATE;
-            case Errors.CONCURRENT_TRANSACTIONS, Errors.COORDINATOR_LOAD_IN_PROGRESS,
-                    Errors.COORDINATOR_NOT_AVAILABLE, Errors.NOT_COORDINATOR,
+            case Errors.CONCURRENT_TRANSACTIONS ->
+                    version >= PRODUCE_CONCURRENT_SINCE ? verdict : Errors.NOT_ENOUGH_REPLICAS;
+            case Errors.COORDINATOR_LOAD_IN_PROGRESS, Errors.COORDINATOR_NOT_AVAILABLE, Errors.NOT_COORDINATOR,
                     Errors.UNKNOWN_TOPIC_OR_PARTITION -> Errors.NOT_ENOUGH_REPLICAS;
             default -> verdict;
         };
