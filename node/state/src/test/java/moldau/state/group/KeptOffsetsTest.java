@@ -74,6 +74,18 @@ class KeptOffsetsTest {
         assertEquals(7, stage.fetched("orders", 0, true).committedOffset());
     }
 
+    /// The deletion came while no coordinator was loaded. Most clients ask by the topic's name.
+    @Test
+    void aNewTopicDoesNotInheritOffsetsWhoseDeletionWasMissed() {
+        assertEquals(Errors.NONE, stage.commit(committing("orders", 0, 7)));
+        stage.ids.put("orders", new Uuid(8, 8));
+        stage.restart();
+
+        assertEquals(-1, stage.fetched("orders", 0, true).committedOffset());
+        var all = OffsetFetchRequest.DEFAULT.withGroupId(Stage.GROUP).withTopics(null);
+        assertEquals(List.of(), stage.fetch(all, 7).answer().topics());
+    }
+
     @Test
     void theyAreListedAsSoonAsTheTopicIsBack() {
         giveTheNameToAnotherTopic(null);

@@ -117,7 +117,8 @@ public final class Fetches {
         for (OffsetFetchRequest.GroupTopic topic : asked) {
             boolean byId = version >= TOPIC_IDS_SINCE;
             String name = byId ? topics.name(topic.topicId()) : topic.name();
-            Uuid id = byId ? topic.topicId() : Uuid.ZERO;
+            // Offsets outlive their topic if it is deleted while no coordinator can write, so the ids are compared.
+            Uuid id = byId ? topic.topicId() : topics.id(name);
             var partitions = new ArrayList<OffsetFetchResponse.GroupPartition>();
             for (int index : topic.partitionIndexes()) {
                 if (name == null) {
@@ -126,7 +127,7 @@ public final class Fetches {
                     var partition = new Partition(name, index);
                     CommittedOffset committed = offsets.get(group, partition);
                     if (committed != null && committed.isOfAnother(id)) committed = null;
-                    if (committed == null) committed = KeptOffsets.notYetBack(offsets, group, topics.id(name), index);
+                    if (committed == null) committed = KeptOffsets.notYetBack(offsets, group, id, index);
                     // Consumers ask for stable offsets. Tools do not, and see that the topic has none.
                     boolean waits = stable && isUndecided(group, partition, committed);
                     partitions.add(waits ? nothing(index, Errors.UNSTABLE_OFFSET_COMMIT)
@@ -157,7 +158,7 @@ public final class Fetches {
         for (Map.Entry<Partition, CommittedOffset> each : KeptOffsets.asIfMoved(offsets, topics, group).entrySet()) {
             Partition partition = each.getKey();
             if (KeptOffsets.isKept(partition)) continue;
-            Uuid id = version >= TOPIC_IDS_SINCE ? topics.id(partition.topic()) : Uuid.ZERO;
+            Uuid id = topics.id(partition.topic());
             // By id a topic that is gone cannot be named.
             if (version >= TOPIC_IDS_SINCE && id.isZero()) continue;
             if (each.getValue().isOfAnother(id)) continue;
@@ -166,7 +167,7 @@ public final class Fetches {
                 partitions = new ArrayList<>();
                 answered.add(OffsetFetchResponse.GroupTopic.DEFAULT
                         .withName(current)
-                        .withTopicId(id)
+                        .withTopicId(version >= TOPIC_IDS_SINCE ? id : Uuid.ZERO)
                         .withPartitions(partitions));
             }
             partitions.add(partition(group, partition, each.getValue(), stable));
