@@ -94,6 +94,20 @@ final class ConsumerOffsetsTest {
         assertEquals(Errors.STALE_MEMBER_EPOCH, stage.commit(by(m2, 2, "orders", given)), "before it had it");
     }
 
+    /// Applications commit last when they are told to give a partition up.
+    @Test
+    void aLateCommitCountsForWhatIsStillToBeGivenUp() {
+        m1.join("orders");
+        new Player(stage, "m3").join("bills");
+        m1.beat();
+        m2.join("orders");
+        m1.beat();
+        assertEquals(3, m1.epoch());
+
+        for (int i = 0; i < 3; i++) assertEquals(Errors.NONE, stage.commit(by(m1, 2, "orders", i)));
+        assertEquals("orders-0 orders-1", m1.holds());
+    }
+
     @Test
     void aCommitOfAVersionWithoutEpochsIsRefused() {
         m1.join("orders");

@@ -325,6 +325,60 @@ final class MigrationTest {
         assertEquals(Errors.UNKNOWN_MEMBER_ID, stage.beat(classic, upgraded.epoch()));
     }
 
+    /// A static member of the classic protocol does not leave when it closes.
+    @Test
+    void aStaticMemberRestartsWithTheConsumerProtocol() {
+        List<String> classic = staticMembers("orders-0 orders-1", "orders-2");
+        Player first = new Player(stage, "m1", "i0").join("orders");
+
+        assertEquals("orders-0 orders-1", first.holds());
+        assertEquals(Errors.NONE, stage.beat(classic.getLast(), 1), "the other is not disturbed");
+        assertEquals(Errors.FENCED_INSTANCE_ID,
+                stage.beat(Stage.beating(classic.getFirst(), 1).withGroupInstanceId("i0")));
+        stage.restart();
+        assertEquals("orders-2", new Player(stage, "m2", "i1").join("orders").holds());
+    }
+
+    @Test
+    void anUpgradeByAStaticMemberFinishesTheRebalanceThatItInterrupts() {
+        staticMembers("orders-0 orders-1 orders-2");
+        String newcomer = stage.join(joiningAs("", "")).answer().memberId();
+        stage.join(joiningAs(newcomer, ""));
+        new Player(stage, "m1", "i0").join("orders");
+
+        assertEquals(2, rejoin(newcomer, "").generationId());
+        assertEquals("orders-2", sync(newcomer, 2));
+    }
+
+    @Test
+    void anUpgradeByAStaticMemberAssignsPartitionsThatTheLeaderHadNotSeen() {
+        staticMembers("orders-0 orders-1");
+
+        assertEquals("orders-0 orders-1 orders-2", new Player(stage, "m1", "i0").join("orders").holds());
+    }
+
+    /// Only a member that knows that it leads asks for a rebalance when a topic gains partitions.
+    @Test
+    void aDowngradeByAStaticMemberEndsWithALeaderThatKnowsIt() {
+        new Player(stage, "m1", "i0").join("orders").goAway();
+        JoinGroupResponse back = stage.join(joiningAs("", "").withGroupInstanceId("i0")).answer();
+
+        assertEquals(Errors.REBALANCE_IN_PROGRESS,
+                stage.sync(syncing(back.memberId(), back.generationId())).answer().errorCode());
+        assertEquals(back.memberId(), rejoin(back.memberId(), "").leader());
+    }
+
+    @Test
+    void aStaticMemberThatEndsTheUpgradeIsToldTheProtocolOfTheClassicGroup() {
+        classicMember("orders-0 orders-1 orders-2");
+        new Player(stage, "m1", "i0").join("orders").goAway();
+        JoinGroupResponse back = stage.join(joining("").withGroupInstanceId("i0")
+                .withProtocols(Stage.protocols(subscription(""), "sticky", "range"))).answer();
+
+        var sync = syncing(back.memberId(), back.generationId()).withProtocolName(back.protocolName());
+        assertEquals(Errors.REBALANCE_IN_PROGRESS, stage.sync(sync).answer().errorCode());
+    }
+
     @Test
     void aProtocolThatCannotBeReadDoesNoHarm() {
         m1.join("orders");
@@ -359,6 +413,17 @@ final class MigrationTest {
             String id = stage.join(joiningAs("", "")).answer().memberId();
             joins.add(stage.join(joiningAs(id, "")));
         }
+        return assigned(joins, words);
+    }
+
+    /// As [#classicMembers], with the instance ids `i0`, `i1` and so on.
+    private List<String> staticMembers(String... words) {
+        var joins = new ArrayList<Heard<JoinGroupResponse>>();
+        for (int i = 0; i < words.length; i++) joins.add(stage.join(joiningAs("", "").withGroupInstanceId("i" + i)));
+        return assigned(joins, words);
+    }
+
+    private List<String> assigned(List<Heard<JoinGroupResponse>> joins, String... words) {
         stage.passUntil(joins.getFirst());
         var ids = new ArrayList<String>();
         var assignments = new ArrayList<SyncGroupRequest.Assignment>();

@@ -58,6 +58,26 @@ final class StaticConsumersTest {
                 refused.errorMessage());
     }
 
+    /// A client that gets no response sends its join again, under the id that it has chosen.
+    @Test
+    void aJoinThatIsRepeatedAtTheNextCoordinatorIsAccepted() {
+        first.ask(first.joining("orders"));
+        stage.restart();
+        first.join("orders");
+
+        assertEquals(2, first.epoch());
+        assertEquals("orders-0 orders-1 orders-2", first.holds());
+    }
+
+    @Test
+    void aMemberWhoseEpochWasFencedJoinsAgain() {
+        first.join("orders");
+        assertEquals(Errors.FENCED_MEMBER_EPOCH, first.error(each -> each.withMemberEpoch(1)));
+        first.join("orders");
+
+        assertEquals("orders-0 orders-1 orders-2", first.holds());
+    }
+
     @Test
     void whoeverWasReplacedIsFenced() {
         first.join("orders");

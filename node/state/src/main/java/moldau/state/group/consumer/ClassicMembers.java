@@ -131,13 +131,11 @@ public final class ClassicMembers implements ClassicGuests {
     /// The last of the new protocol was a static member, and is back with the old one.
     private Decision<GroupRecord, JoinGroupResponse> becomeClassic(
             ConsumerDraft draft, Caller caller, JoinGroupResponse answer) {
-        boolean isCalm = draft.epoch() == draft.group().epoch()
-                && draft.members().stream().allMatch(each -> each.standing().hasReached(draft.epoch()));
         return Decision.first(downgrades.records(draft, caller.wallMs()), () -> {
             var turn = new Turn(caller.nowMs(), caller.wallMs());
-            if (isCalm) downgrades.goOn(draft.id(), turn);
-            else downgrades.begin(draft.id(), turn);
-            return turn.decision(answer);
+            downgrades.begin(draft.id(), turn);
+            // The member's SyncGroup repeats this name, and the classic group refuses any other than its own.
+            return turn.decision(answer.withProtocolName(ClassicProtocols.elect(draft.members())));
         });
     }
 

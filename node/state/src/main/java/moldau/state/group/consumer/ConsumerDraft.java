@@ -27,7 +27,7 @@ final class ConsumerDraft {
     private int targetEpoch;
     private boolean sawTopics;
     private boolean sawPatterns;
-    private boolean leftPlace;
+    private boolean needsNewTargets;
     private Map<String, ConsumerMember> members;
     private Map<String, ConsumerGroup.Resolved> patterns;
     private final Map<String, Assignment> targets = new HashMap<>();
@@ -171,7 +171,8 @@ final class ConsumerDraft {
         ConsumerMember elsewhere = member(successorId);
         if (elsewhere != null && !successorId.equals(old.id())) {
             remove(elsewhere);
-            leftPlace = true;
+            // What the member was to read in the place that it leaves has to be assigned again.
+            requireNewTargets();
         }
         ConsumerMember.Standing was = old.standing();
         var successor = new ConsumerMember(successorId, old.profile(), new ConsumerMember.Standing(
@@ -180,9 +181,13 @@ final class ConsumerDraft {
         return successor;
     }
 
-    /// A member left a place of its own to take another's: what it was to read there is to be assigned anew.
-    boolean leftPlace() {
-        return leftPlace;
+    /// Asks for a new epoch and target assignment, even if no subscription and no topic has changed.
+    void requireNewTargets() {
+        needsNewTargets = true;
+    }
+
+    boolean needsNewTargets() {
+        return needsNewTargets;
     }
 
     private void replace(ConsumerMember old, ConsumerMember successor) {

@@ -193,10 +193,14 @@ public final class ConsumerHeartbeats {
             return refusal == null ? checkEpoch(old, beat) : Found.refused(refusal);
         }
         if (old == null) return dynamic(draft, beat);
-        if (old.epoch() != Heartbeat.LEAVES_FOR_A_WHILE) {
-            return Found.refused(beat.sender().unreleased(old.id()));
+        // A static member of the classic protocol closes without leaving, so it cannot release its instance id.
+        if (old.epoch() == Heartbeat.LEAVES_FOR_A_WHILE || old.isClassic()) {
+            return new Found(takeOver(draft, old, request.memberId()), null);
         }
-        return new Found(takeOver(draft, old, request.memberId()), null);
+        // A member joins again under its own id when it has been fenced, or has missed the response to its join.
+        return old.id().equals(request.memberId())
+                ? new Found(old, null)
+                : Found.refused(beat.sender().unreleased(old.id()));
     }
 
     /// Whoever joins under an instance that is away gets its place: its target and what it held.

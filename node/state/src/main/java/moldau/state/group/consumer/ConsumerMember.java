@@ -2,6 +2,7 @@ package moldau.state.group.consumer;
 
 import java.util.List;
 import moldau.state.group.common.Heartbeat;
+import moldau.wire.Uuid;
 import moldau.wire.record.ConsumerGroupMemberMetadataValue.ClassicMember;
 
 /// A member of a consumer group (KIP-848): what it said of itself, and how far it has come.
@@ -60,6 +61,11 @@ public record ConsumerMember(String id, Profile profile, Standing standing) {
             return revoking.isEmpty()
                     ? held
                     : new Held.Growing().add(held).add(revoking).build();
+        }
+
+        /// The epoch in which it was given a partition that it holds or has yet to give up; -1 for any other.
+        public int since(Uuid topic, int partition) {
+            return Math.max(held.since(topic, partition), revoking.since(topic, partition));
         }
 
         boolean hasReached(int targetEpoch) {

@@ -20,8 +20,8 @@ import moldau.wire.record.ConsumerGroupMemberMetadataValue.Protocol;
 import moldau.wire.record.GroupMetadataValue;
 
 /// A consumer group becomes a classic one again: the last member of the new protocol is gone, or came
-/// back with the old one, and those of the old one are left (KIP-848). They rebalance at once, led by
-/// one of them; if all is where it should be, they need not.
+/// back with the old one, and those of the old one are left (KIP-848). They rebalance at once, even if
+/// no partition has to move: only a member that has been told that it leads watches its topics for new partitions.
 public final class Downgrades {
     private final GroupLimits classicLimits;
     private final ConsumerLimits.OfGroup limits;
@@ -119,7 +119,7 @@ public final class Downgrades {
     }
 
     public void begin(ClassicGroup group, Turn turn) {
-        goOn(group, turn);
+        for (Member each : group.members()) each.renew(turn.nowMs);
         rebalances.membersChanged(group, turn);
         alarms.watch(group);
     }
@@ -128,16 +128,6 @@ public final class Downgrades {
     /// group, in which nobody would ever be assigned the partitions of the members that left.
     public void resume(ClassicGroup group, Turn turn) {
         if (group.is(GroupState.STABLE) && group.isJustDowngraded()) begin(group, turn);
-    }
-
-    /// The group has just become a classic one, and everybody has what is its own.
-    void goOn(String id, Turn turn) {
-        goOn(groups.get(id, ClassicGroup.class), turn);
-    }
-
-    private void goOn(ClassicGroup group, Turn turn) {
-        for (Member each : group.members()) each.renew(turn.nowMs);
-        alarms.watch(group);
     }
 
     private static List<ConsumerMember> without(ConsumerGroup group, List<ConsumerMember> leaving) {

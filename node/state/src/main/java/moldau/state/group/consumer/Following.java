@@ -93,7 +93,7 @@ public final class Following {
     /// Takes the group to its next epoch if its wishes changed, or the topics it reads did.
     private void followTopics(
             ConsumerDraft draft, Told told, boolean wishesChanged, boolean patternsChanged) {
-        boolean mustBump = wishesChanged || draft.leftPlace();
+        boolean mustBump = wishesChanged || draft.needsNewTargets();
         boolean look = mustBump || patternsChanged
                 || draft.group().freshness().wantsTopics(told.nowMs);
         if (!look) return;

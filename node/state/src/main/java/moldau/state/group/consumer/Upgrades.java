@@ -18,6 +18,7 @@ import moldau.state.group.common.TopicDigest;
 import moldau.state.group.common.Topics;
 import moldau.state.group.common.Turn;
 import moldau.wire.Errors;
+import moldau.wire.Uuid;
 import moldau.wire.message.ConsumerGroupHeartbeatResponse;
 import moldau.wire.message.ConsumerProtocolAssignment;
 import moldau.wire.message.ConsumerProtocolSubscription;
@@ -98,7 +99,20 @@ public final class Upgrades {
             upgraded.apply(each);
             records.add(each);
         }
-        return turn.before(then.apply(new ConsumerDraft(upgraded, records)));
+        var draft = new ConsumerDraft(upgraded, records);
+        // A static member that takes its own place changes no subscription, and no classic leader will assign again.
+        if (!group.is(GroupState.STABLE) || hasUnassignedPartitions(upgraded)) draft.requireNewTargets();
+        return turn.before(then.apply(draft));
+    }
+
+    private boolean hasUnassignedPartitions(ConsumerGroup group) {
+        for (String topic : group.subscribedTopics()) {
+            Uuid id = topics.id(topic);
+            for (int i = topics.partitionCount(topic) - 1; i >= 0; i--) {
+                if (group.owners().isFree(id, i)) return true;
+            }
+        }
+        return false;
     }
 
     private List<GroupRecord.Consumer> records(ClassicGroup group) {

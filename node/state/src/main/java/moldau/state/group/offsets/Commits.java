@@ -153,7 +153,7 @@ public final class Commits {
         short tooOld = member.isClassic() ? Errors.ILLEGAL_GENERATION : Errors.STALE_MEMBER_EPOCH;
         if (epoch >= member.epoch()) return Right.all(epoch == member.epoch() ? Errors.NONE : tooOld);
         return (topic, partition) -> {
-            int since = member.standing().held().since(topic, partition);
+            int since = member.standing().since(topic, partition);
             return since < 0 || since > epoch ? tooOld : Errors.NONE;
         };
     }
