@@ -3,10 +3,12 @@ package moldau.backup;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import moldau.backup.ClusterState.GroupOffsets;
 import moldau.backup.ClusterState.Offset;
 import moldau.client.Admin;
+import moldau.client.TopicPartition;
 import moldau.wire.message.ListGroupsResponse;
 
 /// The offsets of a backup's groups in the topics of one restore, under the names that the topics get.
@@ -28,6 +30,23 @@ record GroupRestore(List<GroupOffsets> idle, List<GroupOffsets> active) {
         Map<Boolean, List<GroupOffsets>> isActive =
                 renamed.stream().collect(Collectors.partitioningBy(it -> withMembers.contains(it.group())));
         return new GroupRestore(isActive.get(false), isActive.get(true));
+    }
+
+    /// The idle groups, with no offset below the start of its partition. Records may have been deleted since the backup
+    /// read the offset, even while it ran. A consumer would reset such an offset, by default to the end.
+    List<GroupOffsets> idleFrom(Map<TopicPartition, Long> starts, Consumer<String> notes) {
+        return idle.stream().map(group -> raised(group, starts, notes)).toList();
+    }
+
+    private static GroupOffsets raised(GroupOffsets group, Map<TopicPartition, Long> starts, Consumer<String> notes) {
+        return new GroupOffsets(group.group(), group.isShare(), group.offsets().stream().map(each -> {
+            var partition = new TopicPartition(each.topic(), each.partition());
+            long start = starts.getOrDefault(partition, 0L);
+            if (each.offset() >= start) return each;
+            notes.accept("Group " + group.group() + " was at offset " + each.offset() + " of " + partition
+                    + ", and gets the partition's start, " + start + ".");
+            return new Offset(each.topic(), each.partition(), start, each.metadata());
+        }).toList());
     }
 
     /// A line for each group that gets offsets.

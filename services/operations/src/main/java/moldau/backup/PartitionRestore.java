@@ -109,6 +109,15 @@ final class PartitionRestore {
         return new Result(end, aborted, oldestMs, earlyRecordsLeftOut, isTruncated);
     }
 
+    /// Appends a batch that is not from the backup, after all that is restored.
+    void append(Batch batch) {
+        send(false);
+        batch.patchBaseOffset(confirmed);
+        end = batch.nextOffset();
+        add(batch);
+        send(false);
+    }
+
     private void take(RecordFile file, ByteBuffer piece) {
         ByteBuffer bytes = !rest.hasRemaining() ? piece
                 : ByteBuffer.allocate(rest.remaining() + piece.remaining()).put(rest).put(piece).flip();

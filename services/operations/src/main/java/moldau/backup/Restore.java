@@ -19,9 +19,12 @@ import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.net.PartitionLeader;
+import moldau.client.net.StoredBatches;
+import moldau.registry.store.ReservedIds;
 import moldau.status.MirrorStatus;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.batch.Batch;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
@@ -68,7 +71,11 @@ public final class Restore {
 
     private record Target(Topic topic, Admin.NewTopic wanted, Found found) {}
 
-    private record Job(Target target, Uuid topicId, TopicPartition name) {}
+    private record Job(Target target, Uuid topicId, TopicPartition name) {
+        Manifest.Partition partition() {
+            return target.topic.partitions().get(name.partition());
+        }
+    }
 
     /// Finds out what has to be done, and changes nothing.
     ///
@@ -264,18 +271,21 @@ public final class Restore {
         targets.forEach(this::keepInherited);
         List<PartitionRestore.Result> results = Workers.map(admin, jobs, Workers.COMMAND_THREADS,
                 job -> atLeader(job, it -> it.run(damaged, progress)));
+        var starts = new HashMap<TopicPartition, Long>();
         var ends = new HashMap<TopicPartition, Long>();
         var oldestMs = new TreeMap<String, Long>();
         for (int i = 0; i < jobs.size(); i++) {
             TopicPartition name = jobs.get(i).name;
+            starts.put(name, jobs.get(i).partition().start());
             ends.put(name, results.get(i).end());
+            if (name.topic().equals(Backup.SCHEMAS)) reserveSchemaIds(jobs.get(i), results.get(i).end());
             oldestMs.merge(name.topic(), results.get(i).oldestMs(), Math::min);
             int aborted = results.get(i).abortedTransactions();
             if (aborted > 0) notes.accept("Open transactions that were aborted at the end of " + name + ": " + aborted);
             noteEnd(name, results.get(i));
         }
         oldestMs.forEach(this::warnOfRetention);
-        int restored = state.groups(groups.idle(), ends);
+        int restored = state.groups(groups.idleFrom(starts, notes), ends);
         targets.forEach(this::unmark);
         if (stateChanges != null) state.access(stateChanges);
         var failures = new ArrayList<>(state.failures());
@@ -285,6 +295,17 @@ public final class Restore {
                     + " could not be restored: the group has active members"));
         }
         return new Report(restored, failures);
+    }
+
+    /// The topic still has its mark, so no registry can give out an id before this.
+    private void reserveSchemaIds(Job job, long end) {
+        atLeader(job, partition -> {
+            long start = admin.offsets(List.of(job.name), Admin.EARLIEST).get(job.name);
+            Batch reservation = ReservedIds.afterRestore(
+                    new StoredBatches(admin, job.name, job.topicId).between(start, end), admin.links().wallMs());
+            if (reservation != null) partition.append(reservation);
+            return null;
+        });
     }
 
     private void noteEnd(TopicPartition name, PartitionRestore.Result result) {
@@ -357,8 +378,7 @@ public final class Restore {
     private <A> A atLeader(Job job, Function<PartitionRestore, A> work) {
         var source = new TopicPartition(job.target.topic.name(), job.name.partition());
         try {
-            return work.apply(new PartitionRestore(store, admin, job.name, job.topicId,
-                    job.target.topic.partitions().get(job.name.partition()), plan.untilMs(),
+            return work.apply(new PartitionRestore(store, admin, job.name, job.topicId, job.partition(), plan.untilMs(),
                     plan.earlierEnds().getOrDefault(source, 0L)));
         } catch (PartitionLeader.TopicGone _) {
             throw deleted(job.name.topic());

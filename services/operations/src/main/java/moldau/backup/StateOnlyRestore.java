@@ -73,7 +73,7 @@ public final class StateOnlyRestore {
             ends.putAll(admin.offsets(admin.partitions(name), Admin.LATEST));
         }
         offsets.idle().forEach(group -> noteLowered(group, ends, notes));
-        List<GroupOffsets> raised = offsets.idle().stream().map(group -> raised(group, starts, notes)).toList();
+        List<GroupOffsets> raised = offsets.idleFrom(starts, notes);
         return new StateOnlyRestore(admin, offsets.lines(), state -> state.groups(raised, ends));
     }
 
@@ -99,18 +99,6 @@ public final class StateOnlyRestore {
 
     private static boolean has(Admin admin, MetadataResponse.Topic topic, String setting) {
         return MirrorStatus.topicSetting(admin, List.of(topic), setting).containsKey(topic.name());
-    }
-
-    /// Retention may have passed an offset since the backup. A consumer would reset it, by default to the end.
-    private static GroupOffsets raised(GroupOffsets group, Map<TopicPartition, Long> starts, Consumer<String> notes) {
-        return new GroupOffsets(group.group(), group.isShare(), group.offsets().stream().map(each -> {
-            var partition = new TopicPartition(each.topic(), each.partition());
-            long start = starts.getOrDefault(partition, 0L);
-            if (each.offset() >= start) return each;
-            notes.accept("Group " + group.group() + " was at offset " + each.offset() + " of " + partition
-                    + ", and gets the partition's start, " + start + ".");
-            return new Offset(each.topic(), each.partition(), start, each.metadata());
-        }).toList());
     }
 
     private static void noteLowered(GroupOffsets group, Map<TopicPartition, Long> ends, Consumer<String> notes) {

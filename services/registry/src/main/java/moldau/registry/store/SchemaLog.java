@@ -9,11 +9,13 @@ import java.util.function.Supplier;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.TopicTrash;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
 import moldau.client.net.StoredBatches;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.ConditionalBatch;
@@ -70,6 +72,7 @@ final class SchemaLog {
 
     /// An id that is given must outlive a loss of power, also on a node that is alone.
     void create() {
+        checkNoneIsDeleted();
         int replicas = Math.min(REPLICAS, admin.get().describeCluster(true).brokers().size());
         var configs = Map.of(POLICY, "compact", "min.insync.replicas", Integer.toString(replicas / 2 + 1),
                 "unclean.leader.election.enable", "false", "moldau.durability", "fsync");
@@ -78,6 +81,13 @@ final class SchemaLog {
         } catch (Refused e) {
             if (e.code() != Errors.TOPIC_ALREADY_EXISTS) throw e;
         }
+    }
+
+    /// A new topic would give the ids in existing records to other schemas.
+    private void checkNoneIsDeleted() {
+        if (new TopicTrash(admin.get()).list().stream().noneMatch(each -> each.name().equals(TOPIC))) return;
+        throw new Refused(Errors.POLICY_VIOLATION, "topic " + TOPIC, "it was deleted: run `moldau topic undelete "
+                + TOPIC + "`, or `moldau topic delete " + TOPIC + " --purge` to begin again without schemas");
     }
 
     /// A topic that somebody made by a slip would lose its schemas after a week.
@@ -121,31 +131,36 @@ final class SchemaLog {
                 .fetchOnce(place.leader, from, ANSWER_MS).batches();
         var read = new ArrayList<SchemaRecord>();
         long next = from;
-        try (var records = new Records()) {
-            while (batches.next()) {
-                if (!batches.batch().isIntact()) throw new Refused(Errors.CORRUPT_MESSAGE, "topic " + TOPIC, null);
-                next = Math.max(next, batches.batch().nextOffset());
-                if (batches.batch().isControl()) continue;
-                for (records.over(batches.batch()); records.next();) {
-                    if (records.offset() < from || !records.hasKey()) continue;
-                    read.add(new SchemaRecord(text(records.keyBytes()), text(records.valueBytes()),
-                            records.timestamp()));
-                }
-            }
+        while (batches.next()) {
+            addRecords(batches.batch(), from, read);
+            next = Math.max(next, batches.batch().nextOffset());
         }
         return new Stretch(read, next);
+    }
+
+    static void addRecords(Batch batch, long from, List<SchemaRecord> to) {
+        if (!batch.isIntact()) throw new Refused(Errors.CORRUPT_MESSAGE, "topic " + TOPIC, null);
+        if (batch.isControl()) return;
+        try (var records = new Records()) {
+            for (records.over(batch); records.next();) {
+                if (records.offset() < from || !records.hasKey()) continue;
+                to.add(new SchemaRecord(text(records.keyBytes()), text(records.valueBytes()), records.timestamp()));
+            }
+        }
+    }
+
+    static ByteBuffer batch(List<SchemaRecord> records, long wallMs) {
+        try (var builder = new BatchBuilder().begin()) {
+            for (SchemaRecord each : records) builder.append(wallMs, bytes(each.key()), bytes(each.value()));
+            return builder.build(Head.DEFAULT);
+        }
     }
 
     /// Appends all or nothing, and only at that offset.
     ///
     /// @return true when they are committed; false if the log ends elsewhere
     boolean append(Place place, long offset, List<SchemaRecord> records) {
-        ByteBuffer batch;
-        try (var builder = new BatchBuilder().begin()) {
-            long now = admin.get().links().wallMs();
-            for (SchemaRecord each : records) builder.append(now, bytes(each.key()), bytes(each.value()));
-            batch = builder.build(Head.DEFAULT);
-        }
+        ByteBuffer batch = batch(records, admin.get().links().wallMs());
         ConditionalBatch.expect(batch, offset);
         var write = new BatchWrite(TOPIC, place.topicId, 0, batch);
         ProduceResponse.Partition result = BatchWrite.result(ask(place, write.request(ANSWER_MS)));

@@ -343,6 +343,27 @@ class BackupTest {
                 store.manifest(null).topics().stream().map(Manifest.Topic::name).toList()));
     }
 
+    @Test
+    void aGroupWhoseRecordsAreDeletedDuringTheBackupSkipsNoOthers() {
+        var partition = new TopicPartition("trimmed", 0);
+        site.run("topic", "create", "trimmed");
+        site.write("trimmed", "read", "read meanwhile", "unread");
+        site.admin.groups().commit("trimmer", Map.of(partition, 1L));
+        // The note about this topic comes after the backup has read the groups, and before it reads the start offsets.
+        site.run("topic", "create", "trimmed-restoring", "-c", "moldau.restore.from=elsewhere");
+        backUpWith("trimmed.*", note -> {
+            if (!note.contains("trimmed-restoring")) return;
+            site.admin.groups().commit("trimmer", Map.of(partition, 2L));
+            site.admin.deleteRecords(Map.of(partition, 2L));
+        });
+
+        assertEquals(0, restore("trimmed").exit());
+
+        // A consumer resets an offset below the start, by default to the end.
+        assertEquals(List.of("2 unread"), site.values("trimmed-back"));
+        assertEquals(2, site.admin.groups().committed("trimmer").get(new TopicPartition("trimmed-back", 0)).offset());
+    }
+
     private void backUpWith(String topics, Consumer<String> notes) {
         var options = new Backup.Options(Pattern.compile(topics), false, 0, 1, false, true);
         withStore(store -> new Backup(site.admin, store, options, notes).run());

@@ -28,8 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("services")
 class DisasterTest {
-    private static final List<String> TOPICS =
-            List.of("orders", "payments", "prices", "archive", "emptied", "_schemas");
+    private static final List<String> TOPICS = List.of("orders", "payments", "prices", "archive", "emptied");
     private static final String SMALL_SEGMENTS = "internal.segment.bytes=2048";
 
     @TempDir
@@ -41,6 +40,7 @@ class DisasterTest {
         Path keys = new KeyFiles(home).storeConfig("first");
         Map<String, Object> before;
         List<String> ordersBefore;
+        List<String> schemasBefore;
         String underLoad;
         try (var site = new Site(home.resolve("old"), Map.of())) {
             fill(site);
@@ -59,12 +59,16 @@ class DisasterTest {
             Site.await("remote storage", () -> Site.files(site.data.resolve("archive-0"), "0000000000.log").isEmpty());
             site.run("backup", backups, "--store-config", keys);
             before = everything(site);
+            schemasBefore = site.records("_schemas", "read_committed");
         }
         try (var site = new Site(home.resolve("new"), Map.of())) {
             assertTrue(site.run("restore", backups, "--store-config", keys)
                     .contains("6 topics, 2 groups, 1 user, "));
 
             assertEquals(before, everything(site));
+            List<String> schemas = site.records("_schemas", "read_committed");
+            assertEquals(schemasBefore, schemas.subList(0, schemas.size() - 1));
+            assertTrue(schemas.getLast().endsWith("{\"highestIds\":{\".\":10001}}"), schemas::toString);
             // The first producer of a new cluster has the id that the first producer of the old one had.
             long end = end(site, "archive", 0);
             site.write("archive", "after the restore");
@@ -147,6 +151,8 @@ class DisasterTest {
                 .forEach((partition, at) -> all.put("billing " + partition, at.offset() + " " + at.metadata()));
         site.admin.groups().shares().starts("workers")
                 .forEach((partition, at) -> all.put("workers " + partition, at.offset()));
+        all.put("settings of _schemas", site.run("topic", "describe", "_schemas").split("PARTITION")[0]
+                .replace(site.admin.topic("_schemas").topicId().toString(), ""));
         all.put("group setting", site.admin.configs(Admin.GROUP, "workers", List.of("moldau.share.order.by.key")));
         all.put("broker setting", site.admin.configs(Admin.BROKER, "", List.of("message.max.bytes")));
         for (String each : List.of("acl", "quota", "user", "schema")) all.put(each, site.run(each, "ls"));
