@@ -192,7 +192,19 @@ public final class Server implements AutoCloseable {
 
     /// Stops it in good order: leaderships are handed over and logs are synced. Only the first call does anything.
     @Override
-    public synchronized void close() {
+    public void close() {
+        end(node::stop);
+    }
+
+    /// Ends it as the other nodes see a process end: its connections close, and nothing is handed over or synced.
+    public void kill() {
+        end(() -> {
+            world.close();
+            node.letGo();
+        });
+    }
+
+    private synchronized void end(Runnable ofNode) {
         if (isClosed) return;
         isClosed = true;
         try {
@@ -200,7 +212,7 @@ public final class Server implements AutoCloseable {
             if (watch != null) watch.close();
             if (endpoints != null) endpoints.close();
             connection.close();
-            node.stop();
+            ofNode.run();
         } finally {
             world.close();
             folder.close();

@@ -1,5 +1,7 @@
 package moldau.cli.server;
 
+import static moldau.cli.server.TrainingFiles.CLUSTER_ID;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -35,7 +37,6 @@ public final class Training {
     private static final List<String> MOVES = List.of("topic create moved -p 2 -r 1", "produce moved",
             "broker drain 2 --yes");
 
-    private static final String CLUSTER_ID = "bW9sZGF1LXRyYWluaW5nLQ";
 
     /// Runs a command, as `moldau.cli.Main` does.
     public interface Commands {
@@ -56,7 +57,9 @@ public final class Training {
         try {
             folder = Files.createTempDirectory("moldau-train");
             int exit = startConfigured(commands, folder);
-            return exit != Exit.OK ? exit : serve(folder, command);
+            if (exit != Exit.OK) return exit;
+            failOver(folder.resolve("cluster"));
+            return serve(folder, command);
         } catch (IOException e) {
             throw Failure.of(Exit.FAILED, "M-2012 NO_TRAINING", "training did not start: " + e.getMessage());
         } catch (InterruptedException e) {
@@ -69,9 +72,9 @@ public final class Training {
 
     /// Formats and starts two nodes as operators do, from files, and moves partitions from one to the other.
     private static int startConfigured(Commands commands, Path folder) throws IOException {
-        var files = new TrainingFiles(folder);
-        String combined = files.combined().toString();
-        String broker = files.broker().toString();
+        var files = new TrainingFiles(folder, 1);
+        String combined = files.combined(1, Map.of()).toString();
+        String broker = files.broker(2).toString();
         int exit = commands.run(silent(),
                 List.of("kafka-storage", "format", "--standalone", "-t", CLUSTER_ID, "-c", combined));
         if (exit == Exit.OK) {
@@ -80,6 +83,15 @@ public final class Training {
         if (exit != Exit.OK) return exit;
         try (Server first = start("-c", combined); Server _ = start("-c", broker)) {
             return run(commands, MOVES, first.bootstrapServers().split(",")[0]);
+        }
+    }
+
+    /// An overloaded machine can make this fail, and a cache without it is still worth having.
+    private static void failOver(Path folder) throws IOException, InterruptedException {
+        try (var cluster = new TrainingCluster(folder)) {
+            cluster.run();
+        } catch (RuntimeException e) {
+            System.err.println("warning the AOT cache was not trained on a failover: " + e);
         }
     }
 
