@@ -362,6 +362,8 @@ public final class Cleaning {
         writeOut();
         result.close(bench);
         result.closeFiles(bench);
+        Path times = result.path(SegmentFiles.TIME_INDEX);
+        if (!disk.exists(times)) throw new DiskFault(DiskFault.Kind.FULL, "no space for " + times, null);
         for (String suffix : SegmentFiles.ALL) {
             Path path = result.path(suffix);
             if (!disk.exists(path)) continue;

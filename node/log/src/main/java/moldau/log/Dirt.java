@@ -12,9 +12,7 @@ package moldau.log;
 record Dirt(long from, long upTo, double ratio) {
     /// @return null if it does not pay or may not be
     static Dirt of(Log log, Workbench bench, long nowMs) {
-        if (!log.settings().compacts()) return null;
-        // A tombstone that went here would leave its key's older values in the tier, which is compacted instead.
-        if (log.settings().tiering().isOn()) return null;
+        if (!log.settings().compactsLocally()) return null;
         LogSettings.Compaction compaction = log.settings().compaction();
         Segments segments = log.segments;
         long start = segments.first().baseOffset;

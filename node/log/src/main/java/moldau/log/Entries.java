@@ -8,7 +8,7 @@ import moldau.base.fault.DiskFault;
 /// file in runs, so that the data path makes no system call per entry. The file holds entries and
 /// nothing else: no room is set aside, unlike in Apache's active segments.
 ///
-/// An index is a hint that can be had again from the log. So a full disk drops entries silently.
+/// An index is a hint that can be had again from the log. So a full disk drops entries, and is no failure.
 final class Entries {
     private static final int TAIL_ENTRIES = 64;
 
@@ -101,9 +101,12 @@ final class Entries {
     }
 
     /// Writes what was gathered to the file. If `create`, makes the file even for nothing.
-    void store(Workbench bench, boolean create) {
+    ///
+    /// @return false if entries were dropped
+    boolean store(Workbench bench, boolean create) {
         boolean gathered = tail != null && tail.position() > 0;
-        if (!gathered && !create) return;
+        if (!gathered && !create) return true;
+        boolean isWhole = true;
         if (stored < 0) stored = countStored(bench);
         try {
             Disk.File file = bench.writing(handle);
@@ -115,9 +118,18 @@ final class Entries {
             stored += entries;
         } catch (DiskFault fault) {
             if (fault.kind() != DiskFault.Kind.FULL) throw fault;
+            isWhole = !gathered;
         }
         if (bench.pageOwner == this) bench.pageOwner = null;
         if (tail != null) tail.clear();
+        return isWhole;
+    }
+
+    /// Drops all entries that are stored, with their file.
+    void delete(Workbench bench) {
+        bench.close(handle);
+        bench.disk.delete(handle.path);
+        stored = 0;
     }
 
     private void store(Workbench bench) {

@@ -78,6 +78,12 @@ public record LogSettings(
         public static final Compaction DEFAULT = new Compaction(0.5, 0, Long.MAX_VALUE, DAY_MS);
     }
 
+    /// A tombstone that left a tiered log's disk would leave its key's older values in the tier, which is compacted
+    /// instead.
+    boolean compactsLocally() {
+        return compacts && !tiering.isOn();
+    }
+
     /// Age at which a segment is closed. What is to be compacted within some time must not be in the active
     /// one any more by then (KIP-354).
     public long rollMs() {

@@ -286,7 +286,7 @@ final class Opening {
 
     private void beginProducers(long upTo) {
         producers = new Producers();
-        long asOf = snapshots.load(disk, upTo, producers);
+        long asOf = snapshots.load(disk, upTo, hints.cleanEnd(), producers);
         replay(log, bench, producers, Math.max(asOf, segments.first().baseOffset), upTo);
         producersAsOf = upTo;
     }
@@ -432,10 +432,13 @@ final class Opening {
             if (aborted != null) segment.noteAborted(bench, aborted);
         }
         segment.close(bench);
+        // On a full disk the time index stays missing, so that the next opening tries again.
+        boolean hasTimes = disk.exists(times.path);
         segment.syncIndexes(bench);
         disk.syncDirectory(directory);
         bench.close(times);
-        disk.rename(times.path, timeIndex);
+        if (hasTimes) disk.rename(times.path, timeIndex);
+        else disk.delete(times.path);
         times.path = timeIndex;
         disk.syncDirectory(directory);
     }
@@ -443,7 +446,7 @@ final class Opening {
     private Producers producersOf(int i) {
         Producers before = new Producers();
         long base = segments.get(i).baseOffset;
-        long asOf = snapshots.load(disk, base, before);
+        long asOf = snapshots.load(disk, base, hints.cleanEnd(), before);
         replay(log, bench, before, Math.max(asOf, segments.first().baseOffset), base);
         return before;
     }
@@ -481,7 +484,7 @@ final class Opening {
     /// Brings `producers`, empty, to the state as of `upTo`: from a snapshot and the batches behind
     /// it.
     static void loadProducers(Log log, Workbench bench, Producers producers, long upTo) {
-        long asOf = log.snapshots.load(bench.disk, upTo, producers);
+        long asOf = log.snapshots.load(bench.disk, upTo, log.cleanEnd(), producers);
         replay(log, bench, producers, Math.max(asOf, log.segments.first().baseOffset), upTo);
     }
 

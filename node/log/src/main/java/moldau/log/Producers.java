@@ -205,6 +205,12 @@ public final class Producers {
         transactions.open(start);
     }
 
+    /// The transactions that are open have ended, without a marker that could say so.
+    void endTransactions() {
+        for (Producer producer : slots) if (producer != null) producer.transactionStart = Producer.NONE;
+        transactions.clear();
+    }
+
     /// What was gathered is written.
     void keep() {
         changes = 0;

@@ -238,7 +238,8 @@ final class Segment {
         if (!changed) return;
         if (size(bench) > 0) timeIndex.append(bench, maxTimestamp(bench), maxTimestampOffset);
         index.entries.store(bench, true);
-        timeIndex.entries.store(bench, true);
+        // Retention and searches believe its last entry. An index that is missing is rebuilt by the next opening.
+        if (!timeIndex.entries.store(bench, true)) timeIndex.entries.delete(bench);
         if (txnIndex != null && !txnIndex.store(bench)) {
             throw new DiskFault(DiskFault.Kind.FULL, "no space for " + txnIndex.handle.path, null);
         }

@@ -85,13 +85,17 @@ final class Snapshots {
 
     /// Fills `into` from the newest good snapshot at most at `offset`; bad ones are deleted.
     ///
+    /// Compaction stops before open transactions, so all those of a snapshot below `cleanEnd` have ended. Their markers
+    /// may be gone, and then nothing would end them again. One that has more records begins anew with those.
+    ///
     /// @return its offset; -1 if there is none
-    long load(Disk disk, long offset, Producers into) {
+    long load(Disk disk, long offset, long cleanEnd, Producers into) {
         for (Long at = offsets.floor(offset); at != null; at = offsets.floor(offset)) {
             ByteBuffer bytes = SmallFile.bytes(disk, path(at));
             try {
                 if (bytes != null) {
                     ProducerSnapshot.decode(bytes, into);
+                    if (at < cleanEnd) into.endTransactions();
                     return at;
                 }
             } catch (Malformed _) {

@@ -57,7 +57,7 @@ final class Swaps {
     }
 
     /// Ends `cleaning` on the loop of its log, group by group. It is void if one of its segments is not
-    /// there any more, or the log was cut or renamed meanwhile.
+    /// there any more, the log was cut or renamed meanwhile, or its settings have ceased to ask for it.
     ///
     /// @param retired receives the files out of use
     /// @return whether the log was cleaned
@@ -65,6 +65,7 @@ final class Swaps {
         Segments segments = cleaning.log.segments;
         int end = cleaning.sources.size();
         boolean stands = cleaning.revision == cleaning.log.health().revision() && end < segments.count();
+        stands &= cleaning.log.settings().compactsLocally();
         for (int i = 0; stands && i < end; i++) stands = segments.get(i) == cleaning.sources.get(i);
         if (!stands) {
             for (Segment result : cleaning.results) retire(bench.disk, result, retired);

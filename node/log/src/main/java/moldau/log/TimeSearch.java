@@ -16,6 +16,8 @@ public final class TimeSearch {
     private static final int FILES_MAX = 4;
     private static final long LARGEST = Long.MIN_VALUE;
 
+    private final Log log;
+    private final int revision;
     private final Disk disk;
     private final List<Segment> segments;
     private final long startOffset;
@@ -23,6 +25,8 @@ public final class TimeSearch {
     private final long timestampMs;
 
     private TimeSearch(Log log, Workbench bench, long timestampMs, long upTo) {
+        this.log = log;
+        this.revision = log.health().revision();
         this.disk = bench.disk;
         this.segments = log.views();
         this.startOffset = log.startOffset();
@@ -36,6 +40,12 @@ public final class TimeSearch {
 
     static TimeSearch largest(Log log, Workbench bench, long upTo) {
         return new TimeSearch(log, bench, LARGEST, upTo);
+    }
+
+    /// Whether what was found counts for `now`. Compaction and a move to another log directory take files away whose
+    /// records stay, so the search has to be repeated after them. On the log's loop.
+    public boolean isOf(Log now) {
+        return now == log && revision == log.health().revision();
     }
 
     /// Blocks. If a segment vanished meanwhile the search goes on as if it held nothing.

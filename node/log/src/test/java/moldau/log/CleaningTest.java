@@ -379,6 +379,63 @@ final class CleaningTest {
     }
 
     @Test
+    void aLogThatIsNotCompactedAnyMoreIsLeftAlone() {
+        for (int i = 0; i < 20; i++) put("k=" + i);
+        roll();
+        var tiered = COMPACTED.withTiering(new Tiering(true, true, false, -1, -1, 0, -1));
+        for (LogSettings changed : List.of(COMPACTED.withCleanup(true, false), tiered)) {
+            log.settings(COMPACTED);
+            Cleaning cleaning = log.cleaning(LIMITS, NOW);
+            cleaning.run();
+            log.settings(changed);
+
+            log.cleaned(cleaning).run();
+
+            assertEquals(20, content(log).size());
+            assertEquals(0, log.cleanEnd());
+        }
+    }
+
+    @Test
+    void aSearchByTimeThatACleaningHasOvertakenDoesNotCount() {
+        for (int i = 1; i <= 3; i++) {
+            var builder = new BatchBuilder();
+            builder.append(1000 * i, new byte[] {(byte) i}, new byte[1]);
+            append(log, builder.build(Head.DEFAULT));
+            if (i < 3) roll();
+        }
+        log.highWatermark(3);
+        TimeSearch search = log.searchTime(2000, 3);
+        assertTrue(search.isOf(log));
+
+        clean(NOW);
+
+        assertFalse(search.isOf(log));
+        assertEquals(1, log.searchTime(2000, 3).run().offset());
+    }
+
+    @Test
+    void aDiskThatIsFullAtAnyByteOfACleaningLosesNoTimestamp() {
+        put("a=1");
+        put("b=1");
+        roll();
+        long total = disk.totalBytes();
+        for (int room = 0; log.cleanEnd() == 0; room++) {
+            disk.ills().sizeBytes(total);
+            Cleaning cleaning = log.cleaning(LIMITS, NOW);
+            disk.ills().sizeBytes(total - disk.usableBytes() + room);
+            try {
+                cleaning.run();
+                log.cleaned(cleaning).run();
+            } catch (DiskFault fault) {
+                assertEquals(DiskFault.Kind.FULL, fault.kind());
+            }
+        }
+
+        assertEquals(0, log.searchTime(1000, 2).run().offset());
+    }
+
+    @Test
     void whatWasCutOffIsNotCleanAnyMore() {
         for (int i = 0; i < 20; i++) put("k=" + i);
         roll();

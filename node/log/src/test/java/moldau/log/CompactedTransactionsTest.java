@@ -216,6 +216,27 @@ final class CompactedTransactionsTest {
     }
 
     @Test
+    void aSnapshotDoesNotReopenATransactionWhoseMarkerWasCompactedAway() {
+        put(PLAIN, "large", "x".repeat(800));
+        put(1, "a", "old");
+        log.roll(NOW);
+        put(PLAIN, "other", "x".repeat(300));
+        end(1, true);
+        put(PLAIN, "a", "new");
+        log.expireProducers(Long.MAX_VALUE, 1);
+        cleanForLong();
+        Written.flush(log);
+        var hints = new OpeningHints(false, log.recoveryPoint(), 0, log.endOffset(), log.cleanEnd(), NOW);
+
+        Log recovered = Written.reopened(disk.copy(), COMPACTED, hints);
+
+        assertEquals(recovered.endOffset(), recovered.lastStableOffset());
+        check(recovered, "after a crash");
+        log.truncateTo(log.endOffset() - 1, NOW);
+        assertEquals(log.endOffset(), log.lastStableOffset());
+    }
+
+    @Test
     void aSegmentThatMayStillBeCutIsNotCleaned() {
         put(PLAIN, "a", "1");
         put(PLAIN, "a", "2");

@@ -9,12 +9,14 @@ import static moldau.log.Written.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import moldau.base.fault.DiskFault;
 import moldau.base.sim.SimDisk;
+import moldau.wire.batch.Head;
 import org.junit.jupiter.api.Test;
 
 /// F37: nothing is acknowledged after a write that failed, reads go on, and space freed is used.
@@ -118,6 +120,29 @@ final class FullDiskTest {
         assertEquals(List.of("open", "y".repeat(300)), values(log));
         Written.close(log);
         assertEquals(1, Written.reopened(disk, SMALL, OpeningHints.clean(NOW)).abortedTransactions(0, 3).size());
+    }
+
+    @Test
+    void aSegmentThatWasClosedOnAFullDiskKeepsItsNewestTimestamp() {
+        for (int i = 0; i < 3; i++) append(log, batch("old"));
+        // A search writes the index entries that have gathered so far.
+        log.searchTime(0, 1);
+        append(log, Written.batchAt(NOW, Head.DEFAULT, "new"));
+        Written.flush(log);
+        leave(0);
+        assertTrue(log.roll(NOW));
+        disk.ills().sizeBytes(TEBIBYTE);
+        append(log, Written.batchAt(NOW, Head.DEFAULT, "newer"));
+        Written.close(log);
+
+        for (boolean isFull : new boolean[] {true, false, false}) {
+            if (isFull) leave(0);
+            else disk.ills().sizeBytes(TEBIBYTE);
+            Log again = Written.reopened(disk, SMALL.withRetention(NOW / 2, -1), new OpeningHints(true, 5, 0, 5, NOW));
+
+            assertNull(again.removeOld(NOW));
+            assertEquals(3, again.searchTime(NOW, 5).run().offset());
+        }
     }
 
     @Test

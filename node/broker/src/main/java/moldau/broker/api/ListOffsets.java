@@ -2,7 +2,6 @@ package moldau.broker.api;
 
 import java.util.ArrayList;
 import java.util.List;
-import moldau.base.Path;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.broker.connection.Request;
@@ -170,11 +169,10 @@ public final class ListOffsets implements Handler {
             }
         }
         var found = new Found[1];
-        Path directory = log.directory();
         shard.work().run(null, () -> found[0] = search.run(), shard.loop(), slot.guard().done(failure -> {
             if (failure != null && !(failure instanceof DiskFault || failure instanceof Malformed)) throw failure;
-            // It moved to another log directory, or partly to the tier, and the search found nothing where it was.
-            if (!partition.isGone() && (!partition.log().directory().equals(directory) || partition.isRemote(start))) {
+            // It was compacted, or moved to another directory or to the tier, and the search may have missed records.
+            if (!partition.isGone() && (!search.isOf(partition.log()) || partition.isRemote(start))) {
                 find(shard, topic, asked, slot);
             } else if (failure != null) slot.put(error(row, Errors.KAFKA_STORAGE_ERROR));
             else if (unsure && found[0].offset() < 0) slot.put(error(row, notAvailable(asked)));

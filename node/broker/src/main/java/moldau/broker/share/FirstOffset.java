@@ -57,7 +57,8 @@ final class FirstOffset {
                         if (failure != null && !(failure instanceof DiskFault || failure instanceof Malformed)) {
                             throw failure;
                         }
-                        if (partition.isRemote(start)) byTime(partition, timestampMs, start, guard, found);
+                        boolean isOutdated = partition.isRemote(start) || !search.isOf(partition.log());
+                        if (isOutdated) byTime(partition, timestampMs, start, guard, found);
                         else found.accept(failure != null ? UNKNOWN : offset[0] < 0 ? end : offset[0]);
                     }));
         }
