@@ -37,7 +37,7 @@ class JoiningTest {
                 "--sun-misc-unsafe-memory-access=allow", "-cp", System.getProperty("java.class.path"),
                 "moldau.cli.Main", "server", "start"));
         command.addAll(List.of(words));
-        // With the usual second, a node that a busy machine holds up is fenced, and plans are made without it.
+        // This turns fast failover off, which would fence a node that a busy machine holds up.
         command.addAll(List.of("--set", "broker.session.timeout.ms=6000"));
         File said = home.resolve("said").toFile();
         Process process = new ProcessBuilder(command).directory(home.toFile())
@@ -84,7 +84,9 @@ class JoiningTest {
         until("2 voters", "quorum", "status", "-b", first);
         String third = start("c", "--join", first);
         until("3 voters", "quorum", "status", "-b", third);
-        assertTrue(read(folder.resolve("c/moldau-node/server.properties")).contains("moldau.balance=act\n"));
+        String written = read(folder.resolve("c/moldau-node/server.properties"));
+        assertTrue(written.contains("moldau.balance=act\n"));
+        assertFalse(written.contains("timeout.ms=1000\n"), "a pause of a second must not end a session");
 
         String plan = ok("", "balance", "--replicas", "3", "--apply", "--yes", "-b", third);
         assertTrue(plan.startsWith("3 partitions change, 6 replicas are copied\n"), plan);

@@ -113,6 +113,25 @@ class FastFailoverTest {
     }
 
     @Test
+    void pausesAndSlowDisksOnAllNodesFenceNobody() {
+        start(Map.of());
+        for (int pauseMs = 1_000; pauseMs <= 2_000; pauseMs += 250) {
+            for (int id = 1; id <= 3; id++) host(id).pause((pauseMs + 20 * id) * MS);
+            nobodyIsFencedFor(8_000);
+        }
+        for (int id = 1; id <= 3; id++) host(id).lagDisks(1_200 * MS);
+        nobodyIsFencedFor(20_000);
+        for (int id = 1; id <= 3; id++) host(id).lagDisks(0);
+        nobodyIsFencedFor(10_000);
+    }
+
+    private void nobodyIsFencedFor(long ms) {
+        BooleanSupplier isOneFenced = () -> isFenced(1) || isFenced(2) || isFenced(3);
+        universe.runUntil(isOneFenced, ms * MS);
+        assertFalse(isOneFenced.getAsBoolean(), "at " + universe.nowNanos() / MS + " ms");
+    }
+
+    @Test
     void theSwitchAndASessionThatTheUserHasSetKeepKafkasPace() {
         for (var settings : List.of(Map.of("moldau.fast.failover", "false"),
                 Map.of("broker.session.timeout.ms", "9000"))) {

@@ -50,6 +50,14 @@ public record NewNode(
     public static final String UNDELETE_HOURS = "24";
 
     private static final int PORT_MAX = 65_000;
+    /// Short timeouts, for a cluster to try things with. Elsewhere they would turn every pause and every busy disk
+    /// into a failover. They are not the user's, so they must not turn fast failover off.
+    private static final Map<String, String> ON_ONE_MACHINE = Map.of(
+            "controller.quorum.fetch.timeout.ms", "1000",
+            "controller.quorum.election.timeout.ms", "500",
+            "controller.quorum.request.timeout.ms", "1000",
+            "broker.session.timeout.ms", "1000",
+            "moldau.fast.failover", "true");
 
     /// An id that begins with a hyphen is drawn again, because Apache Kafka's tools would read it as an option.
     public static String randomId() {
@@ -105,15 +113,8 @@ public record NewNode(
         settings.put("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT");
         settings.put("controller.listener.names", "CONTROLLER");
         settings.put("controller.quorum.bootstrap.servers", String.join(",", controllers));
-        settings.put("controller.quorum.fetch.timeout.ms", "1000");
-        settings.put("controller.quorum.election.timeout.ms", "500");
-        settings.put("controller.quorum.request.timeout.ms", "1000");
+        // The controllers may have a session of one second, from `cluster up` or from an earlier release.
         settings.put("broker.heartbeat.interval.ms", "250");
-        settings.put("broker.session.timeout.ms", "1000");
-        // These timeouts are not the user's, so they must not turn fast failover off.
-        if (!more.containsKey("broker.session.timeout.ms") && !more.containsKey("controller.quorum.fetch.timeout.ms")) {
-            settings.put("moldau.fast.failover", "true");
-        }
         settings.put("log.dirs", folder.resolve("data").toAbsolutePath().toString());
         settings.put("auto.create.topics.enable", "false");
         settings.put(BrokerSettings.MOLDAU_TOPIC_UNDELETE_HOURS.key(), UNDELETE_HOURS);
@@ -140,9 +141,9 @@ public record NewNode(
         format(storage, randomId(), storage.standalone(), users);
     }
 
-    /// Makes one of several nodes that found a cluster together.
+    /// Makes one of several nodes that found a cluster together on this machine.
     void foundWith(String clusterId, VoterSet voters) {
-        format(write(ofFounder(Map.of())), clusterId, new Format.Quorum.Initial(voters), List.of());
+        format(write(ofFounder(ON_ONE_MACHINE)), clusterId, new Format.Quorum.Initial(voters), List.of());
     }
 
     /// A new cluster balances itself. A node that joins later copies the mode from a running broker.
