@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import moldau.base.LogDir;
 import moldau.base.Loop;
+import moldau.broker.logging.Seldom;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
@@ -23,6 +24,8 @@ import moldau.wire.Uuid;
 import moldau.wire.message.AssignReplicasToDirsRequest;
 import moldau.wire.message.AssignReplicasToDirsResponse;
 import moldau.wire.message.Response;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Tells the controller in which log directory each replica of this broker lies, where the metadata
 /// does not know or knows another one (KIP-858, behaviour 223): so that it can tell what is lost
@@ -30,6 +33,7 @@ import moldau.wire.message.Response;
 ///
 /// What is told stands in `wanted` until the metadata says the same; one request at a time.
 public final class DirectoryReports implements Component {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryReports.class);
     /// As Apache Kafka's brokers: a request then stays below 64 KiB.
     private static final int PARTITIONS_PER_REQUEST_MAX = 2_250;
     private static final long RETRY_NANOS = 500_000_000L;
@@ -40,6 +44,7 @@ public final class DirectoryReports implements Component {
     private final ControllerChannel controller;
     private final LongSupplier brokerEpoch;
     private final Map<Replica, Report> wanted = new LinkedHashMap<>();
+    private final Seldom warned;
     private boolean asking;
     private Loop.Timer timer;
 
@@ -59,6 +64,7 @@ public final class DirectoryReports implements Component {
         this.shard = shard;
         this.controller = controller;
         this.brokerEpoch = brokerEpoch;
+        this.warned = new Seldom(shard.clock());
         for (DataDirectory each : directories) this.directories.put(each.disk().dir(), each.id());
     }
 
@@ -106,11 +112,30 @@ public final class DirectoryReports implements Component {
         Uuid known = image == null ? null : image.directory(nodeId);
         Uuid actual = held == null ? null : directories.get(held.toldDirectory());
         if (shard.isDropped(replica.topic(), replica.index())) actual = Directories.LOST;
-        if (known != null && actual != null && !known.equals(actual)) {
+        if (known != null && held != null && wouldEraseOthers(held, image)) {
+            wanted.remove(replica);
+        } else if (known != null && actual != null && !known.equals(actual)) {
             wanted.put(replica, new Report(actual, known.equals(Directories.LOST) ? Kind.RETURN : Kind.PLAIN));
         } else if (known == null || !isReturning(replica, actual)) {
             wanted.remove(replica);
         }
+    }
+
+    /// Whether an empty log stands in for the last leader's, whose directory is gone. Once reported, it would be
+    /// elected, and the other replicas would truncate all their records. So it stays offline until another one leads.
+    private boolean wouldEraseOthers(Partition held, PartitionImage image) {
+        Uuid known = image.directory(nodeId);
+        boolean ledLast = image.hasLeader() ? image.leader() == nodeId
+                : image.isr().has(nodeId) || image.lastKnownElr().has(nodeId);
+        boolean would = ledLast && !Directories.isReserved(known) && !directories.containsValue(known)
+                && held.log().endOffset() == 0
+                && !image.replicas().without(image.removing()).without(nodeId).isEmpty();
+        if (would && !image.hasLeader() && warned.isDue("empty")) {
+            LOG.warn("{} has no leader, because this broker led it last and has lost its log. If none is elected once"
+                    + " the other replicas run, use kafka-leader-election.sh --election-type unclean, which may lose"
+                    + " the newest records. Other partitions may be affected too", held);
+        }
+        return would;
     }
 
     private boolean isReturning(Replica replica, Uuid directory) {

@@ -2,6 +2,7 @@ package moldau.broker.quorum;
 
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -83,8 +84,17 @@ public final class NetworkCourier implements Courier {
 
     private Endpoint destination(int to) {
         if (to != ReplicaKey.NOBODY) return endpoint(to);
-        if (known.bootstrap().isEmpty()) return null;
-        return known.bootstrap().get(nextBootstrap++ % known.bootstrap().size());
+        List<Endpoint> all = whomToAsk();
+        return all.isEmpty() ? null : all.get(Math.floorMod(nextBootstrap++, all.size()));
+    }
+
+    /// The bootstrap servers may all be down or have left the quorum, so the other voters are asked too.
+    private List<Endpoint> whomToAsk() {
+        var all = new LinkedHashSet<>(known.bootstrap());
+        for (Voter each : known.voters().get().voters()) {
+            if (!each.listeners().isEmpty() && !each.listeners().equals(known.own())) all.add(reach(each.listeners()));
+        }
+        return List.copyOf(all);
     }
 
     @Override
