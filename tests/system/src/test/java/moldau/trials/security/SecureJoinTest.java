@@ -109,7 +109,7 @@ class SecureJoinTest {
         }
     }
 
-    /// With the usual session of a second, a busy machine gets a node fenced, and replicas are placed without it.
+    /// A session turns fast failover off, which would fence a node on a busy machine and place replicas without it.
     private static Running startNode(Machine machine, String token, String... options) throws IOException {
         var words = new ArrayList<>(List.of("--secure", "--set", "broker.session.timeout.ms=6000"));
         words.addAll(List.of(options));
