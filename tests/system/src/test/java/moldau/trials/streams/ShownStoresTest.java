@@ -1,5 +1,6 @@
 package moldau.trials.streams;
 
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,8 +15,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.stream.Stream;
 import moldau.client.common.config.ConfigException;
 import moldau.streams.KafkaStreams;
 import moldau.streams.StreamsBuilder;
@@ -61,14 +65,19 @@ class ShownStoresTest {
     }
 
     private KafkaStreams instance(String name, int port) {
+        KafkaStreams streams = unstarted(name, port, 0);
+        streams.start();
+        return streams;
+    }
+
+    private KafkaStreams unstarted(String name, int port, int standbys) {
         Properties settings = lab.settings("shown", name);
+        settings.put("num.standby.replicas", "" + standbys);
         settings.put("moldau.query.port", "" + port);
         settings.put("statestore.cache.max.bytes", "0");
         settings.put("dsl.store.suppliers.class",
                 "moldau.streams.state.BuiltInDslStoreSuppliers$InMemoryDslStoreSuppliers");
-        KafkaStreams streams = new KafkaStreams(counts(), settings);
-        streams.start();
-        return streams;
+        return new KafkaStreams(counts(), settings);
     }
 
     private HttpResponse<String> get(int port, String path) {
@@ -107,6 +116,65 @@ class ShownStoresTest {
                     get(ports[0], "/stores/windows/k1?since=95&until=105").body());
             assertEquals("[{\"key\":\"k1\",\"start\":100,\"end\":100,\"value\":4}]",
                     get(ports[0], "/stores/sessions/k1").body());
+        }
+    }
+
+    private static boolean hasTasks(KafkaStreams streams, int active, int standby) {
+        return streams.metadataForLocalThreads().stream()
+                .anyMatch(each -> each.activeTasks().size() == active && each.standbyTasks().size() == standby);
+    }
+
+    /// Repeats a query while it is refused for the time being.
+    private HttpResponse<String> answer(int port, String path) throws InterruptedException {
+        List<HttpResponse<String>> last = new ArrayList<>();
+        Lab.until("answered", () -> last.add(get(port, path)) && last.getLast().statusCode() != 503);
+        return last.getLast();
+    }
+
+    private static int rows(HttpResponse<String> answer) {
+        return answer.body().split("\\{\"key\"", -1).length - 1;
+    }
+
+    private void writeTenKeys() {
+        for (int i = 0; i < 10; i++) lab.write("in", "k" + i + "=x@100");
+    }
+
+    @Test
+    void aPartitionThatCannotBeReadHereIsNotTakenForEmpty() throws InterruptedException {
+        int[] ports = {FreePort.next(), FreePort.next()};
+        writeTenKeys();
+        try (KafkaStreams one = instance("one", ports[0]); KafkaStreams two = unstarted("two", ports[1], 0)) {
+            lab.read("out", 10);
+            // While it is paused, its tasks wait for their stores.
+            two.pause();
+            two.start();
+            Lab.until("shared", () -> hasTasks(one, 2, 0) && hasTasks(two, 2, 0));
+            List<Integer> whileRestoring = List.of(
+                    get(ports[0], "/stores/counts").statusCode(), get(ports[1], "/stores/counts").statusCode());
+            two.resume();
+            Lab.until("restored", () -> rows(get(ports[0], "/stores/counts")) == 10);
+            List<Integer> ofKeys = new ArrayList<>();
+            for (int i = 0; i < 10; i++) {
+                ofKeys.add(answer(ports[0], "/stores/counts/k" + i + "?stale=true").statusCode());
+            }
+            assertAll(() -> assertEquals(List.of(503, 503), whileRestoring),
+                    () -> assertEquals(Collections.nCopies(10, 200), ofKeys),
+                    () -> assertEquals(404, answer(ports[0], "/stores/counts/k10?stale=true").statusCode()));
+        }
+    }
+
+    @Test
+    void standbyReplicasAddNoRowsToARange() throws InterruptedException {
+        int[] ports = {FreePort.next(), FreePort.next()};
+        writeTenKeys();
+        try (KafkaStreams one = unstarted("one", ports[0], 1); KafkaStreams two = unstarted("two", ports[1], 1)) {
+            one.start();
+            two.start();
+            lab.read("out", 10);
+            Lab.until("copied", () -> Stream.of(one, two).allMatch(each -> hasTasks(each, 2, 2)
+                    && each.state() == KafkaStreams.State.RUNNING && each.allLocalStorePartitionLags()
+                            .getOrDefault("counts", Map.of()).values().stream().allMatch(it -> it.offsetLag() == 0)));
+            assertEquals(10, rows(answer(ports[0], "/stores/counts?stale=true")));
         }
     }
 

@@ -21,6 +21,16 @@ public interface ShownInstance {
     /// @throws moldau.streams.errors.InvalidStateStoreException if none is, or there is no such store
     List<StateStore> here(String store, boolean withCopies);
 
+    /// As above, but only the partition of a key.
+    ///
+    /// @param key its bytes
+    List<StateStore> here(String store, byte[] key, boolean withCopies);
+
+    /// The partitions of a store that are assigned to this instance; there may be none.
+    ///
+    /// @throws moldau.streams.errors.InvalidStateStoreException if the shares of all instances may lack a partition
+    List<StateStore> share(String store, boolean withCopies);
+
     /// Whether every instance has all of a store.
     boolean isEverywhere(String store);
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import java.util.function.ToIntBiFunction;
 import moldau.client.TopicPartition;
@@ -130,6 +131,50 @@ final class InstanceQueries {
         mustBeKnown(store);
         StoreQueryParameters<StateStore> asked = StoreQueryParameters.fromNameAndType(store, AnyKind.ANY);
         return find(withCopies ? asked.enableStaleStores() : asked, store, AnyKind.ANY);
+    }
+
+    /// As [#partitions], but only the partition of one key.
+    ///
+    /// @param choose a partition of a topic with so many
+    List<StateStore> partition(String store, IntUnaryOperator choose, boolean withCopies) {
+        int count = count(plan.get().sourceTopicsOf(store));
+        if (count == 0) throw new StreamsRebalancingException("The tasks of store " + store + " are not assigned yet");
+        return partition(store, choose.applyAsInt(count), withCopies);
+    }
+
+    private List<StateStore> partition(String store, int partition, boolean withCopies) {
+        var asked = StoreQueryParameters.fromNameAndType(store, AnyKind.ANY).withPartition(partition);
+        return find(withCopies ? asked.enableStaleStores() : asked, store, AnyKind.ANY);
+    }
+
+    /// The partitions of a store that are assigned to this instance. Those of all instances are the whole store.
+    ///
+    /// @param withCopies whether those count that do not run yet
+    /// @throws InvalidStateStoreException if one of them cannot be read, or a partition is assigned to no instance
+    List<StateStore> share(String store, HostInfo self, boolean withCopies) {
+        mustBeKnown(store);
+        Set<String> topics = new HashSet<>();
+        for (SubTopology each : plan.get().subTopologies()) {
+            if (each.stores().containsKey(store)) topics.addAll(each.sourceTopics());
+        }
+        Map<HostInfo, Set<TopicPartition>> active = hosts.active();
+        List<StateStore> share = new ArrayList<>();
+        // Before the first assignment no count is known, and nobody has partition 0.
+        int count = Math.max(1, count(topics));
+        for (int partition = 0; partition < count; partition++) {
+            Set<HostInfo> holders = having(active, topics, partition);
+            if (holders.isEmpty()) {
+                throw new StreamsRebalancingException(
+                        "Partition " + partition + " of store " + store + " is on no known instance");
+            }
+            if (holders.contains(self)) share.addAll(partition(store, partition, withCopies));
+        }
+        return share;
+    }
+
+    /// The partitions of the largest topic; 0 if none is known.
+    private int count(Set<String> topics) {
+        return topics.stream().mapToInt(each -> counts.get().getOrDefault(each, 0)).max().orElse(0);
     }
 
     private enum AnyKind implements QueryableStoreType<StateStore> {

@@ -87,6 +87,16 @@ final class QueryEndpoint implements ShownInstance, AutoCloseable {
     }
 
     @Override
+    public List<StateStore> here(String store, byte[] key, boolean withCopies) {
+        return queries.partition(store, count -> Murmur2.partition(key, count), withCopies);
+    }
+
+    @Override
+    public List<StateStore> share(String store, boolean withCopies) {
+        return queries.share(store, self(), withCopies);
+    }
+
+    @Override
     public boolean isEverywhere(String store) {
         return application.lastPlan().globalTables().stream()
                 .anyMatch(each -> each.parts().store().name().equals(store));
