@@ -3,15 +3,20 @@ package moldau.streams;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.File;
+import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
+import moldau.streams.engine.store.DiskOffsets;
 import moldau.streams.state.BuiltInDslStoreSuppliers;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// The configuration reports where the stores of the DSL are, with RocksDB's library and without it.
 class DefaultStoresTest {
@@ -22,15 +27,29 @@ class DefaultStoresTest {
         assertEquals(ON_DISK, new Report().apply(Map.of()));
     }
 
-    @Test
-    @SuppressWarnings("unchecked")
-    void withoutRocksDbTheDefaultIsInMemoryAndAChoiceStays() throws Exception {
+    private static URLClassLoader withoutRocksDb() throws MalformedURLException {
         var urls = new ArrayList<URL>();
         for (String each : System.getProperty("java.class.path").split(File.pathSeparator)) {
             if (!each.contains("rocksdbjni")) urls.add(Path.of(each).toUri().toURL());
         }
+        return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    }
+
+    @Test
+    void withoutRocksDbTheDirectoryOfACustomStoreNamesNoOffsets(@TempDir File task) throws Exception {
+        File store = Files.createDirectories(task.toPath().resolve("own/part")).getParent().toFile();
+        try (var loader = withoutRocksDb()) {
+            Class<?> offsets = loader.loadClass(DiskOffsets.class.getName());
+            assertEquals(Map.of(), offsets.getMethod("of", File.class).invoke(null, task));
+            assertEquals(Set.of(), offsets.getMethod("topics", File.class).invoke(null, store));
+        }
+    }
+
+    @Test
+    @SuppressWarnings("unchecked")
+    void withoutRocksDbTheDefaultIsInMemoryAndAChoiceStays() throws Exception {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
-        try (var loader = new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
+        try (var loader = withoutRocksDb()) {
             Thread.currentThread().setContextClassLoader(loader);
             var report = (Function<Map<String, String>, String>) loader.loadClass(Report.class.getName())
                     .getConstructor().newInstance();

@@ -1,5 +1,7 @@
 package moldau.trials.streams;
 
+import static moldau.streams.StoreQueryParameters.fromNameAndType;
+import static moldau.streams.state.QueryableStoreTypes.keyValueStore;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -230,6 +232,77 @@ class TrustedStateTest {
         lab.create("global", 1);
         Tables.fill(lab, "global", 2 * ROWS, 3 * ROWS + 1);
         assertEquals(ROWS + 1, run(global("global"), settings, ROWS + 1));
+    }
+
+    /// Runs a version of the application in which the table's store has another name.
+    private static void runRenamed(String topic, boolean isGlobal, Properties settings) throws InterruptedException {
+        StreamsBuilder builder = new StreamsBuilder();
+        if (isGlobal) builder.globalTable(topic, Tables.onDisk("renamed"));
+        else builder.table(topic, Tables.onDisk("renamed"));
+        try (KafkaStreams streams = new KafkaStreams(builder.build(), settings)) {
+            streams.start();
+            Lab.untilRunning(streams);
+        }
+    }
+
+    @Test
+    void aStoreThatComesBackWithARollbackKeepsItsAge() throws Exception {
+        Properties settings = application("back");
+        run(Tables.of("back", settings), settings, ROWS);
+        runRenamed("back", false, settings);
+        Tables.fill(lab, "back-rows-changelog", ROWS, ROWS + 1);
+        assertEquals(1, run(Tables.of("back", settings), settings, ROWS + 1), "it was left out for a moment");
+        age(state("back"), Duration.ofDays(2));
+        runRenamed("back", false, settings);
+        Tables.fill(lab, "back-rows-changelog", ROWS + 1, ROWS + 2);
+        assertEquals(ROWS + 2, run(Tables.of("back", settings), settings, ROWS + 2));
+    }
+
+    @Test
+    void aGlobalStoreThatComesBackWithARollbackKeepsItsAge() throws Exception {
+        lab.admin().createTopic(new Admin.NewTopic("shared", 1, (short) 1, Map.of("cleanup.policy", "compact")), false);
+        Tables.fill(lab, "shared", 0, ROWS);
+        Properties settings = lab.settings("shared", "shared");
+        run(global("shared"), settings, ROWS);
+        age(state("shared"), Duration.ofDays(2));
+        runRenamed("shared", true, settings);
+        Tables.fill(lab, "shared", ROWS, ROWS + 1);
+        assertEquals(ROWS + 1, run(global("shared"), settings, ROWS + 1));
+    }
+
+    @Test
+    void aStoreThatComesBackAfterAResetIsNotOfItsNewChangelog() throws Exception {
+        Properties settings = application("anew");
+        run(Tables.of("anew", settings), settings, ROWS);
+        runRenamed("anew", false, settings);
+        lab.admin().deleteTopic("anew-rows-changelog");
+        lab.create("anew-rows-changelog", 1);
+        Tables.fill(lab, "anew-rows-changelog", 2 * ROWS, 3 * ROWS + 1);
+        assertEquals(ROWS + 1, rowsAtStart(Tables.of("anew", settings), settings));
+    }
+
+    private static int rowsAtStart(Topology topology, Properties settings) throws InterruptedException {
+        try (KafkaStreams streams = new KafkaStreams(topology, settings)) {
+            LongAdder restored = Tables.countRestored(streams);
+            streams.start();
+            Lab.untilRunning(streams);
+            int rows = 0;
+            try (var all = streams.store(fromNameAndType(Tables.STORE, keyValueStore())).all()) {
+                for (; all.hasNext(); all.next()) rows++;
+            }
+            assertEquals(rows, restored.sum(), "the store has rows that are not of its topic");
+            return rows;
+        }
+    }
+
+    @Test
+    void aStoreForgetsTheRowsOfTheTopicThatItWasFilledFromBefore() throws Exception {
+        Properties settings = application("first");
+        lab.create("second", 1);
+        Tables.fill(lab, "second", ROWS, ROWS + 5);
+        run(global("first"), settings, ROWS);
+        assertEquals(5, rowsAtStart(global("second"), settings));
+        assertEquals(ROWS, rowsAtStart(global("first"), settings));
     }
 
     @Test

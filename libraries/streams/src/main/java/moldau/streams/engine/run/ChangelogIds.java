@@ -52,8 +52,11 @@ final class ChangelogIds {
                 .anyMatch(each -> !ids.getOrDefault(each.getKey(), each.getValue()).equals(each.getValue()));
     }
 
-    static void note(Path task, Map<String, String> ids) {
-        if (noted(task).equals(ids)) return;
+    /// The ids of other topics stay noted, because their stores come back when a deployment is rolled back.
+    static void note(Path task, Map<String, String> current) {
+        Map<String, String> ids = new TreeMap<>(noted(task));
+        if (ids.entrySet().containsAll(current.entrySet())) return;
+        ids.putAll(current);
         try {
             Path written = Files.write(Files.createDirectories(task).resolve(FILE + ".tmp"),
                     ids.entrySet().stream().map(each -> each.getKey() + " " + each.getValue()).toList());

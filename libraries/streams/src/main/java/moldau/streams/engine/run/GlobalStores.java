@@ -198,7 +198,8 @@ final class GlobalStores implements Runnable {
     private void restore(TaskConsumer reader) {
         Path directory = application.directory().global();
         long nowMs = application.world().clock().wallMs();
-        StoreAge age = new StoreAge(directory, StateDirectory.unusedMs(directory), nowMs);
+        OpenedStores opened = new OpenedStores(directory, plan.globals(), application.id());
+        StoreAge age = opened.check(nowMs);
         unusedMs = age.uncheckedMs(nowMs);
         open();
         Map<TopicPartition, Long> starts = application.admin().offsets(inputs.keySet(), Admin.EARLIEST);
@@ -212,6 +213,7 @@ final class GlobalStores implements Runnable {
             open();
         }
         unusedMs = 0;
+        opened.note(task.files().keySet());
         if (!task.files().isEmpty()) ChangelogIds.note(directory, ids);
         task.activate(application.hooks().wallMs().getAsLong());
         reader.assign(inputs.keySet());

@@ -266,16 +266,19 @@ final class StateDirectory implements AutoCloseable {
         }
     }
 
-    /// How long ago the state of a task was last used; 0 if there is none.
-    long unusedMs(TaskId task) {
-        return isKept ? unusedMs(of(task)) : 0;
+    /// How long ago the state in a directory was last used; 0 if there is none. It goes by the directory and by the
+    /// tables and write-ahead logs in it. RocksDB writes its other files also when it is merely opened.
+    static long unusedMs(Path directory) {
+        return agoMs(Math.max(directory.toFile().lastModified(), lastWrittenMs(directory.toFile())));
     }
 
-    /// Goes by the directory and by the tables and write-ahead logs in it. RocksDB writes its other files also when it
-    /// is merely opened.
-    static long unusedMs(Path directory) {
-        long usedMs = Math.max(directory.toFile().lastModified(), lastWrittenMs(directory.toFile()));
-        return usedMs == 0 ? 0 : Math.max(0, System.currentTimeMillis() - usedMs);
+    /// How long ago a table or write-ahead log in the directory was last written; 0 if there is none.
+    static long unwrittenMs(Path directory) {
+        return agoMs(lastWrittenMs(directory.toFile()));
+    }
+
+    private static long agoMs(long wallMs) {
+        return wallMs == 0 ? 0 : Math.max(0, System.currentTimeMillis() - wallMs);
     }
 
     private static long lastWrittenMs(File file) {

@@ -34,9 +34,10 @@ final class StoreAge {
     StoreAge(Path directory, long unusedMs, long nowMs) {
         this.directory = directory;
         this.sinceMs = nowMs - unusedMs;
-        List<File> notes = notes(directory);
-        for (File each : notes) sinceMs = Math.min(sinceMs, Long.parseLong(each.getName().substring(PREFIX.length())));
-        if (notes.isEmpty()) note(directory, sinceMs);
+        long notedMs = notes(directory).stream()
+                .mapToLong(each -> Long.parseLong(each.getName().substring(PREFIX.length()))).min().orElse(CURRENT);
+        if (sinceMs < notedMs) note(directory, sinceMs);
+        else sinceMs = notedMs;
     }
 
     /// Tells that the stores in a directory have been replaced by a snapshot, whose files are new whatever its age.

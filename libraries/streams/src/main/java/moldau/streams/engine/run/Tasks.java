@@ -11,7 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import moldau.client.Groups;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.client.common.KafkaException;
+import moldau.client.common.errors.TimeoutException;
 import moldau.client.consumer.InvalidOffsetException;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.streams.engine.clients.TaskConsumer;
@@ -210,11 +213,12 @@ final class Tasks {
             }
             boolean isCurrent = snapshot == SnapshotExchange.Outcome.INSTALLED
                     && !StoreAge.isBehind(application.directory().of(id));
-            age = new StoreAge(application.directory().of(id), application.directory().unusedMs(id),
-                    application.world().clock().wallMs());
+            OpenedStores opened = new OpenedStores(application.directory().of(id), sub, application.id());
+            age = opened.check(application.world().clock().wallMs());
             if (isCurrent) age.caughtUp();
             task = new StreamTask(id, sub, inputs, around.withOutput(sender.of(id, changelogs)));
             task.open();
+            opened.note(task.files().keySet());
         } catch (Throwable failure) {
             // Stores that were opened before the failure would keep the next thread from opening them.
             Cleanup cleanup = new Cleanup(failure);
@@ -350,9 +354,9 @@ final class Tasks {
     }
 
     private void start(HeldTask task) {
-        restorer.leave(task, SuspendReason.PROMOTED);
-        if (task.hasToldFilling) consumer.commitAsync(task.task.told(null, 0));
+        if (task.hasToldFilling) tellFilled(task);
         task.hasToldFilling = false;
+        restorer.leave(task, SuspendReason.PROMOTED);
         // If the thread has to drop the task, what was restored need not be read again.
         task.task.checkpoint();
         task.age.caughtUp();
@@ -366,6 +370,22 @@ final class Tasks {
         consumer.resume(task.task.inputs());
         show();
         LOG.info("Task {} runs", task.id);
+    }
+
+    /// The notes of [#tellFilling] are commits of the offsets at which the task begins. A transaction commits through
+    /// the producer, and a note that arrived after it would take its offsets back. So the task waits for all of them.
+    private void tellFilled(HeldTask task) {
+        Map<TopicPartition, OffsetAndMetadata> offsets = task.task.told(null, 0);
+        if (!application.config().exactlyOnce()) {
+            consumer.commitAsync(offsets);
+            return;
+        }
+        try {
+            consumer.commit(offsets);
+        } catch (Refused | KafkaException refused) {
+            if (Refusals.isCausedBy(refused, TimeoutException.class)) throw refused;
+            LOG.debug("Task {} may seem to be restoring until its first commit: {}", task.id, refused.getMessage());
+        }
     }
 
     /// Whether a store on disk that the program brings has a changelog. Such a store writes before the commit.

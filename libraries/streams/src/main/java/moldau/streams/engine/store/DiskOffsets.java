@@ -1,16 +1,14 @@
 package moldau.streams.engine.store;
 
 import java.io.File;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import moldau.client.TopicPartition;
-import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
-import org.slf4j.LoggerFactory;
 
-/// Reads how far in their changelogs the stores of a task are on disk, without opening the task.
+/// Reads how far in their changelogs the stores of a task are on disk, without opening the task. It names no
+/// class of RocksDB, because a program whose stores on disk are its own need not have that library.
 public final class DiskOffsets {
     private DiskOffsets() {}
 
@@ -22,7 +20,7 @@ public final class DiskOffsets {
         try {
             DiskBase.load();
             for (File store : inside(taskDirectory)) {
-                for (File database : inside(store)) read(database, offsets);
+                for (File database : inside(store)) DiskReadOnly.addOffsets(database, offsets);
             }
         } catch (NoClassDefFoundError _) {
             return Map.of();
@@ -37,7 +35,7 @@ public final class DiskOffsets {
         Long least = null;
         for (File database : DiskFamilies.databases(directory)) {
             Map<TopicPartition, Long> offsets = new HashMap<>();
-            read(database, offsets);
+            DiskReadOnly.addOffsets(database, offsets);
             Long offset = offsets.get(changelog);
             if (offset == null) return null;
             least = least == null ? offset : Math.min(least, offset);
@@ -45,28 +43,19 @@ public final class DiskOffsets {
         return least;
     }
 
+    /// The topics of which the databases of one store name offsets.
+    public static Set<String> topics(File directory) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        try {
+            for (File database : DiskFamilies.databases(directory)) DiskReadOnly.addOffsets(database, offsets);
+        } catch (NoClassDefFoundError _) {
+            return Set.of();
+        }
+        return offsets.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
+    }
+
     private static File[] inside(File directory) {
         File[] inside = directory.listFiles(File::isDirectory);
         return inside == null ? new File[0] : inside;
-    }
-
-    private static void read(File database, Map<TopicPartition, Long> offsets) {
-        if (!new File(database, DiskFamilies.CURRENT).exists()) return;
-        try (DiskReadOnly db = new DiskReadOnly(database, List.of("default", "offsets"));
-                RocksIterator entries = db.entries(1)) {
-            for (entries.seekToFirst(); entries.isValid(); entries.next()) {
-                String name = new String(entries.key(), StandardCharsets.UTF_8);
-                int dash = name.lastIndexOf('-');
-                if (dash < 0 || entries.value().length != 8) continue;
-                TopicPartition changelog = new TopicPartition(
-                        name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
-                offsets.merge(changelog, Longs.at(entries.value(), 0), Math::min);
-            }
-            entries.status();
-        } catch (RocksDBException | NumberFormatException unreadable) {
-            // Whoever opens the store says what is wrong with it; here it only has no offset.
-            LoggerFactory.getLogger(DiskOffsets.class)
-                    .debug("{} says no offsets: {}", database, unreadable.getMessage());
-        }
     }
 }

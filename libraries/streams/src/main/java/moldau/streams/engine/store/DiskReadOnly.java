@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import moldau.client.TopicPartition;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ColumnFamilyOptions;
@@ -12,6 +14,7 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.slf4j.LoggerFactory;
 
 /// A database that no task has open, opened for reading only.
 final class DiskReadOnly implements AutoCloseable {
@@ -27,6 +30,27 @@ final class DiskReadOnly implements AutoCloseable {
                     .map(each -> new ColumnFamilyDescriptor(each.getBytes(UTF_8), familyOptions)).toList(), families);
         } finally {
             if (db == null) close();
+        }
+    }
+
+    /// Adds the offsets that a database names. Of two for one changelog, the lesser counts.
+    static void addOffsets(File database, Map<TopicPartition, Long> offsets) {
+        if (!new File(database, DiskFamilies.CURRENT).exists()) return;
+        try (DiskReadOnly db = new DiskReadOnly(database, List.of("default", "offsets"));
+                RocksIterator entries = db.entries(1)) {
+            for (entries.seekToFirst(); entries.isValid(); entries.next()) {
+                String name = new String(entries.key(), UTF_8);
+                int dash = name.lastIndexOf('-');
+                if (dash < 0 || entries.value().length != 8) continue;
+                TopicPartition changelog = new TopicPartition(
+                        name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
+                offsets.merge(changelog, Longs.at(entries.value(), 0), Math::min);
+            }
+            entries.status();
+        } catch (RocksDBException | NumberFormatException unreadable) {
+            // Whoever opens the store says what is wrong with it; here it only has no offset.
+            LoggerFactory.getLogger(DiskReadOnly.class)
+                    .debug("{} says no offsets: {}", database, unreadable.getMessage());
         }
     }
 
