@@ -18,7 +18,8 @@ import moldau.wire.message.ShareFetchResponse.Acquired;
 
 /// Makes handouts of what a fetch brought of one partition. Batches come whole, so records that were not acquired
 /// are left out; acquired offsets without a record are gaps. What cannot be read is a handout of its own, between
-/// those before and behind it.
+/// those before and behind it. Nothing is thrown from here: it would end a poll that holds records of other
+/// partitions, and the next poll would accept those unseen.
 final class Unpacking<R> {
     private final TopicIdPartition partition;
     private final int broker;
@@ -76,6 +77,9 @@ final class Unpacking<R> {
                     new Refused(Errors.MESSAGE_TOO_LARGE, partition.topicPartition().toString(), large.getMessage()));
         } catch (Malformed malformed) {
             fail(batch.lastOffset(), Handout.REJECT, damaged(malformed.getMessage()));
+        } catch (RuntimeException | Error ours) {
+            // This process lacks the codec or the heap. The batch is sound, so another member may read it.
+            fail(batch.lastOffset(), Handout.RELEASE, ours);
         }
     }
 
@@ -89,8 +93,6 @@ final class Unpacking<R> {
         } catch (Malformed malformed) {
             throw malformed;
         } catch (RuntimeException | Error unreadable) {
-            // Thrown from here, it would end a poll that holds records of other partitions, and the next one would
-            // accept those unseen.
             fail(offset, Handout.RELEASE, unreadable);
         }
     }

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import java.util.List;
 import java.util.Set;
+import moldau.client.TopicPartition;
 import moldau.client.common.TopicIdPartition;
 import moldau.client.common.Uuid;
+import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Head;
+import moldau.wire.batch.Records;
 import moldau.wire.message.ShareFetchResponse;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +37,40 @@ class UnpackingTest {
         assertEquals(List.of(List.of(0L), List.of(), List.of(2L)), handouts.stream().map(Handout::records).toList());
         assertSame(error, handouts.get(1).failure());
         assertEquals(List.of(new Handout.Range(1, 1, Handout.RELEASE)), handouts.get(1).takeVerdicts().ranges());
+    }
+
+    /// A poll that holds records of another partition must not end by it, or the next one would accept those unseen.
+    @Test
+    void aBatchThatThisProcessCannotUnpackIsReleasedAndThrowsInAPollOfItsOwn() {
+        var error = new IllegalStateException("codec snappy cannot be loaded");
+        var row = ShareFetchResponse.Partition.DEFAULT
+                .withAcquiredRecords(List.of(new ShareFetchResponse.Acquired(0, 2, (short) 1)));
+        try (var builder = new BatchBuilder()) {
+            for (int i = 0; i < 3; i++) builder.append(1, null, new byte[1]);
+            row = row.withRecords(builder.build(Head.DEFAULT));
+        }
+        var shape = new DeliveryShape<Long>() {
+            private boolean hasReadOne;
+
+            @Override
+            public Long of(TopicPartition partition, Batch batch, Records at, short deliveries) {
+                hasReadOne = true;
+                return at.offset();
+            }
+
+            /// It is asked where the next record is unpacked, so it stands in for the codec.
+            @Override
+            public boolean needsContent() {
+                if (hasReadOne) throw error;
+                return true;
+            }
+        };
+
+        List<Handout<Long>> handouts = Unpacking.of(PARTITION, 1, row, shape, true);
+
+        assertEquals(List.of(List.of(0L), List.of()), handouts.stream().map(Handout::records).toList());
+        assertSame(error, handouts.get(1).failure());
+        assertEquals(List.of(new Handout.Range(1, 2, Handout.RELEASE)), handouts.get(1).takeVerdicts().ranges());
     }
 
     @Test
