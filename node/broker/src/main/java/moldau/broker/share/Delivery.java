@@ -12,11 +12,13 @@ import moldau.wire.Errors;
 /// @param error why nothing could be read
 /// @param effort how much work it was, counted in bytes that were read
 /// @param isCutShort it passed over so much that others had to have their turn: there may be more
+/// @param isAlone the fetch takes nothing else; see [moldau.state.share.Acquisition#isAlone]
 record Delivery(
-        List<StateBatch> acquired, long count, ByteBuffer records, short error, long effort, boolean isCutShort) {
-    static final Delivery NOTHING = new Delivery(List.of(), 0, ByteBuffer.allocate(0), Errors.NONE, 0, false);
+        List<StateBatch> acquired, long count, ByteBuffer records, short error, long effort, boolean isCutShort,
+        boolean isAlone) {
+    static final Delivery NOTHING = new Delivery(List.of(), 0, ByteBuffer.allocate(0), Errors.NONE, 0, false, false);
 
     Delivery cutShort() {
-        return new Delivery(acquired, count, records, error, effort, true);
+        return new Delivery(acquired, count, records, error, effort, true, isAlone);
     }
 }

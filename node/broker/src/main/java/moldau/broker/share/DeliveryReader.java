@@ -87,7 +87,7 @@ final class DeliveryReader {
         if (acquisition.count() > 0) partition.shard().traffic().lookedUp(partition.name().topic(), false);
         return new Delivery(acquisition.acquired(), acquisition.count(), joined(),
                 acquisition.count() > 0 ? Errors.NONE : error,
-                readBytes + (long) RECORD_EFFORT * acquisition.examined(), false);
+                readBytes + (long) RECORD_EFFORT * acquisition.examined(), false, acquisition.isAlone());
     }
 
     long logBytes() {

@@ -207,15 +207,15 @@ public final class ShareReading {
         bytesLeft = Math.min(bytesLeft, portion);
         Acquisition.Demand all = wish.demand();
         boolean isFirst = recordsLeft == all.recordsMax();
-        row.delivery = row.share.take(new Acquisition.Demand(all.member(), recordsLeft, all.isExact(), all.lotSize()),
-                Math.max(0, bytesLeft), isFirst);
+        var rest = new Acquisition.Demand(all.member(), recordsLeft, all.isExact(), all.lotSize(), !isFirst);
+        row.delivery = row.share.take(rest, Math.max(0, bytesLeft), isFirst);
         row.gotTheRest = !isFirst && row.delivery.count() > 0 && row.share.hasWork();
         int bytes = row.delivery.records().remaining();
         if (bytes > 0) memory.charge(bytes);
         chargedBytes += bytes;
         bytesLeft -= bytes;
         effort += row.delivery.effort();
-        recordsLeft -= row.delivery.count();
+        recordsLeft = row.delivery.isAlone() ? 0 : recordsLeft - row.delivery.count();
         wantsMore |= row.delivery.isCutShort();
         if (row.delivery.error() != Errors.NONE) row.objection = new Objection(row.delivery.error(), null);
     }

@@ -46,12 +46,18 @@ public final class Acquisition {
     /// The record that could not go out together with those before it.
     private long refused = SharePartition.NOTHING;
     private boolean isOver;
+    private boolean isAlone;
     private boolean hasUsedCopies;
 
     /// @param recordsMax how many records the member wants
     /// @param isExact whether that is a limit; if not, the batch that reaches it is taken whole
     /// @param lotSize new records are handed out in lots of about so many
-    public record Demand(String member, long recordsMax, boolean isExact, int lotSize) {}
+    /// @param hasOthers whether the same fetch has got records of other partitions
+    public record Demand(String member, long recordsMax, boolean isExact, int lotSize, boolean hasOthers) {
+        public Demand(String member, long recordsMax, boolean isExact, int lotSize) {
+            this(member, recordsMax, isExact, lotSize, false);
+        }
+    }
 
     /// @param logEnd the first offset that the group may not see yet
     public Acquisition(SharePartition partition, DeliveryRules rules, Demand demand, long logEnd, long nowMs) {
@@ -307,7 +313,9 @@ public final class Acquisition {
 
     private void takeAgain(OffsetRun run, long last) {
         long atOnce = rules.suspectsAtOnce(run.deliveries, run.lotSize);
-        if (count == 0 && atOnce > 0) {
+        boolean goesAlone = atOnce > 0 && rules.isLastAfter(run.deliveries);
+        if (count == 0 && atOnce > 0 && !(goesAlone && demand.hasOthers())) {
+            isAlone = goesAlone;
             suspectDeliveries = run.deliveries;
             suspectsLeft = atOnce;
         } else if (suspectsLeft > 0 ? run.deliveries != suspectDeliveries : atOnce > 0) {
@@ -366,6 +374,12 @@ public final class Acquisition {
     /// How many offsets that is.
     public long count() {
         return count;
+    }
+
+    /// Whether the member has got a suspect's last delivery. The fetch must then take nothing from other partitions:
+    /// a record of theirs that kills the worker would have this one given up.
+    public boolean isAlone() {
+        return isAlone;
     }
 
     /// How many records have been looked at one by one.

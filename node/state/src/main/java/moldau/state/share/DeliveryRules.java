@@ -20,6 +20,11 @@ public record DeliveryRules(int lockMs, int deliveriesMax, int locksMax, boolean
     long suspectsAtOnce(int deliveries, long lotSize) {
         int suspectFrom = Math.max(2, Math.ceilDiv(deliveriesMax, 2));
         if (deliveries < suspectFrom) return 0;
-        return deliveries + 1 >= deliveriesMax ? 1 : Math.max(1, lotSize >> (deliveries - suspectFrom + 1));
+        return isLastAfter(deliveries) ? 1 : Math.max(1, lotSize >> (deliveries - suspectFrom + 1));
+    }
+
+    /// Whether a record that has come back `deliveries` times is given up if it comes back again.
+    boolean isLastAfter(int deliveries) {
+        return deliveries + 1 >= deliveriesMax;
     }
 }

@@ -48,6 +48,21 @@ final class SharePartitionTest {
     }
 
     @Test
+    void aLastDeliveryWaitsForAFetchThatHasNothingElse() {
+        for (int deliveries = 1; deliveries < RULES.deliveriesMax(); deliveries++) {
+            assertEquals("0-0#" + deliveries, take(1, true, 1));
+            partition.releaseAll("m", RULES, 0);
+            write();
+        }
+
+        var second = acquisition(RULES, new Acquisition.Demand("m", 10, false, 10, true));
+        assertFalse(second.offer(0, 0, _ -> null));
+        var first = acquisition(RULES, new Acquisition.Demand("m", 10, false, 10));
+        assertTrue(first.offer(0, 0, _ -> null));
+        assertTrue(first.isAlone());
+    }
+
+    @Test
     void theFetchThatReleasesRecordsGetsOtherRecords() {
         assertEquals("0-9#1", take(10, true, 10));
         say(0, 9, Acknowledgement.Kind.RELEASE);

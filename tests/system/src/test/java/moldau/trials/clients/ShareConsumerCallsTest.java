@@ -234,6 +234,27 @@ class ShareConsumerCallsTest {
     }
 
     @Test
+    void aLastDeliverySharesItsPollWithNoRecordOfAnotherPartition() throws Exception {
+        set("lethal", "share.auto.offset.reset", "earliest");
+        set("lethal", "share.delivery.count.limit", "3");
+        admin.createTopics(List.of(new NewTopic("lethal", 3, (short) 1))).all().get();
+        for (int each = 0; each < 3; each++) producer.send(new ProducerRecord<>("lethal", each, null, "p" + each));
+        producer.flush();
+
+        var lastPolls = new ArrayList<String>();
+        try (var worker = worker("lethal", "share.acknowledgement.mode", "explicit")) {
+            for (int deliveries = 0; deliveries < 9; worker.commitSync()) {
+                ConsumerRecords<String, String> jobs = worker.poll(LONG);
+                deliveries += jobs.count();
+                if (shown(jobs).contains("#3")) lastPolls.add(shown(jobs));
+                jobs.forEach(each -> worker.acknowledge(each, AcknowledgeType.RELEASE));
+            }
+        }
+
+        assertEquals(List.of("p0#3", "p1#3", "p2#3"), lastPolls.stream().sorted().toList());
+    }
+
+    @Test
     void twoWorkersShareABatchIfTheNumberIsALimitAndAThirdIsOneTooMany() throws Exception {
         queue("exact", "a", "b", "c", "d", "e");
         try (var one = worker("exact", "share.acquire.mode", "record_limit", "max.poll.records", "2");
