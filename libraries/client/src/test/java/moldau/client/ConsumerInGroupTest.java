@@ -133,7 +133,7 @@ class ConsumerInGroupTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"classic, 3000, 200", "classic, , 600", "consumer, , 120"})
+    @CsvSource({"classic, 3000, 200", "classic, , 800", "consumer, , 120"})
     void anIdleMemberCostsOneHeartbeatAnInterval(String protocol, String intervalMs, int inTenMinutes) {
         readAll(protocol, intervalMs == null ? new String[0] : new String[] {"heartbeat.interval.ms", intervalMs});
         pollFor(1);

@@ -68,7 +68,7 @@ public final class ConsumerSettings {
     public static final Setting<Integer> HEARTBEAT_INTERVAL_MS =
             TABLE.add(ofInt(ClientKeys.HEARTBEAT_INTERVAL_MS, 3_000).high()
                     .note("How often a member of a classic group sends heartbeats. Unless this is set, it sends one"
-                            + " every second."));
+                            + " every 750 ms."));
     public static final Setting<List<String>> INTERCEPTOR_CLASSES =
             TABLE.add(ofList(ClientKeys.INTERCEPTOR_CLASSES).low()
                     .note("Plug-ins that see each record."));

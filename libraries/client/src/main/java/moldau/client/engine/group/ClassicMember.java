@@ -42,8 +42,9 @@ public final class ClassicMember implements GroupMember {
     private static final String PROTOCOL_TYPE = "consumer";
     private static final long JOIN_GRACE_MS = 5_000;
     private static final long TICK_MS_MAX = 1_000;
-    /// Unless the user sets it. The sooner a heartbeat is missed, the sooner a killed member's partitions move.
-    private static final int HEARTBEAT_MS = 1_000;
+    /// Unless the user sets it. A coordinator removes a killed member after two seconds, and the others learn of that
+    /// from their next heartbeat, early enough to have its partitions within three.
+    private static final int HEARTBEAT_MS = 750;
 
     private final ConsumerContext context;
     private final Links links;
