@@ -32,14 +32,16 @@ import moldau.wire.mirror.TopicMirror;
 final class GroupCopier {
     private static final int BY_NAME = 9;
     private static final int AT_ONCE = 50;
-    /// Offsets expire here as everywhere, so the unchanged ones are looked at again from time to time.
+    /// An offset expires here by the time of its commit, while a consumer at the source keeps its own alive just by
+    /// running. So the unchanged ones are committed again from time to time, and by a promotion.
     private static final long REMEMBERED_MS = 600_000;
 
     private final TargetCluster target;
     private final Clock clock;
     /// What needs no second commit, by group.
     private final Map<String, Map<TopicPartition, Committed>> copied = new HashMap<>();
-    /// The highest offsets that this manager may have committed and has not replaced since, by group.
+    /// The highest offsets that this manager may have committed and has not replaced since, by group. They are kept as
+    /// long as this cluster has the group, because the source may delete its own and begin it again further back.
     private final Map<String, Map<TopicPartition, Long>> sent = new HashMap<>();
     /// The topics that `copied` speaks of. One that is deleted here and copied again has lost its offsets.
     private List<Uuid> topicIds = List.of();
@@ -52,20 +54,29 @@ final class GroupCopier {
 
     CompletableFuture<Void> copy(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
         List<Uuid> ids = target.topicsOf(mirror.name()).stream().map(TopicImage::id).toList();
-        if (clock.nowMs() >= forgetsMs || !ids.equals(topicIds)) {
+        boolean forgets = clock.nowMs() >= forgetsMs || !ids.equals(topicIds);
+        if (forgets) {
             copied.clear();
             topicIds = ids;
             forgetsMs = clock.nowMs() + REMEMBERED_MS;
         }
-        return read(mirror, source, false, notes).thenApply(groups -> {
-            if (!notes.holdsUp()) sent.keySet().retainAll(groups.keySet());
-            return groups;
-        }).thenCompose(groups -> groups.isEmpty() ? Steps.done()
-                : target.progress(mirror.name(), notes::problem).thenCompose(progress -> {
-                    groups.replaceAll((_, offsets) -> withinLogs(offsets, progress));
-                    groups.entrySet().removeIf(each -> each.getValue().equals(copied.get(each.getKey())));
-                    return write(mirror, groups, notes);
-                }));
+        CompletableFuture<Void> tidied = forgets && !sent.isEmpty() ? forgetExpiredGroups() : Steps.done();
+        return tidied.thenCompose(_ -> read(mirror, source, false, notes)).thenCompose(groups -> {
+            if (groups.isEmpty()) return Steps.done();
+            return target.progress(mirror.name(), notes::problem).thenCompose(progress -> {
+                groups.replaceAll((_, offsets) -> withinLogs(offsets, progress));
+                groups.entrySet().removeIf(each -> each.getValue().equals(copied.get(each.getKey())));
+                return write(mirror, groups, notes);
+            });
+        });
+    }
+
+    /// If a broker here does not list its groups, all are remembered until the next time.
+    private CompletableFuture<Void> forgetExpiredGroups() {
+        var present = new HashSet<String>();
+        return Steps.noting(Steps.each(target.brokers(), AT_ONCE, broker -> GroupOffsetReader.list(target, broker)
+                .thenAccept(groups -> groups.forEach(each -> present.add(each.groupId()))))
+                .thenRun(() -> sent.keySet().retainAll(present)), _ -> {});
     }
 
     /// A source lists only the groups that the user may describe, without an error, unless it may describe the cluster.
@@ -121,6 +132,7 @@ final class GroupCopier {
         assert wanted.values().stream().allMatch(each -> each.offset() >= 0) : "a negative offset in " + wanted;
         var kept = new HashSet<TopicPartition>();
         var behind = new HashSet<TopicPartition>();
+        var renewed = new HashSet<TopicPartition>();
         Map<TopicPartition, Long> ours = sent.computeIfAbsent(group, _ -> new HashMap<>());
         wanted.forEach((partition, next) -> ours.merge(partition, next.offset(), Math::max));
         BiPredicate<TopicPartition, Committed> stays = (partition, present) -> {
@@ -147,7 +159,8 @@ final class GroupCopier {
         return GroupOffsetReader.of(target, at.nodeId(), group, _ -> true, false).thenCompose(present -> {
             var topics = new TreeMap<String, List<OffsetCommitRequest.Partition>>();
             wanted.forEach((partition, next) -> {
-                if (next.equals(present.get(partition)) || stays.test(partition, present.get(partition))) return;
+                if (next.equals(present.get(partition))) renewed.add(partition);
+                else if (stays.test(partition, present.get(partition))) return;
                 topics.computeIfAbsent(partition.topic(), _ -> new ArrayList<>()).add(new OffsetCommitRequest.Partition(
                         partition.partition(), next.offset(), next.leaderEpoch(), next.metadata()));
             });
@@ -160,6 +173,7 @@ final class GroupCopier {
             for (OffsetCommitResponse.Topic topic : answer.topics()) {
                 for (OffsetCommitResponse.Partition row : topic.partitions()) {
                     if (row.errorCode() == Errors.UNKNOWN_MEMBER_ID) {
+                        if (renewed.contains(new TopicPartition(topic.name(), row.partitionIndex()))) continue;
                         refused.accept("the offsets of group " + Printable.escape(group) + ", which has members here");
                         return;
                     }

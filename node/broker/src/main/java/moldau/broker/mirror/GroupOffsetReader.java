@@ -1,6 +1,7 @@
 package moldau.broker.mirror;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -41,17 +42,22 @@ final class GroupOffsetReader {
             BrokerCalls cluster, Predicate<String> isWanted, boolean isStable, MirrorNotes notes) {
         var found = new TreeMap<String, Map<TopicPartition, Committed>>();
         return Steps.each(cluster.brokers(), Integer.MAX_VALUE, broker -> Steps.noting(
-                cluster.ask(broker, ListGroupsRequest.DEFAULT, ListGroupsResponse.class).thenCompose(listed -> {
-                    MirrorFailure.check(listed.errorCode(), "the groups of broker " + broker);
-                    return Steps.each(listed.groups(), AT_ONCE, group -> {
-                        var read = group.groupType().equalsIgnoreCase("share")
-                                ? ShareStarts.read(cluster, broker, group.groupId(), isWanted)
-                                : of(cluster, broker, group.groupId(), isWanted, isStable);
-                        return Steps.noting(read.thenAccept(offsets -> {
-                            if (!offsets.isEmpty()) found.put(group.groupId(), offsets);
-                        }), notes::problem);
-                    });
-                }), notes::problem)).thenApply(_ -> found);
+                list(cluster, broker).thenCompose(groups -> Steps.each(groups, AT_ONCE, group -> {
+                    var read = group.groupType().equalsIgnoreCase("share")
+                            ? ShareStarts.read(cluster, broker, group.groupId(), isWanted)
+                            : of(cluster, broker, group.groupId(), isWanted, isStable);
+                    return Steps.noting(read.thenAccept(offsets -> {
+                        if (!offsets.isEmpty()) found.put(group.groupId(), offsets);
+                    }), notes::problem);
+                })), notes::problem)).thenApply(_ -> found);
+    }
+
+    /// Returns the groups that one broker coordinates.
+    static CompletableFuture<List<ListGroupsResponse.Group>> list(BrokerCalls cluster, int broker) {
+        return cluster.ask(broker, ListGroupsRequest.DEFAULT, ListGroupsResponse.class).thenApply(listed -> {
+            MirrorFailure.check(listed.errorCode(), "the groups of broker " + broker);
+            return listed.groups();
+        });
     }
 
     static CompletableFuture<Map<TopicPartition, Committed>> of(

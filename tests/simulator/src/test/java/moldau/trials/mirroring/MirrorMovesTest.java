@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.client.TopicPartition;
@@ -17,6 +18,8 @@ import moldau.wire.batch.Batches;
 import moldau.wire.batch.Head;
 import moldau.wire.message.CreatePartitionsRequest;
 import moldau.wire.message.CreatePartitionsResponse;
+import moldau.wire.message.DeleteGroupsRequest;
+import moldau.wire.message.DeleteGroupsResponse;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
 import moldau.wire.message.InitProducerIdRequest;
@@ -176,6 +179,56 @@ class MirrorMovesTest {
         finish(MirrorPhase.PROMOTING);
 
         assertEquals(5, east.committed().get(ORDERS).committedOffset());
+    }
+
+    @Test
+    void aGroupThatIsDeletedAtTheSourceAndBeginsAgainSkipsNothingHere() {
+        copyGroupAt(6);
+        west.call(() -> west.site.endpoint(1), new DeleteGroupsRequest(List.of(SiteAdmin.GROUP)), 2,
+                DeleteGroupsResponse.class, answer -> answer.results().getFirst().errorCode() == Errors.NONE);
+        letDaysPass(1);
+        west.commit(ORDERS, 2);
+        finish(MirrorPhase.PROMOTING);
+        assertEquals(2, committedHere());
+    }
+
+    @Test
+    void anOffsetThatHasNotMovedForDaysOutlastsTheLossOfTheSource() {
+        copyGroupAt(6);
+        letDaysPass(6);
+        west.site.host(1).kill();
+        letDaysPass(2);
+        finish(MirrorPhase.CLOSING);
+        assertEquals(6, committedHere());
+    }
+
+    @Test
+    void anOffsetThatHasNotMovedForDaysOutlastsThePromotion() {
+        copyGroupAt(6);
+        letDaysPass(6);
+        finish(MirrorPhase.PROMOTING);
+        letDaysPass(2);
+        assertEquals(6, committedHere());
+    }
+
+    private void copyGroupAt(long offset) {
+        west.create(ORDERS.topic(), 1, Map.of("retention.ms", "-1"));
+        for (int i = 0; i < 10; i++) west.write(ORDERS, "k", "v");
+        west.commit(ORDERS, offset);
+        east.createMirror(west.site, AT_ONCE);
+        east.until("the offset is copied", () -> committedHere() == offset);
+        universe.run(10 * SECOND);
+    }
+
+    /// @return -1 if the group has no offset
+    private long committedHere() {
+        var committed = east.committed().get(ORDERS);
+        return committed == null ? -1 : committed.committedOffset();
+    }
+
+    private void letDaysPass(int days) {
+        universe.leap(TimeUnit.DAYS.toNanos(days));
+        universe.run(30 * SECOND);
     }
 
     @Test
