@@ -57,6 +57,7 @@ final class PlacementDraft {
             partition.brokers[i] = broker;
             partition.disks[i] = stored == null ? Math.max(0, broker.diskFor(partition.bytes)) : stored.disk();
             count(partition, i, 1);
+            if (!source.inSync().contains(broker.id)) reserveRoomToCatchUp(partition, i);
             isHealthy &= broker.isAssignable && broker.source.presence() == ClusterLayout.Presence.UP;
         }
         partition.brokers[0].leads++;
@@ -64,6 +65,17 @@ final class PlacementDraft {
         partition.mayMove = partition.mayChangeLeader;
         if (source.reassigning() != null || source.changesDisk()) reserveRoom(partition);
         return partition;
+    }
+
+    /// A broker with a new disk looks empty until it has copied its replicas, but that space is not free for others.
+    /// The bytes also count as leaving, so that the disk is not relieved of what it does not hold yet.
+    private static void reserveRoomToCatchUp(DraftPartition partition, int slot) {
+        Partition source = partition.source;
+        DraftBroker broker = partition.brokers[slot];
+        boolean isAdded = source.reassigning() != null && !source.reassigning().from().contains(broker.id);
+        if (isAdded || source.offline().contains(broker.id)) return;
+        broker.arriving[partition.disks[slot]] += source.bytesMissingOn(broker.id);
+        broker.leaving[partition.disks[slot]] += source.bytesMissingOn(broker.id);
     }
 
     private void reserveRoom(DraftPartition partition) {

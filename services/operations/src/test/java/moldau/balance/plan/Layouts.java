@@ -104,6 +104,14 @@ final class Layouts {
                 reassigning, inSync.stream().map(each -> new Stored(each, 0, bytes, -1)).toList()));
     }
 
+    /// The broker has come back with an empty disk, and has yet to copy its replicas. It must lead none of them.
+    Layouts withNewDisk(int id) {
+        partitions.replaceAll((name, it) -> new Partition(name, it.replicas(),
+                it.inSync().stream().filter(each -> each != id).toList(), it.offline(), it.leader(), it.reassigning(),
+                it.stored().stream().map(each -> each.broker() == id ? new Stored(id, 0, 0, -1) : each).toList()));
+        return disks(id, disk("/data", 0));
+    }
+
     /// Puts the replicas where a plan wants them.
     Layouts after(BalancePlan plan) {
         for (PlannedMove each : plan.moves()) put(each.partition(), each.to(), each.bytes(), null);

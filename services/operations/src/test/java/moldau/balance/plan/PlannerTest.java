@@ -83,6 +83,14 @@ class PlannerTest {
     }
 
     @Test
+    void aBrokerWithANewDiskKeepsRoomForTheReplicasThatItHasYetToCopy() {
+        Layouts cluster = Layouts.ofBrokers(3).add("t", 1, 50 * GB, 1, 3).add("u", 1, 60 * GB, 1, 2).withNewDisk(2);
+
+        assertEquals(Map.of(Obstacle.NO_ROOM, List.of(FIRST)), cluster.command().drain(3).plan().obstacles());
+        assertEquals(List.of(), cluster.disks(3, disk("/data", 95)).balancer().relieveDisks().plan().moves());
+    }
+
+    @Test
     void aNewBrokerInAnExistingRackSharesOnlyThatRacksReplicas() {
         for (long bytes : new long[] {0, GB}) {
             BalancePlan plan = Layouts.ofRacks("a", "b", "c", "c").add("t", 12, bytes, 1, 2, 3)
