@@ -54,9 +54,17 @@ for id in $(removed_brokers); do
   ((id >= REPLICAS)) || moldau broker remove "$id" --cancel "${admin[@]}" || echo "broker $id may stay cordoned" >&2
 done
 
-for id in $surplus; do
-  # A broker that still runs would register again.
-  while [ "$1" = after ] && has_pod "$id"; do sleep 1; done
-  # The status 3 means that the cluster has already unregistered the broker.
-  moldau broker remove "$id" --yes "${admin[@]}" || [ $? = 3 ]
+# A drain can take hours. An emptied broker is unregistered if its pod is away for a minute meanwhile, and comes back as
+# a new broker that takes replicas. So the removals are repeated until they find nothing to move.
+said=$(mktemp)
+while true; do
+  : > "$said"
+  for id in $surplus; do
+    # A broker that still runs would register again.
+    while [ "$1" = after ] && has_pod "$id"; do sleep 1; done
+    # The status 3 means that the cluster has already unregistered the broker.
+    moldau broker remove "$id" --yes "${admin[@]}" | tee -a "$said" || [ $? = 3 ]
+  done
+  grep -qE 'partitions are in place|^waiting for' "$said" || break
+  surplus=$(surplus_brokers)
 done

@@ -1,0 +1,57 @@
+package moldau.trials.tools;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// The chart's Job that runs before a scale-down from six pods to four. Shell functions stand in for the cluster, in
+/// which a broker holds replicas if a file has its id as name.
+class ChartHookTest {
+    private static final Path SCRIPT = Path.of("../../dist/helm/moldau/scripts/hook.sh");
+    private static final String CLUSTER = """
+            timeout() { :; }
+            kafka-configs.sh() { :; }
+            kafka-cluster.sh() { for each in 0 1 2 3 4 5; do echo "$each moldau-$each.pods 9091"; done; }
+            moldau() {
+              [ -e "$3" ] || { echo '0 partitions change, 0 replicas are copied'; return; }
+              echo '1 partitions change, 1 replicas are copied'
+              eval "${WHILE_DRAINING:-}"
+              rm "$3"
+              echo '1 of 1 partitions are in place'
+            }
+            touch 4 5
+            """;
+
+    @TempDir
+    Path dir;
+
+    /// @param whileDraining what happens during the drain of the broker `$3`
+    private void runHook(int exit, String whileDraining) throws Exception {
+        String script = CLUSTER + Files.readString(SCRIPT).replace("/tmp/", "./");
+        var builder = new ProcessBuilder("bash", "-c", script, "hook", "before").directory(dir.toFile());
+        builder.environment().putAll(Map.of("SET_NAME", "moldau", "POD_DOMAIN", "pods", "REPLICAS", "4",
+                "ADMIN_PROPERTIES", "bootstrap.servers=127.0.0.1:9091", "WHILE_DRAINING", whileDraining,
+                "TMPDIR", dir.toString()));
+        Process hook = builder.redirectErrorStream(true).start();
+        String said = new String(hook.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(exit, hook.waitFor(), said);
+    }
+
+    @Test
+    void aBrokerThatGetsReplicasAgainWhileAnotherIsDrainedIsEmptiedAgain() throws Exception {
+        runHook(0, "[ $3 != 4 ] || touch 5");
+
+        for (String each : new String[] {"4", "5"}) assertFalse(Files.exists(dir.resolve(each)), each);
+    }
+
+    @Test
+    void aRemovalThatIsRefusedStopsTheUpgrade() throws Exception {
+        runHook(1, "return 1");
+    }
+}
