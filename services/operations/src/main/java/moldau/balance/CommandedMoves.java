@@ -48,6 +48,8 @@ public final class CommandedMoves {
     private final Map<TopicPartition, Refused> refused = new HashMap<>();
     /// The brokers that any survey has shown as being removed.
     private final Set<Integer> seenRemoved = new TreeSet<>();
+    /// What restores the cordon that a broker had before its removal; null until the broker is cordoned.
+    private Runnable restoreCordon;
     private ClusterLayout layout;
     private BalancePolicy policy;
     private long surveyMs;
@@ -202,12 +204,27 @@ public final class CommandedMoves {
     public Runnable beginRemoval(int broker) {
         boolean wasListed = configured().removed().contains(broker);
         list(BalancePolicy.REMOVED, configured().removed(), broker, true);
-        Runnable restoreCordon = cordon(broker);
+        restoreCordon = null;
+        cordonOnce(broker);
         return () -> {
             survey();
             list(BalancePolicy.REMOVED, configured().removed(), broker, wasListed);
-            restoreCordon.run();
+            if (restoreCordon != null) restoreCordon.run();
         };
+    }
+
+    /// Cordons the broker that is being removed, if it runs and this command has not done so yet. A broker that was
+    /// stopped at first may start during its removal.
+    ///
+    /// @return whether the last survey is older than the cordon
+    public boolean cordonOnce(int broker) {
+        if (restoreCordon != null || isAway(broker)) return false;
+        restoreCordon = cordon(broker);
+        return true;
+    }
+
+    private boolean isAway(int broker) {
+        return !(layout.brokers().get(broker) instanceof ClusterLayout.Broker it) || it.isAway();
     }
 
     /// Whether somebody has called off the removal of a broker while this command ran.
@@ -254,7 +271,6 @@ public final class CommandedMoves {
 
     /// Returns what restores the cordon that the broker had.
     private Runnable cordon(int broker) {
-        if (!(layout.brokers().get(broker) instanceof ClusterLayout.Broker it) || it.isAway()) return () -> { };
         try {
             String before = admin.configs(Admin.BROKER, Integer.toString(broker), List.of(BrokerRemovals.CORDONED))
                     .stream().filter(each -> each.configSource() == SET_FOR_BROKER).findFirst()
@@ -267,14 +283,21 @@ public final class CommandedMoves {
         }
     }
 
+    /// Apache Kafka's brokers change only their own settings. Moldau's also pass on those of a broker that has stopped,
+    /// which would otherwise come back with its cordon.
+    ///
     /// @param directories null to remove the setting
     private void setCordon(int broker, String directories) {
-        var resources = new ArrayList<IncrementalAlterConfigsRequest.Resource>();
-        MoveOrders.set(resources, Admin.BROKER, Integer.toString(broker), BrokerRemovals.CORDONED, directories);
+        MoveOrders orders = MoveOrders.empty();
+        MoveOrders.set(orders.tidy(), Admin.BROKER, Integer.toString(broker), BrokerRemovals.CORDONED, directories);
         try {
-            var answer = (IncrementalAlterConfigsResponse) links.await(
-                    links.ask(links.broker(broker), IncrementalAlterConfigsRequest.DEFAULT.withResources(resources)));
-            for (var each : answer.responses()) Refused.check(each.errorCode(), "cordon", each.errorMessage());
+            try {
+                var answer = (IncrementalAlterConfigsResponse) links.await(links.ask(links.broker(broker),
+                        IncrementalAlterConfigsRequest.DEFAULT.withResources(orders.tidy())));
+                for (var each : answer.responses()) Refused.check(each.errorCode(), "cordon", each.errorMessage());
+            } catch (Unreachable _) {
+                deliverOrThrow(orders);
+            }
         } catch (Refused | Unreachable e) {
             warn("could not change " + BrokerRemovals.CORDONED + " of broker " + broker, e);
         }

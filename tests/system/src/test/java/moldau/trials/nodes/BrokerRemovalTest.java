@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import moldau.balance.CommandedMoves;
 import moldau.balance.plan.BalancePolicy;
 import moldau.broker.config.BalanceSettings;
 import moldau.cli.Main;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
 import moldau.client.TopicTrash;
+import moldau.state.cluster.BrokerImage;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -33,6 +35,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `moldau broker drain`, `moldau balance` and `moldau broker remove` on real nodes.
@@ -94,13 +97,11 @@ class BrokerRemovalTest {
             await(() -> holders(admin).equals(Set.of(1, 2, 3)) && GrowingCluster.throttles(admin, "t").isEmpty());
 
             assertTrue(moldau(Exit.OK, at, "broker", "remove", "3", "--yes").contains("stop it now"));
-            await(() -> admin.describeLogDirs(List.of(3)).allDescriptions().get().get(3).values().iterator().next()
-                    .isCordoned());
+            await(() -> isCordoned(admin, 3));
             assertTrue(moldau(Exit.OK, at, "broker", "remove", "2", "--cancel").contains("is not being removed"));
             await(() -> moldau(Exit.OK, at, "broker", "remove", "3", "--cancel", "--dry-run").contains("its cordon"));
             assertTrue(moldau(Exit.OK, at, "broker", "remove", "3", "--cancel").contains("is called off"));
-            await(() -> GrowingCluster.throttles(admin, "t").isEmpty() && !admin.describeLogDirs(List.of(3))
-                    .allDescriptions().get().get(3).values().iterator().next().isCordoned()
+            await(() -> GrowingCluster.throttles(admin, "t").isEmpty() && !isCordoned(admin, 3)
                     && moldau(Exit.OK, at, "broker", "remove", "3", "--cancel", "--dry-run").contains("is not being"));
 
             moldau(Exit.OK, at, "broker", "remove", "3", "--yes");
@@ -153,27 +154,82 @@ class BrokerRemovalTest {
             }
 
             // The removal fails after it has begun, because a topic that cannot leave appears during the question.
-            var said = new ByteArrayOutputStream();
-            var out = new PrintStream(said, true, StandardCharsets.UTF_8);
-            var yes = new ByteArrayInputStream("y\n".getBytes(StandardCharsets.UTF_8)) {
-                @Override
-                public synchronized int read(byte[] into, int from, int length) {
-                    if (pos == 0) assertDoesNotThrow(() -> {
-                        admin.createTopics(List.of(new NewTopic("late", Map.of(0, List.of(1, 2))))).all().get();
-                        NewLeaders.await(admin, "late", 1);
-                    });
-                    return super.read(into, from, length);
-                }
-            };
-            int exit = Main.run(new Terminal(yes, out, out, Map.of(), true, false, false),
-                    List.of("broker", "remove", "2", "-b", at));
+            String text = removeAfterQuestion(Exit.FAILED, at, 2, () -> {
+                admin.createTopics(List.of(new NewTopic("late", Map.of(0, List.of(1, 2))))).all().get();
+                NewLeaders.await(admin, "late", 1);
+            });
 
-            String text = said.toString(StandardCharsets.UTF_8);
-            assertEquals(Exit.FAILED, exit, text);
             assertTrue(text.contains("replicas of the deleted topic both") && text.contains("late-0"), text);
             await(() -> admin.describeLogDirs(List.of(2)).allDescriptions().get().get(2).entrySet().stream()
                     .allMatch(each -> each.getValue().isCordoned() == each.getKey().equals(cordoned)));
         }
+    }
+
+    @Test
+    void aRemovalThatFailsWhileItsBrokerIsStoppedLeavesNoCordon() throws Exception {
+        int port = FreePort.next();
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+                var first = broker(1, "a", port); var second = broker(2, "a", port);
+                var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()));
+                var own = moldau.client.Admin.open(Map.of("bootstrap.servers", first.bootstrap()))) {
+            await(() -> first.vitals().image().isActive(2));
+            var warnings = new ArrayList<String>();
+            Runnable callOff = new CommandedMoves(own, warnings::add).beginRemoval(2);
+            await(() -> isCordoned(admin, 2));
+            second.stop();
+            await(() -> first.vitals().image().broker(2) instanceof BrokerImage it && it.fenced());
+
+            callOff.run();
+
+            assertEquals(List.of(), warnings);
+            second.start();
+            await(() -> admin.describeCluster().nodes().get().size() == 2 && !isCordoned(admin, 2));
+        }
+    }
+
+    @Test
+    void aBrokerThatStartsAndGetsAReplicaDuringTheQuestionIsCordonedAndEmptied() throws Exception {
+        int port = FreePort.next();
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+                var first = broker(1, "a", port); var second = broker(2, "a", port);
+                var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()))) {
+            await(() -> first.vitals().image().isActive(2));
+            second.stop();
+            await(() -> first.vitals().image().broker(2) instanceof BrokerImage it && it.fenced());
+
+            String text = removeAfterQuestion(Exit.OK, first.bootstrap(), 2, () -> {
+                second.start();
+                await(() -> admin.describeCluster().nodes().get().size() == 2);
+                admin.createTopics(List.of(new NewTopic("t", Map.of(0, List.of(2))))).all().get();
+                await(() -> first.vitals().image().topic("t") != null);
+                NewLeaders.await(admin, "t", 1);
+            });
+
+            assertTrue(text.contains("stop it now"), text);
+            await(() -> holders(admin).equals(Set.of(1)) && isCordoned(admin, 2));
+        }
+    }
+
+    private static boolean isCordoned(Admin admin, int broker) throws Exception {
+        return admin.describeLogDirs(List.of(broker)).allDescriptions().get().get(broker).values().iterator().next()
+                .isCordoned();
+    }
+
+    /// Removes a broker as a person who answers the question only after `meanwhile`. Returns what was printed.
+    private static String removeAfterQuestion(int exit, String bootstrap, int broker, Executable meanwhile) {
+        var said = new ByteArrayOutputStream();
+        var out = new PrintStream(said, true, StandardCharsets.UTF_8);
+        var yes = new ByteArrayInputStream("y\n".getBytes(StandardCharsets.UTF_8)) {
+            @Override
+            public synchronized int read(byte[] into, int from, int length) {
+                if (pos == 0) assertDoesNotThrow(meanwhile);
+                return super.read(into, from, length);
+            }
+        };
+        int found = Main.run(new Terminal(yes, out, out, Map.of(), true, false, false),
+                List.of("broker", "remove", "" + broker, "-b", bootstrap));
+        assertEquals(exit, found, said.toString(StandardCharsets.UTF_8));
+        return said.toString(StandardCharsets.UTF_8);
     }
 
     /// Changes a setting of one broker, or of all brokers if `broker` is empty.

@@ -247,13 +247,15 @@ final class Decommission {
         return (isRemoval ? moves.planner().drain(broker) : moves.planner().drainAtAllCosts(broker)).plan();
     }
 
-    /// Moves replicas until none is left that can move, and waits for reassignments that others have started.
+    /// Moves replicas until none is left that can move, and waits for reassignments that others have started. The first
+    /// plan may be as old as the question, so even an empty one is made again.
     ///
     /// @return the last plan, which has no moves
     private BalancePlan empty(BalancePlan first) {
         BalancePlan plan = first;
         boolean hasSaidWhy = false;
-        for (int plans = 0; !plan.moves().isEmpty() || !reassigning().isEmpty();) {
+        int plans = 0;
+        do {
             if (!plan.moves().isEmpty()) {
                 if (++plans > PLANS_MAX) {
                     throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", plan.moves().getFirst().partition()
@@ -261,7 +263,7 @@ final class Decommission {
                 }
                 if (isRemoval) refuseFewerRacks(plan);
                 moving.run(plan);
-            } else {
+            } else if (!reassigning().isEmpty()) {
                 if (!hasSaidWhy) out.println("waiting for the reassignment of " + reassigning().getFirst());
                 out.flush();
                 hasSaidWhy = true;
@@ -272,8 +274,9 @@ final class Decommission {
                 throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", "somebody has called off the removal of broker "
                         + broker);
             }
+            if (isRemoval && moves.cordonOnce(broker)) moves.survey();
             plan = plan();
-        }
+        } while (!plan.moves().isEmpty() || !reassigning().isEmpty());
         return plan;
     }
 
