@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -225,19 +226,16 @@ final class NodeClients {
     Supplier<SSLEngine> certificate() {
         Settings own = of(certified());
         return new Supplier<>() {
-            private TlsIdentity identity = read();
+            private TlsIdentity identity =
+                    TlsIdentity.read(own, NodeClients::bytes, TlsIdentity.ClientCertificate.NONE);
             private long readNanos = System.nanoTime();
-
-            private TlsIdentity read() {
-                return TlsIdentity.read(own, NodeClients::bytes, TlsIdentity.ClientCertificate.NONE);
-            }
 
             @Override
             public synchronized SSLEngine get() {
                 if (System.nanoTime() - readNanos > READ_NANOS) {
                     readNanos = System.nanoTime();
                     try {
-                        identity = read();
+                        identity = identity.renewed(own, NodeClients::bytes, Instant.now());
                     } catch (IllegalArgumentException | UncheckedIOException e) {
                         LOG.warn("The console could not reload its TLS certificate and keeps the previous one:"
                                 + " {}", e.getMessage());

@@ -33,14 +33,18 @@ public final class TlsIdentity implements TlsEngines {
     private final String nameCheck;
     /// When the first certificate of our own chain ends; null without a key.
     private final Instant ends;
+    /// Null without a keystore.
+    private final Stores.Keys keys;
 
     /// Whether clients show certificates of their own.
     public enum ClientCertificate { NONE, REQUESTED, REQUIRED }
 
-    private TlsIdentity(Settings settings, SSLContext context, ClientCertificate asked, Instant ends) {
+    private TlsIdentity(Settings settings, SSLContext context, ClientCertificate asked, Stores.Keys keys)
+            throws GeneralSecurityException {
         this.context = context;
         this.asked = asked;
-        this.ends = ends;
+        this.keys = keys;
+        this.ends = keys == null ? null : ends(keys.store());
         this.protocols = settings.get(SecuritySettings.SSL_ENABLED_PROTOCOLS).toArray(String[]::new);
         this.suites = settings.find(SecuritySettings.SSL_CIPHER_SUITES).orElse(List.of())
                 .toArray(String[]::new);
@@ -62,11 +66,30 @@ public final class TlsIdentity implements TlsEngines {
                     : SSLContext.getInstance(protocol, provider.get());
             context.init(keys.isEmpty() ? null : managers(settings, keys.get()),
                     trust(settings, stores.trusted().orElse(null)), null);
-            Instant ends = keys.isEmpty() ? null : ends(keys.get().store());
-            return new TlsIdentity(settings, context, asked, ends).checked();
+            return new TlsIdentity(settings, context, asked, keys.orElse(null)).checked();
         } catch (GeneralSecurityException | DiskFault e) {
             throw new IllegalArgumentException("TLS cannot be set up: " + e.getMessage(), e);
         }
+    }
+
+    /// Reads the identity that is to replace this one while a listener runs. Blocks.
+    ///
+    /// @throws IllegalArgumentException as [#read], and if the new keys would make every handshake fail
+    public TlsIdentity renewed(Settings settings, Function<String, byte[]> files, Instant now) {
+        TlsIdentity next = read(settings, files, asked);
+        if (!hasCertificate()) return next;
+        if (!next.hasCertificate()) throw new IllegalArgumentException("the keystore has no private key");
+        if (next.ends.isBefore(now) && !ends.isBefore(now)) {
+            throw new IllegalArgumentException("a certificate in the keystore expired at " + next.ends);
+        }
+        if (!KeyPairs.anyMatches(next.keys)) {
+            throw new IllegalArgumentException("the private key in the keystore does not belong to its certificate");
+        }
+        return next;
+    }
+
+    private boolean hasCertificate() {
+        return ends != null && ends.isBefore(Instant.MAX);
     }
 
     /// A chain is believed until the first of its certificates ends.

@@ -1,5 +1,6 @@
 package moldau.broker.security;
 
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,7 +26,6 @@ final class ListenerKeys implements TlsEngines {
 
     private final String listener;
     private final Function<String, byte[]> files;
-    private final TlsIdentity.ClientCertificate asked;
     private volatile TlsIdentity identity;
     /// What the identity was made of.
     private SortedMap<String, String> texts;
@@ -42,13 +42,13 @@ final class ListenerKeys implements TlsEngines {
             TlsIdentity.ClientCertificate asked) {
         this.listener = listener;
         this.files = files;
-        this.asked = asked;
-        read(settings);
+        read(settings, noting -> TlsIdentity.read(settings, noting, asked));
     }
 
-    private void read(Settings settings) {
+    /// @param reader is given the files, so that those which it reads are known
+    private void read(Settings settings, Function<Function<String, byte[]>, TlsIdentity> reader) {
         var seen = new HashMap<String, byte[]>();
-        identity = TlsIdentity.read(settings, file -> seen.computeIfAbsent(file, files), asked);
+        identity = reader.apply(file -> seen.computeIfAbsent(file, files));
         texts = texts(settings);
         bytes = seen;
     }
@@ -81,10 +81,10 @@ final class ListenerKeys implements TlsEngines {
     }
 
     /// Takes other keys into use, if the settings or the files changed. Blocks; one call at a time.
-    void look(Settings settings) {
+    void look(Settings settings, long wallMs) {
         try {
             if (texts(settings).equals(texts) && areFilesSame()) return;
-            read(settings);
+            read(settings, noting -> identity.renewed(settings, noting, Instant.ofEpochMilli(wallMs)));
             trouble = "";
             LOG.info("Listener {} has reloaded its TLS keys and certificates", listener);
         } catch (IllegalArgumentException | DiskFault e) {

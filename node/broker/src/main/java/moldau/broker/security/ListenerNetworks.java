@@ -159,14 +159,14 @@ public final class ListenerNetworks {
         return left;
     }
 
-    private static void look(String listener, ListenerKeys keys, Settings effective) {
+    private void look(String listener, ListenerKeys keys, Settings effective) {
         Settings own;
         try {
             own = ListenerSettings.of(effective, listener);
         } catch (SettingsRefused wrong) {
             return; // Said to who set it.
         }
-        keys.look(own);
+        keys.look(own, world.clock().wallMs());
     }
 
     private record Failures(String listener, Containment containment, Audit audit) implements TlsNetwork.Failed {
