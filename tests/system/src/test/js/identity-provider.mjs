@@ -11,7 +11,7 @@ import Provider from 'oidc-provider'
 const [port, secret, balancerPort, ...consolePorts] = process.argv.slice(2)
 const issuer = `http://127.0.0.1:${port}`
 const loginPage = `http://localhost:${balancerPort}/login`
-const BRIEF_SECONDS = 10
+const BRIEF_SECONDS = 15
 const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 })
 const next = generateKeyPairSync('rsa', { modulusLength: 2048 })
 const disabled = new Set()

@@ -40,7 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SingleSignOnTest {
     private static final int LONG_SECONDS = 600;
-    private static final int BRIEF_SECONDS = 10;
+    /// Enough for the two requests that a test must make with such a token, even if one of them stalls.
+    private static final int BRIEF_SECONDS = 15;
 
     @TempDir
     static Path home;
@@ -281,7 +282,7 @@ class SingleSignOnTest {
         // On a slow machine the token may expire before the consumer has joined, which must do no harm either.
         status(first, instance + "/subscription", "{\"topics\":[\"parcels\"]}");
         while (cluster.call(first, "GET", instance + "/records?timeout=100", "").statusCode() == 200) Member.pause();
-        // Nothing tells of a heartbeat that was refused, so this leaves the time for one.
+        // Nothing tells of a heartbeat that was refused, so this leaves the time for one. No assertion depends on it.
         Thread.sleep(2 * SignOnCluster.HEARTBEAT_MS);
 
         String second = provider.token("gina", "shipping", LONG_SECONDS);
