@@ -2,6 +2,7 @@ package moldau.broker.access;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import moldau.base.audit.Audit;
@@ -73,6 +74,18 @@ public final class Access {
         }
         return (now, topic) ->
                 widened(policy.judge(now, whom)).allows(AclOperation.READ, ResourceType.TOPIC, topic, true);
+    }
+
+    /// Which topics a subscription by regular expression may match for the asker. A plug-in is not asked, because it
+    /// may block the coordinator's event loop.
+    public BiPredicate<ClusterImage, String> matchable() {
+        return (now, topic) -> policy.plugin() != null
+                || widened(policy.judge(now, whom)).allows(AclOperation.DESCRIBE, ResourceType.TOPIC, topic, false);
+    }
+
+    /// Whether the node creates a missing topic when a client asks for its metadata.
+    boolean autoCreates() {
+        return policy.autoCreates();
     }
 
     /// Whether the asker may make a topic, by a right to the cluster or to its name.

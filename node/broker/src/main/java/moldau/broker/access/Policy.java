@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import moldau.base.settings.Settings;
 import moldau.broker.config.AccessSettings;
+import moldau.broker.config.BrokerSettings;
 import moldau.broker.plugin.Judge;
 import moldau.broker.plugin.PluginAuthorizer;
 import moldau.state.access.Authorizer;
@@ -16,13 +17,15 @@ import moldau.wire.acl.ResourceType;
 /// What a node's settings say about access: who may do everything, and what holds where no rule is.
 ///
 /// @param plugin decides in the place of all that; null without one
-public record Policy(Set<String> superUsers, boolean isOpen, PluginAuthorizer plugin) {
+/// @param autoCreates `auto.create.topics.enable`
+public record Policy(Set<String> superUsers, boolean isOpen, PluginAuthorizer plugin, boolean autoCreates) {
     /// @return null without an authorizer: then everybody may do everything
     public static Policy of(Settings settings, PluginAuthorizer plugin) {
-        if (plugin != null) return new Policy(Set.of(), false, plugin);
+        boolean autoCreates = settings.get(BrokerSettings.AUTO_CREATE_TOPICS_ENABLE);
+        if (plugin != null) return new Policy(Set.of(), false, plugin, autoCreates);
         if (settings.get(AccessSettings.AUTHORIZER_CLASS_NAME).isEmpty()) return null;
         var superUsers = new LinkedHashSet<>(AccessSettings.superUsers(settings));
-        return new Policy(superUsers, AccessSettings.isOpenWithoutAcl(settings), null);
+        return new Policy(superUsers, AccessSettings.isOpenWithoutAcl(settings), null, autoCreates);
     }
 
     /// By the rules of the metadata.

@@ -45,7 +45,8 @@ final class TopicScreens {
         // There is no answer to ids yet but that they are wrong.
         if (hasIds && access.version() < IDS_SINCE) return Screened.all(question);
         var refused = new ArrayList<MetadataResponse.Topic>(0);
-        boolean creates = question.allowAutoTopicCreation() || access.version() < ALWAYS_CREATES;
+        boolean creates =
+                access.autoCreates() && (question.allowAutoTopicCreation() || access.version() < ALWAYS_CREATES);
         Predicate<MetadataRequest.Topic> may = topic -> topic.topicId().equals(Uuid.ZERO)
                 ? topic.name() == null || mayNamed(access, topic.name(), creates)
                 : access.mayTopic(AclOperation.DESCRIBE, topic.topicId());

@@ -85,6 +85,6 @@ final class GroupRouting {
     }
 
     private static Client client(Request request, MemberLink member) {
-        return new Client(request.clientId(), "/" + request.host(), request.version(), member);
+        return new Client(request.clientId(), "/" + request.host(), request.version(), member, request.matchable());
     }
 }

@@ -132,6 +132,8 @@ final class Guarded implements Handler {
         if (api == Api.FETCH || api == Api.SHARE_FETCH || api == Api.SHARE_ACKNOWLEDGE) {
             Request.Readable readable = access.readable(audit);
             request.readingOnly(connection == null ? readable : connection.remembering(api, readable));
+        } else if (api == Api.CONSUMER_GROUP_HEARTBEAT || api == Api.JOIN_GROUP) {
+            request.matchingOnly(access.matchable());
         } else if (api == Api.STREAMS_GROUP_HEARTBEAT) {
             Predicate<String> creatable = access::mayCreate;
             request.creatingOnly(connection == null ? creatable : connection.rememberingCreations(creatable));

@@ -1,6 +1,7 @@
 package moldau.broker.connection;
 
 import java.nio.ByteBuffer;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
@@ -25,6 +26,7 @@ public final class Request implements Requester {
     private final Asker passedOn;
     private Readable readable;
     private Predicate<String> creatable = _ -> true;
+    private BiPredicate<ClusterImage, String> matchable = (_, _) -> true;
     private boolean byFollower;
     private Bill bill;
     private String nodePass;
@@ -136,6 +138,15 @@ public final class Request implements Requester {
 
     public Predicate<String> creatable() {
         return creatable;
+    }
+
+    /// The regular expressions of its group may match only these topics. Called before the request is handled.
+    public void matchingOnly(BiPredicate<ClusterImage, String> matchable) {
+        this.matchable = matchable;
+    }
+
+    public BiPredicate<ClusterImage, String> matchable() {
+        return matchable;
     }
 
     /// The request that lies in `data`, header and all, as if it had come by this one's connection

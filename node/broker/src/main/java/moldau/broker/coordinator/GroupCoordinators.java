@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import moldau.base.Random;
 import moldau.base.metrics.Durations;
 import moldau.broker.connection.Presence;
@@ -18,6 +19,7 @@ import moldau.state.Refusal;
 import moldau.state.Reply;
 import moldau.state.Transaction;
 import moldau.state.cluster.ClusterDelta;
+import moldau.state.cluster.ClusterImage;
 import moldau.state.group.GroupCoordinator;
 import moldau.state.group.common.Caller;
 import moldau.state.group.common.DisconnectPolicy;
@@ -50,7 +52,9 @@ public final class GroupCoordinators implements Component {
     ///
     /// @param host as Kafka shows it: a slash and the address
     /// @param member the connection of a member, whose end will be reported to [#closed]; else null
-    public record Client(String clientId, String host, int version, MemberLink member) {}
+    /// @param matchable which topics a regular expression may match for this client
+    public record Client(String clientId, String host, int version, MemberLink member,
+            BiPredicate<ClusterImage, String> matchable) {}
 
     /// @param isOfMoldauClient whether the client is Moldau's own
     public record MemberLink(Presence presence, boolean isOfMoldauClient) {}
@@ -114,10 +118,12 @@ public final class GroupCoordinators implements Component {
     @Override
     public void applied(ClusterDelta delta) {
         var changes = TopicChanges.of(delta);
-        if (changes.isEmpty() && !TopicChanges.hasPurged(delta)) return;
+        // ACLs decide which topics a regular expression matches.
+        boolean hasOtherAcls = delta.before().acls() != delta.after().acls();
+        if (changes.isEmpty() && !hasOtherAcls && !TopicChanges.hasPurged(delta)) return;
         for (var hosted : coordinators.all()) {
             if (hosted.isActive()) hosted.<Boolean>ask(NOBODY, machine -> _ -> {
-                machine.topicsChanged(changes.names(), changes.otherNames());
+                machine.topicsChanged(changes.names(), changes.otherNames() || hasOtherAcls);
                 return machine.topicsDeleted(changes.deleted());
             });
         }
@@ -129,7 +135,8 @@ public final class GroupCoordinators implements Component {
         Caller.Connection connection = client.member() == null || client.member().presence().isGone() ? null
                 : new Caller.Connection(client.member().presence(), client.member().isOfMoldauClient());
         var caller = new Caller(client.clientId(), client.host(), client.version(),
-                shard.clock().nowMs(), shard.clock().wallMs(), connection);
+                shard.clock().nowMs(), shard.clock().wallMs(), connection,
+                topic -> client.matchable().test(shard.image(), topic));
         coordinators.ask(partition, reply, machine -> owed -> question.ask(machine, caller, owed));
     }
 

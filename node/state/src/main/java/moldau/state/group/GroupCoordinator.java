@@ -318,7 +318,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     /// The topics of these names are not what they were: made, deleted, or with other partitions or
     /// racks. Consumer groups that read them look at them anew, at their next heartbeat.
     ///
-    /// @param newNames whether there are names now that there were not, or fewer
+    /// @param newNames whether there are names now that there were not, or fewer, or other permissions to see them
     public void topicsChanged(Set<String> names, boolean newNames) {
         for (Group each : groups.all()) {
             if (each instanceof ShareGroup share) share.checked(false);

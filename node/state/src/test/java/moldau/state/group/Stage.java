@@ -145,7 +145,7 @@ final class Stage implements Topics {
     }
 
     Caller caller(int version) {
-        return new Caller("client", "/127.0.0.1", version, nowMs, wallMs(), connection);
+        return new Caller("client", "/127.0.0.1", version, nowMs, wallMs(), connection, _ -> true);
     }
 
     // Joining.

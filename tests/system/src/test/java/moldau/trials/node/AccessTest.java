@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,8 @@ import moldau.trials.wire.Wire;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.SubscriptionPattern;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -33,17 +36,21 @@ import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.message.ApiVersionsResponseData.ApiVersion;
+import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -84,17 +91,18 @@ class AccessTest {
             secretId = admin.describeTopics(List.of("secret")).allTopicNames().get().get("secret").topicId();
             List<AclBinding> rules = List.of(
                     rule(ResourceType.TOPIC, "op", PatternType.PREFIXED, AclOperation.READ),
-                    rule(ResourceType.GROUP, "readers", PatternType.LITERAL, AclOperation.READ));
+                    rule(ResourceType.GROUP, "readers", PatternType.LITERAL, AclOperation.READ),
+                    rule(ResourceType.GROUP, "patterns", PatternType.LITERAL, AclOperation.READ));
             var needless = rule(ResourceType.TOPIC, "secret", PatternType.LITERAL, AclOperation.ALL);
             admin.createAcls(rules).all().get();
             admin.createAcls(List.of(needless)).all().get();
-            assertEquals(Set.of(rules.get(0), rules.get(1), needless),
+            assertEquals(Set.of(rules.get(0), rules.get(1), rules.get(2), needless),
                     Set.copyOf(admin.describeAcls(AclBindingFilter.ANY).values().get()));
             assertEquals(List.of(needless),
                     List.copyOf(admin.deleteAcls(List.of(needless.toFilter())).all().get()));
         }
         node.stop();
-        node.start(AUTHORIZER);
+        node.start(AUTHORIZER, "auto.create.topics.enable=false");
     }
 
     @AfterAll
@@ -130,6 +138,30 @@ class AccessTest {
             var open = admin.describeTopics(List.of("open"), new DescribeTopicsOptions()
                     .includeAuthorizedOperations(true)).allTopicNames().get().get("open");
             assertEquals(Set.of(AclOperation.READ, AclOperation.DESCRIBE), open.authorizedOperations());
+        }
+    }
+
+    /// Clients wait for a topic that is missing, but give up if they are not authorized.
+    @Test
+    void aMissingTopicNeedsNoPermissionToCreateItIfNoneIsCreatedAutomatically() throws Exception {
+        var request = new MetadataRequestData().setAllowAutoTopicCreation(true)
+                .setTopics(List.of(new MetadataRequestData.MetadataRequestTopic().setName("opens-later")));
+        try (var wire = new Wire(node.port())) {
+            assertEquals(Map.of(Errors.UNKNOWN_TOPIC_OR_PARTITION, 1),
+                    wire.ask(ApiKeys.METADATA, (short) 12, request).errorCounts());
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void aRegularExpressionMatchesOnlyTopicsThatItsMemberMayDescribe() {
+        try (var consumer = new KafkaConsumer<>(Map.<String, Object>of("bootstrap.servers", node.bootstrap(),
+                "group.id", "patterns", "group.protocol", "consumer", "auto.offset.reset", "earliest"),
+                new StringDeserializer(), new StringDeserializer())) {
+            consumer.subscribe(new SubscriptionPattern(".*"));
+            int records = 0;
+            while (records < 2) records += consumer.poll(Duration.ofMillis(100)).count();
+            assertEquals(Set.of(new TopicPartition("open", 0)), consumer.assignment());
         }
     }
 

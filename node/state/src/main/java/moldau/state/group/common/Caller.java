@@ -1,5 +1,7 @@
 package moldau.state.group.common;
 
+import java.util.function.Predicate;
+
 /// Who asks, in which version, and when: what a request needs beside its fields.
 ///
 /// @param clientId from the request header; empty when it was null
@@ -8,7 +10,9 @@ package moldau.state.group.common;
 /// @param nowMs of the clock that timers run by, never going back
 /// @param wallMs of the calendar, for commit timestamps and retention
 /// @param connection null if the coordinator will not hear when it closes
-public record Caller(String clientId, String host, int version, long nowMs, long wallMs, Connection connection) {
+/// @param matchable which topics a regular expression may match, by the client's permissions
+public record Caller(String clientId, String host, int version, long nowMs, long wallMs, Connection connection,
+        Predicate<String> matchable) {
     /// A client's connection.
     ///
     /// @param identity is equal for all requests of the connection, and for no others
@@ -16,6 +20,6 @@ public record Caller(String clientId, String host, int version, long nowMs, long
     public record Connection(Object identity, boolean isOfMoldauClient) {}
 
     public Caller(String clientId, String host, int version, long nowMs, long wallMs) {
-        this(clientId, host, version, nowMs, wallMs, null);
+        this(clientId, host, version, nowMs, wallMs, null, _ -> true);
     }
 }

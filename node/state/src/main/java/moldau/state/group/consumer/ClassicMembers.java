@@ -109,7 +109,8 @@ public final class ClassicMembers implements ClassicGuests {
         ConsumerMember told = before.with(
                 profile(before.profile(), caller, request, subscription, protocols));
         ConsumerMember after = following.follow(draft, new Following.Told(before, told,
-                ConsumerProtocol.owned(subscription, topics), limit, caller.nowMs(), caller.wallMs()));
+                ConsumerProtocol.owned(subscription, topics), limit, caller.nowMs(), caller.wallMs(),
+                caller.matchable()));
         if (after == null) return refuse(Errors.UNKNOWN_MEMBER_ID, "", caller);
         JoinGroupResponse answer = JoinGroupResponse.DEFAULT
                 .withMemberId(after.id())

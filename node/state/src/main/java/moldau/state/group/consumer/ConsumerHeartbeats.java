@@ -138,8 +138,8 @@ public final class ConsumerHeartbeats {
             return refuse(Errors.INVALID_REGULAR_EXPRESSION,
                     "The subscription's pattern '" + told.profile().regex() + "' cannot be used: " + complaint + ".");
         }
-        ConsumerMember after = following.follow(draft, new Following.Told(
-                before, told, beat.owned(), beat.limits, beat.caller.nowMs(), beat.caller.wallMs()));
+        ConsumerMember after = following.follow(draft, new Following.Told(before, told, beat.owned(), beat.limits,
+                beat.caller.nowMs(), beat.caller.wallMs(), beat.caller.matchable()));
         if (after == null) {
             return refuse(Errors.FENCED_MEMBER_EPOCH, "The member's state is unknown. "
                     + "It must give up all partitions and join again.");

@@ -2,6 +2,7 @@ package moldau.state.group.consumer;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import moldau.state.group.common.Assignment;
 import moldau.state.group.common.TopicDigest;
 import moldau.state.group.common.Topics;
@@ -21,13 +22,15 @@ public final class Following {
     ///
     /// @param before of a new member, blank
     /// @param owned what it says it reads; null if it does not say
+    /// @param matchable a client cannot use an assignment with a topic that it may not describe
     record Told(
             ConsumerMember before,
             ConsumerMember member,
             Assignment owned,
             ConsumerLimits limits,
             long nowMs,
-            long wallMs) {
+            long wallMs,
+            Predicate<String> matchable) {
 
         boolean changesRegex() {
             return !regex(before).equals(regex(member));
@@ -67,7 +70,7 @@ public final class Following {
         draft.forgetPattern(told.before.profile());
         ConsumerMember.Profile profile = told.member.profile();
         if (!profile.hasRegex() || draft.patterns().containsKey(profile.regex())) return true;
-        resolve(draft, profile.regex(), told.wallMs);
+        resolve(draft, profile.regex(), told);
         return !draft.patterns().get(profile.regex()).topics().isEmpty();
     }
 
@@ -77,17 +80,22 @@ public final class Following {
         draft.sawPatterns();
         boolean changed = false;
         for (var each : List.copyOf(draft.patterns().entrySet())) {
-            Set<String> names = TopicPatterns.match(each.getKey(), topics.names());
+            Set<String> names = match(each.getKey(), told);
             if (names.equals(each.getValue().topics())) continue;
-            resolve(draft, each.getKey(), told.wallMs);
+            resolve(draft, each.getKey(), told);
             changed = true;
         }
         return changed;
     }
 
-    private void resolve(ConsumerDraft draft, String regex, long wallMs) {
+    private Set<String> match(String regex, Told told) {
         Set<String> names = TopicPatterns.match(regex, topics.names());
-        draft.resolve(regex, new ConsumerGroup.Resolved(names, topics.version(), wallMs));
+        names.removeIf(told.matchable.negate());
+        return names;
+    }
+
+    private void resolve(ConsumerDraft draft, String regex, Told told) {
+        draft.resolve(regex, new ConsumerGroup.Resolved(match(regex, told), topics.version(), told.wallMs));
     }
 
     /// Takes the group to its next epoch if its wishes changed, or the topics it reads did.
