@@ -33,14 +33,15 @@ final class CompactJson {
 
     /// Whether nothing in it could be spelled another way. Most values are so, and need not be parsed again.
     private static boolean isCompact(JsonSlice value) {
-        boolean isInString = false;
-        byte before = 0;
-        for (int i = value.from(); i < value.to(); before = value.body()[i++]) {
-            byte each = value.body()[i];
-            boolean beginsSurrogatePair = (each & 0xf0) == 0xf0;
-            if (each == '\\' || beginsSurrogatePair) return false;
-            if (each == '"') isInString = !isInString;
-            if (isInString) continue;
+        byte[] json = value.body();
+        for (int i = value.from(); i < value.to(); i++) {
+            byte each = json[i];
+            if (each == '"') {
+                i = JsonBounds.endOfPlainText(json, i + 1);
+                if (json[i] != '"') return false;
+                continue;
+            }
+            byte before = i == value.from() ? 0 : json[i - 1];
             boolean isExponent = (each == 'e' || each == 'E') && before >= '0' && before <= '9';
             if (each <= ' ' || each == '.' || isExponent || each == '0' && before == '-') return false;
         }

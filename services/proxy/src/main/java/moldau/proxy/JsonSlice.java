@@ -6,7 +6,6 @@ import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import moldau.base.Printable;
@@ -17,7 +16,8 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
 
 /// One valid JSON value inside a body. No tree is built, because a tree can be forty times as large as its text, and
-/// because a record must keep its numbers exactly as they were written.
+/// because a record must keep its numbers exactly as they were written. A parser validates the body once, in
+/// [#eachLine], and [JsonBounds] finds the parts of a value afterwards.
 record JsonSlice(byte[] body, int from, int to) {
     static final JsonSlice NULL = new JsonSlice("null".getBytes(StandardCharsets.UTF_8), 0, 4);
 
@@ -168,51 +168,51 @@ record JsonSlice(byte[] body, int from, int to) {
 
     /// Whether it is an array whose first item is an object.
     boolean isArrayOfObjects() {
-        if (!isArray()) return false;
-        int first = from + 1;
-        while (Character.isWhitespace(body[first])) first++;
-        return body[first] == '{';
+        return isArray() && body[JsonBounds.next(body, from + 1)] == '{';
     }
 
     String string() {
         if (!isString()) throw unexpected("a string");
+        if (JsonBounds.endOfPlainText(body, from + 1) == to - 1) {
+            return new String(body, from + 1, length() - 2, StandardCharsets.UTF_8);
+        }
         try (JsonParser parser = parser()) {
             parser.nextToken();
             return parser.getString();
         }
     }
 
+    /// The name, value or item that follows a position in this object or array; null at its end.
+    private JsonSlice after(int position) {
+        int start = JsonBounds.next(body, position);
+        return JsonBounds.closes(body[start]) ? null : new JsonSlice(body, start, JsonBounds.end(body, start));
+    }
+
     Members members() {
         if (!isObject()) throw unexpected("an object");
         var all = new HashMap<String, JsonSlice>();
-        try (JsonParser parser = parser()) {
-            parser.nextToken();
-            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
-                parser.nextToken();
-                all.put(name, current(parser));
-                if (all.size() > FIELDS_MAX) throw unexpected("an object with at most " + FIELDS_MAX + " fields");
-            }
+        for (JsonSlice name = after(from + 1); name != null; ) {
+            JsonSlice value = after(name.to);
+            all.put(name.string(), value);
+            if (all.size() > FIELDS_MAX) throw unexpected("an object with at most " + FIELDS_MAX + " fields");
+            name = after(value.to);
         }
         return new Members(all);
     }
 
-    /// Empty for an object without fields.
+    /// Of an object; empty if it has no fields.
     String firstName() {
-        try (JsonParser parser = parser()) {
-            parser.nextToken();
-            return Objects.requireNonNullElse(parser.nextName(), "");
-        }
+        JsonSlice name = after(from + 1);
+        return name == null ? "" : name.string();
     }
 
     /// One field of an object of any size; [#NULL] if there is no such field.
     JsonSlice field(String wanted) {
-        try (JsonParser parser = parser()) {
-            if (parser.nextToken() != JsonToken.START_OBJECT) return NULL;
-            for (String name = parser.nextName(); name != null; name = parser.nextName()) {
-                parser.nextToken();
-                JsonSlice value = current(parser);
-                if (name.equals(wanted)) return value;
-            }
+        if (!isObject()) return NULL;
+        for (JsonSlice name = after(from + 1); name != null; ) {
+            JsonSlice value = after(name.to);
+            if (name.string().equals(wanted)) return value;
+            name = after(value.to);
         }
         return NULL;
     }
@@ -221,10 +221,7 @@ record JsonSlice(byte[] body, int from, int to) {
     void eachItem(Consumer<JsonSlice> taker) {
         if (isNull()) return;
         if (!isArray()) throw unexpected("an array");
-        try (JsonParser parser = parser()) {
-            parser.nextToken();
-            while (parser.nextToken() != JsonToken.END_ARRAY) taker.accept(current(parser));
-        }
+        for (JsonSlice item = after(from + 1); item != null; item = after(item.to)) taker.accept(item);
     }
 
     private ProxyError unexpected(String what) {
