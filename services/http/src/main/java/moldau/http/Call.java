@@ -334,9 +334,11 @@ public final class Call {
     /// If the body fails, nothing is closed, because closing would complete the JSON and the response.
     public void json(int status, String type, Body body) throws IOException {
         head(status, type).put(HttpHeader.CACHE_CONTROL, "no-store");
-        OutputStream out = Response.asBufferedOutputStream(request, response);
+        var out = new JsonBodyStream(response);
         JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), out);
         body.write(json);
+        // Closing also completes what the body has left open, which may take a write of its own.
+        if (json.streamWriteContext().inRoot()) out.expectLastPiece();
         json.close();
     }
 

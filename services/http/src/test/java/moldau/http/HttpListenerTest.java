@@ -35,6 +35,10 @@ class HttpListenerTest {
                     json.writeStartArray().writeString("x".repeat((int) call.number("after", 0, 0, 1 << 20)));
                     throw new AssertionError("planted");
                 }))
+                .get("/json", call -> call.json(json -> {
+                    json.writeStartArray().writeString("x".repeat((int) call.number("letters", 0, 0, 1 << 20)));
+                    if (call.query("open", null) == null) json.writeEndArray();
+                }))
                 .get("/news", call -> {
                     Events events = call.events();
                     events.send("count", "1");
@@ -70,6 +74,17 @@ class HttpListenerTest {
 
         assertEquals(List.of("HTTP GET /bug", "HTTP GET /bug"), bugs);
         assertEquals("a", get("/api/topics/a").body());
+    }
+
+    @Test
+    void jsonArrivesWholeHoweverItFillsTheBufferAndWithItsLengthIfItFits() throws Exception {
+        for (int letters : new int[] {0, 7_995, 7_996, 7_997, 7_998, 100_000}) {
+            for (String path : List.of("/json?letters=", "/json?open=true&letters=")) {
+                assertEquals("[\"" + "x".repeat(letters) + "\"]", get(path + letters).body());
+            }
+        }
+        assertEquals(List.of("7004"), get("/json?letters=7000").headers().allValues("Content-Length"));
+        assertEquals(List.of(), bugs);
     }
 
     @Test
