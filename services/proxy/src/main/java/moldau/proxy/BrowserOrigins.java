@@ -12,6 +12,7 @@ public final class BrowserOrigins {
     private static final String ANY = "*";
     private static final Pattern ORIGIN = Pattern.compile("https?://(\\[[0-9a-f:]+]|[a-z0-9._-]+)(:\\d{1,5})?");
     private static final Pattern THIS_MACHINE = Pattern.compile("localhost|127(\\.\\d+){3}|\\[::1]");
+    private static final Pattern PORT = Pattern.compile(":\\d+$");
 
     private final List<String> allowed;
     private final boolean checksHost;
@@ -62,7 +63,7 @@ public final class BrowserOrigins {
 
     private void checkHost(String header) {
         if (header == null) return;
-        String host = header.toLowerCase(Locale.ROOT).replaceFirst(":\\d+$", "");
+        String host = PORT.matcher(header.toLowerCase(Locale.ROOT)).replaceFirst("");
         if (THIS_MACHINE.matcher(host).matches()) return;
         if (allowed.stream().anyMatch(each -> host.equals(URI.create(each).getHost()))) return;
         throw new ProxyError(ProxyError.FORBIDDEN, "this listener does not accept requests for the host name " + host

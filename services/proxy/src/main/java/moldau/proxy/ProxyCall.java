@@ -1,11 +1,11 @@
 package moldau.proxy;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -98,15 +98,18 @@ record ProxyCall(Call http, ProxyCaller caller, Callers addresses) {
         if (http.length() > BodyLimits.BODY_BYTES_MAX) throw tooLarge();
         long beganNanos = System.nanoTime();
         InputStream in = input();
-        var body = new ByteArrayOutputStream();
-        byte[] piece = new byte[http.length() < 0 ? READ_BYTES : Math.clamp(http.length(), 1, READ_BYTES)];
-        for (int count = in.read(piece); count >= 0; count = in.read(piece)) {
-            if (body.size() + count > BodyLimits.BODY_BYTES_MAX) throw tooLarge();
+        int bytesMax = http.length() < 0 ? BodyLimits.BODY_BYTES_MAX : (int) http.length();
+        byte[] body = new byte[Math.min(bytesMax, READ_BYTES)];
+        for (int size = 0; size < bytesMax; ) {
+            if (size == body.length) body = Arrays.copyOf(body, Math.min(bytesMax, 2 * size));
+            int count = in.read(body, size, body.length - size);
+            if (count < 0) return Arrays.copyOf(body, size);
             checkPace(beganNanos);
             charge().add((long) count * BodyLimits.COPIES);
-            body.write(piece, 0, count);
+            size += count;
         }
-        return body.toByteArray();
+        if (in.read() >= 0) throw tooLarge();
+        return body;
     }
 
     /// A sender must not hold its part of the budget for ever.

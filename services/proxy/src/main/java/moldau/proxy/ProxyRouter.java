@@ -40,10 +40,11 @@ final class ProxyRouter {
 
     /// Clients of Confluent's API may end any path with a slash.
     void add(String method, String path, Responder responder) {
+        boolean readsRecords = READS_RECORDS.matcher(method + " " + path).matches();
         Answerer answerer = call -> {
             // The listener answers HEAD like GET, which would take records and send none.
             if (!call.method().equals(method)) throw new ProxyError(405, "use the method " + method);
-            if (READS_RECORDS.matcher(method + " " + path).matches()) call.audit().reads();
+            if (readsRecords) call.audit().reads();
             else if (!method.equals("GET")) call.audit().writes();
             if (!requests.tryAcquire()) {
                 throw new ProxyError(ProxyError.UNAVAILABLE, REQUESTS_MAX + " requests are in progress, which is"

@@ -10,6 +10,7 @@ import moldau.proxy.JsonSlice.Members;
 import moldau.proxy.RecordWrite.Result;
 import moldau.registry.format.JsonSpelling;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.io.SerializedString;
 
 /// `POST /topics/T`. The media type decides between the envelope of API v2 and plain values.
 final class TopicProduce {
@@ -17,6 +18,11 @@ final class TopicProduce {
     private static final String[] ENVELOPE_FIELDS =
             {"records", "key_schema", "key_schema_id", "value_schema", "value_schema_id"};
     private static final String[] RECORD_FIELDS = {"key", "value", "partition", "timestamp", "headers"};
+    /// A response has these names for each record, so they are encoded once.
+    private static final SerializedString PARTITION = new SerializedString("partition");
+    private static final SerializedString OFFSET = new SerializedString("offset");
+    private static final SerializedString ERROR_CODE = new SerializedString("error_code");
+    private static final SerializedString ERROR = new SerializedString("error");
 
     private final boolean createsTopics;
     private final ProxyDialect dialect;
@@ -211,8 +217,8 @@ final class TopicProduce {
     private void write(JsonGenerator json, Result result, boolean withNulls, boolean isEnvelope) {
         json.writeStartObject();
         if (result.failure() == null) {
-            json.writeNumberProperty("partition", result.partition()).writeNumberProperty("offset", result.offset());
-            if (withNulls) json.writeNullProperty("error_code").writeNullProperty("error");
+            json.writeName(PARTITION).writeNumber(result.partition()).writeName(OFFSET).writeNumber(result.offset());
+            if (withNulls) json.writeName(ERROR_CODE).writeNull().writeName(ERROR).writeNull();
         } else {
             json.writeNullProperty("partition").writeNullProperty("offset");
             json.writeNumberProperty("error_code",

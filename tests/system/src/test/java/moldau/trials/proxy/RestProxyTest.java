@@ -292,6 +292,23 @@ class RestProxyTest {
     }
 
     @Test
+    void aBodyIsReadWholeUpToTheLimitWithAndWithoutALength() throws IOException {
+        String topic = create("lengths", 1);
+        int bytesMax = 8 << 20;
+        for (int bytes : new int[] {16 << 10, (16 << 10) + 1, 100_000, bytesMax, bytesMax + 1}) {
+            String body = "1" + " ".repeat(bytes - 3) + "\n2";
+            Reply reply = user.post(topic, body).expect(bytes > bytesMax ? 413 : 200);
+            if (bytes <= bytesMax) assertEquals("[0,0]", reply.column("partition", "offsets"));
+            try (Exchange chunked = user.begin("POST " + topic + " HTTP/1.1", "Transfer-Encoding: chunked")) {
+                chunked.writeChunk(body);
+                chunked.writeChunk("");
+                assertEquals(reply.status() + "", chunked.next("HTTP/1.1 ").substring(0, 3));
+                if (bytes <= bytesMax) assertEquals(2, chunked.next("{\"offsets\":").split("},").length);
+            }
+        }
+    }
+
+    @Test
     void aClientThatSendsAllOfALargeBodyReadsItsRefusal() throws IOException {
         user.post(create("oversized", 1), "1".repeat(30 << 20)).expect(413);
     }
