@@ -24,6 +24,7 @@ final class Pending implements Future<RecordMetadata>, Receipt {
     private final int wanted;
     private final Callback callback;
     private final Interceptors<?, ?> interceptors;
+    /// Null unless interceptors need them: every object that waits for the broker is copied by young collections.
     private final Headers headers;
     private int keySize = -1;
     private int valueSize = -1;
@@ -43,7 +44,7 @@ final class Pending implements Future<RecordMetadata>, Receipt {
         this.wanted = wanted;
         this.callback = callback;
         this.interceptors = interceptors;
-        this.headers = headers;
+        this.headers = interceptors == null ? null : headers;
     }
 
     /// @param keySize -1 for no key, and so for the value
