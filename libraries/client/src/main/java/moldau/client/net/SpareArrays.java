@@ -15,7 +15,7 @@ public final class SpareArrays {
     private int smallAnswers;
 
     /// @return an array of at least so many bytes, its content undefined
-    synchronized byte[] take(int bytes) {
+    public synchronized byte[] take(int bytes) {
         if (bytes < LARGE_BYTES) {
             if (!spare.isEmpty() && ++smallAnswers > SMALL_ANSWERS_MAX) spare.clear();
             return new byte[bytes];

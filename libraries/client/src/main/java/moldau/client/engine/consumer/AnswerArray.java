@@ -3,26 +3,32 @@ package moldau.client.engine.consumer;
 import java.nio.ByteBuffer;
 import moldau.client.net.SpareArrays;
 
-/// The array in which the records of all partitions of one answer lie. It serves another answer when all of them have
-/// been read to their end. If some are dropped unread, it is left to the collector. One thread.
+/// The array in which the records of all partitions of one answer lie. It serves another answer when all who hold it
+/// have released it. If one never does, as with a partition that is revoked, it is left to the collector. One thread.
 final class AnswerArray {
     private final SpareArrays spares;
     private byte[] array;
-    private int unread;
+    /// Whoever takes the answer apart is the first, so that the array stays until all partitions have their records.
+    private int holders = 1;
 
     AnswerArray(SpareArrays spares) {
         this.spares = spares;
     }
 
-    /// All partitions come before the first is read.
-    void holds(ByteBuffer records) {
+    /// @param records of one partition, whether or not they are still wanted
+    void includes(ByteBuffer records) {
+        if (records == null || !records.hasRemaining()) return;
         assert array == null || array == records.array() : "an answer lies in two arrays";
         array = records.array();
-        unread++;
     }
 
-    void partitionRead() {
-        assert unread > 0 : "more partitions were read than came";
-        if (--unread == 0) spares.give(array);
+    void hold() {
+        assert holders > 0 : "an array is held after it was given back";
+        holders++;
+    }
+
+    void release() {
+        assert holders > 0 : "an array is released more often than it was held";
+        if (--holders == 0 && array != null) spares.give(array);
     }
 }

@@ -103,14 +103,14 @@ public final class FetchedBatches<R> {
         return end;
     }
 
-    void liesIn(AnswerArray answer, ByteBuffer bytes) {
-        answer.holds(bytes);
+    void liesIn(AnswerArray answer) {
+        answer.hold();
         array = answer;
     }
 
     /// Nothing is read after this.
     void release() {
-        if (array != null) array.partitionRead();
+        if (array != null) array.release();
         array = null;
     }
 

@@ -68,6 +68,7 @@ public final class ReadPosition {
     private final ArrayDeque<FetchedBatches<?>> chunks = new ArrayDeque<>();
     private WantedOffset wanted;
     private long bytesRead;
+    private boolean isUnpacking;
 
     ReadPosition(TopicPartition partition) {
         this.partition = partition;
@@ -255,6 +256,8 @@ public final class ReadPosition {
 
     /// What came is fetched again, from where the reading is.
     void discard() {
+        // A deserializer that seeks is in the middle of the first chunk, whose bytes have to stay as they are.
+        if (!isUnpacking) chunks.forEach(FetchedBatches::release);
         chunks.clear();
         standIn = null;
     }
@@ -283,7 +286,7 @@ public final class ReadPosition {
         }
         while (!chunks.isEmpty()) {
             FetchedBatches<?> first = chunks.peekFirst();
-            Object next = first.next(records);
+            Object next = unpack(first, records);
             assert first.position() >= position : partition + " would go back from " + position;
             position = first.position();
             leaderEpoch = first.leaderEpoch();
@@ -297,5 +300,14 @@ public final class ReadPosition {
             chunks.removeFirst().release();
         }
         return null;
+    }
+
+    private Object unpack(FetchedBatches<?> chunk, Records records) {
+        isUnpacking = true;
+        try {
+            return chunk.next(records);
+        } finally {
+            isUnpacking = false;
+        }
     }
 }

@@ -486,16 +486,18 @@ public final class RecordFetcher {
             long bytesBefore = bytes;
             long countBefore = count;
             for (var row : topic.partitions()) {
+                if (bounded == null) array.includes(row.records());
                 WantedOffset of = session.member(topic, row.partitionIndex());
                 FetchedBatches<?> batches = of == null ? null : arrived(of, row);
                 if (batches == null) continue;
-                if (bounded == null) batches.liesIn(array, row.records());
+                batches.liesIn(array);
                 name = of.topic();
                 bytes += batches.size();
                 count += batches.recordCount();
             }
             if (name != null) observer.fetched(name, bytes - bytesBefore, count - countBefore);
         }
+        array.release();
         observer.fetched(tookMs, answer.throttleTimeMs(), bytes, count);
     }
 
