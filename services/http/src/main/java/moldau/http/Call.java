@@ -433,6 +433,8 @@ public final class Call {
 
     /// Begins a stream of news; the page asks again by itself if it breaks.
     public Events events() {
+        // Without this header, nginx holds events back until its buffer is full.
+        with("X-Accel-Buffering", "no");
         return new Events(stream("text/event-stream"), this::hasTokenExpired);
     }
 

@@ -28,6 +28,8 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
     /// A lag counts as rising after this many moments of growth, which is more than the usual commit interval.
     private static final int RISING_MOMENTS = 3;
     private static final int URGENT = 5;
+    /// Below this lag, a group would look well although the partitions that cannot be measured may be far behind.
+    private static final long LATE_MS = 60_000;
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
     public static final Moments AXIS = new Moments(4_000);
 
@@ -135,6 +137,7 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
         long records = 0;
         long behindMs = 0;
         boolean hasUnknownEnd = false;
+        boolean hasUnreadable = false;
         var topics = new TreeSet<String>();
         for (var each : progress.committed().entrySet()) {
             topics.add(each.getKey().topic());
@@ -143,13 +146,15 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
             if (end <= each.getValue().offset()) continue;
             records += end - each.getValue().offset();
             long written = knowledge.writtenAt.of(each.getKey(), each.getValue().offset());
+            hasUnreadable |= written < 0 && knowledge.writtenAt.isUnreadable(each.getKey());
             if (written < 0) continue;
             long age = Math.max(0, now - written);
             behindMs = Math.max(behindMs, age);
             long left = knowledge.retention.leftMs(each.getKey(), each.getValue().offset(), end, age);
             if (left >= 0) leftMs = leftMs < 0 ? left : Math.min(leftMs, left);
         }
-        if ((records > 0 || hasUnknownEnd) && behindMs == 0) behindMs = Moments.UNKNOWN;
+        boolean isMisleading = (hasUnknownEnd || hasUnreadable) && behindMs <= LATE_MS;
+        if (isMisleading || records > 0 && behindMs == 0) behindMs = Moments.UNKNOWN;
         trend[Moments.COUNT - 1] = behindMs;
         return new Row(group.groupId(), group.groupType(), group.groupState(), List.copyOf(topics),
                 hasUnknownEnd && records == 0 ? Moments.UNKNOWN : records, behindMs, leftMs, trend);

@@ -38,6 +38,7 @@ final class Backwards {
     private static final class Stretch {
         private final long from;
         private long records;
+        private long newestMs = Long.MIN_VALUE;
         private RecordPage.Rank first;
 
         Stretch(long from) {
@@ -127,7 +128,12 @@ final class Backwards {
         Received record = written.record();
         Stretch stretch = open.get(partition);
         if (stretch == null || record.offset() >= reached.get(partition)) return;
-        var rank = new RecordPage.Rank(record.timestampMs(), record.offset(), partition, written.isTransactional());
+        // A record whose timestamp is out of order takes its turn with its neighbors in the partition.
+        stretch.newestMs = Math.max(stretch.newestMs, record.timestampMs());
+        RecordPage.Rank following = oldest.get(partition);
+        long turnMs = following == null ? stretch.newestMs : Math.min(stretch.newestMs, following.turnMs());
+        var rank = new RecordPage.Rank(
+                turnMs, record.timestampMs(), record.offset(), partition, written.isTransactional());
         if (stretch.records++ == 0) stretch.first = rank;
         recordBytes = Math.max(1, (7 * recordBytes + written.size()) / 8);
         if (search.wants(written)) page.offer(rank, () -> search.shown(written));

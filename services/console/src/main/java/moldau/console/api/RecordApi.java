@@ -42,6 +42,8 @@ final class RecordApi {
     private static final int MISSING_NAMED_MAX = 5;
     /// A consumer fetches ahead. At the end of a partition, the broker would hold that fetch and the search behind it.
     private static final Map<String, String> OF_SEARCH = Map.of("fetch.max.wait.ms", "10");
+    /// A page that follows a topic notices added partitions within this time.
+    private static final Map<String, String> OF_NEWS = Map.of("metadata.max.age.ms", "3000");
 
     private final CallerClients cluster;
     private final Views views;
@@ -73,10 +75,15 @@ final class RecordApi {
 
     private List<TopicPartition> wanted(Call call) {
         List<TopicPartition> all = cluster.quickAdmin().partitions(call.part("topic"));
-        long one = call.number("partition", -1, -1, Integer.MAX_VALUE);
+        long one = chosenPartition(call);
         if (one < 0) return all;
         if (one >= all.size()) throw new Refusal(404, "partition " + one + " does not exist");
         return List.of(all.get((int) one));
+    }
+
+    /// Returns -1 if all partitions are wanted.
+    private static long chosenPartition(Call call) {
+        return call.number("partition", -1, -1, Integer.MAX_VALUE);
     }
 
     /// A sentence about the wanted partitions that are not read; null if all are.
@@ -176,16 +183,20 @@ final class RecordApi {
     private Feed news(Call call) {
         call.audit().reads();
         List<TopicPartition> partitions = partitions(call);
-        Map<TopicPartition, Long> from = Positions.byPartition(call.part("topic"), call.query("from", ""));
+        String topic = call.part("topic");
+        boolean isOfAll = chosenPartition(call) < 0;
+        int known = wanted(call).size();
+        Map<TopicPartition, Long> from = Positions.byPartition(topic, call.query("from", ""));
         RecordSearch.Terms terms = RecordSearch.Terms.of(call);
         ServiceMemory memory = call.memory();
         return sink -> {
             try (var _ = ReadBudget.FOLLOWERS.enter();
-                    RecordReader reader = cluster.reader(memory, Map.of());
+                    RecordReader reader = cluster.reader(memory, OF_NEWS);
                     Charge charge = memory.open(Use.PAGES)) {
                 var search = new RecordSearch(cluster.schemas(), reader, terms);
                 Consumer consumer = reader.consumer();
                 consumer.assign(partitions);
+                if (isOfAll) consumer.assignAdded(topic, known);
                 consumer.seekToEnd(partitions);
                 for (TopicPartition each : partitions) if (from.containsKey(each)) consumer.seek(each, from.get(each));
                 var next = new TreeMap<TopicPartition, Long>();

@@ -16,9 +16,12 @@ final class RecordPage {
     private static final int SIZE_MAX = 4 << 20;
 
     /// Where a record stands among the others.
-    record Rank(long timestampMs, long offset, TopicPartition partition, boolean isTransactional) {}
+    ///
+    /// @param turnMs decides which records the page takes. It never decreases with the offsets of a partition, as
+    ///        timestamps may, because the next page goes on from one offset in each partition.
+    record Rank(long turnMs, long timestampMs, long offset, TopicPartition partition, boolean isTransactional) {}
 
-    private static final Comparator<Rank> NEWEST = Comparator.comparingLong(Rank::timestampMs)
+    private static final Comparator<Rank> NEWEST = Comparator.comparingLong(Rank::turnMs)
             .thenComparingLong(Rank::offset).thenComparing(Rank::partition).reversed();
 
     private final int countMax;
@@ -71,8 +74,10 @@ final class RecordPage {
         size = shown.values().stream().mapToLong(String::length).sum();
     }
 
+    /// In the order of their timestamps, the newest first.
     List<String> records() {
-        return List.copyOf(shown.values());
+        return shown.keySet().stream().sorted(Comparator.comparingLong(Rank::timestampMs).reversed())
+                .map(shown::get).toList();
     }
 
     List<RecordOutcomes.Position> transactional() {

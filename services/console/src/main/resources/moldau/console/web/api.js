@@ -73,9 +73,14 @@ export async function post(path, body, options = {}) {
   return ask(path, { ...options, method: 'POST', headers, body: JSON.stringify(body) }, LONG_PATIENCE_MS);
 }
 
+/** What a reverse proxy answers when the node does not. */
+const OF_PROXY = [502, 504];
+
 /** What to say of a change that failed. */
 export const whyNot = (fault) =>
-  fault.status ? fault.message : 'The node did not respond. The change may or may not have been applied.';
+  fault.status && !OF_PROXY.includes(fault.status)
+    ? fault.message
+    : 'The node did not respond. The change may or may not have been applied.';
 
 /**
  * Asks again and again while the page is looked at; a hidden tab does no work. `draw` is given each

@@ -83,15 +83,14 @@ export function reset(g, running, done) {
 
   function show() {
     const focused = box.contains(document.activeElement) && document.activeElement.dataset.key;
-    const sum = rows.reduce((all, p) => all + difference(p), 0n);
+    // One partition may go back while another skips records, so the two directions are not netted.
+    const moved = (sign) => rows.map((p) => sign * difference(p)).reduce((all, n) => (n > 0n ? all + n : all), 0n);
+    const sentence = (n, what) => (n > 0n ? `${counted(Number(n), 'record')} will ${what}. ` : '');
     const effect =
       wrong ||
       (!rows.length && 'Loading…') ||
-      (sum < 0n
-        ? `${counted(Number(-sum), 'record')} will be read a second time.`
-        : sum > 0n
-          ? `${counted(Number(sum), 'record')} will never be read by this group.`
-          : 'Nothing changes.');
+      sentence(moved(-1n), 'be read a second time') + sentence(moved(1n), 'never be read by this group') ||
+      'Nothing changes.';
     const choice = (each) =>
       h(
         'button',

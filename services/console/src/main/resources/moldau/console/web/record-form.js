@@ -85,9 +85,11 @@ export async function sendRecord(topic, written, draft = unsent ?? {}) {
         'Headers',
         headers,
         () =>
-          pairs().every((each) => each.indexOf('=') > 0)
-            ? null
-            : 'Enter name=value pairs, separated by commas.',
+          pairs().some((each) => each.indexOf('=') <= 0)
+            ? 'Enter name=value pairs, separated by commas.'
+            : new Set(pairs().map((each) => each.split('=')[0])).size < pairs().length
+              ? 'This form takes each header name once. Use the command to repeat one.'
+              : null,
       ],
     ],
   });

@@ -347,7 +347,8 @@ export function records(info) {
     const place = (record) => `${record.partition}:${record.offset}`;
     const known = new Set([...waiting, ...found].map(place));
     const added = page ? page.records.findIndex((each) => known.has(place(each))) : -1;
-    if (added < 0 || !page.records.slice(added).every((each) => known.has(place(each)))) return search();
+    if (added < 0 || page.missing !== last.missing) return search();
+    if (!page.records.slice(added).every((each) => known.has(place(each)))) return search();
     offer(page.records.slice(0, added));
     followFrom(page.before);
   }

@@ -19,10 +19,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import moldau.client.Admin;
 import moldau.client.Event;
@@ -34,6 +36,7 @@ import moldau.console.api.NodeMemory;
 import moldau.console.api.Pulse;
 import moldau.http.CallerClients;
 import moldau.test.Moldau;
+import moldau.test.RequestKind;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -51,7 +54,8 @@ class ConsoleReadingTest {
 
     @BeforeAll
     static void start() throws IOException {
-        broker = Moldau.builder().start();
+        broker = Moldau.builder().setting("allow.everyone.if.no.acl.found", true)
+                .setting("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer").start();
         cluster = new CallerClients(broker.bootstrapServers());
         console = Console.start("127.0.0.1", 0, false,
                 Apis.of(cluster, "test", List.of(), new Pulse(null, 1), NodeMemory.NONE));
@@ -190,6 +194,70 @@ class ConsoleReadingTest {
         assertEquals("\0a", get("/topics/numbers/records?valueAs=text&next=0:1").at("/records/0/value").asText());
         assertTrue(ask("/topics/numbers/export?keyAs=integer").body().contains("9223372036854775807"));
         assertEquals(400, ask("/topics/numbers/records?keyAs=roman").statusCode());
+    }
+
+    @Test
+    void pagesListEachRecordOnceWhateverTheOrderOfTimestamps() throws Exception {
+        cluster.admin().createTopic(new Admin.NewTopic("late", 2, (short) 1, Map.of()), false);
+        long start = System.currentTimeMillis() - 60_000;
+        for (int i = 0; i < 60; i++) {
+            // Some records were published again with their first timestamps, and one producer's clock is ahead.
+            long time = start + (i % 7 == 3 ? -i : i == 20 ? 1_000 : i);
+            cluster.producer().send(new Event("late", i % 2, time, null, ("" + i).getBytes(UTF_8), List.of())).join();
+        }
+
+        var listed = new ArrayList<Integer>();
+        String next = "";
+        do {
+            JsonNode page = get("/topics/late/records?count=9&next=" + next);
+            page.get("records").forEach(each -> listed.add(each.get("value").asInt()));
+            next = page.path("next").asText("");
+        } while (!next.isEmpty() && listed.size() <= 60);
+
+        assertEquals(IntStream.range(0, 60).boxed().toList(), listed.stream().sorted().toList());
+    }
+
+    @Test
+    void aFeedAlsoFollowsPartitionsThatAreAddedLater() throws Exception {
+        create("growing");
+        try (var stream = new BufferedReader(new InputStreamReader(
+                HTTP.send(request("/topics/growing/news").build(), BodyHandlers.ofInputStream()).body(), UTF_8))) {
+            assertEquals(200, post("/topics/growing/partitions", "{'count':2}"));
+            assertEquals(200, post("/topics/growing/records", "{'partition':1,'value':'added'}"));
+
+            assertEquals("0:0,1:1", nextEvent(stream).get("next").asText());
+        }
+    }
+
+    @Test
+    void lagIsShownToWhoMayDescribeATopicButNotReadIt() throws Exception {
+        create("secret");
+        create("plain", "a");
+        cluster.admin().groups().commit("mixed",
+                Map.of(new TopicPartition("secret", 0), 0L, new TopicPartition("plain", 0), 0L));
+        assertEquals(200, post("/rules", "{'rules':[{'principal':'User:*','permission':'allow','operation':'write',"
+                + "'resource':'topic','name':'secret','pattern':'literal'}]}"));
+        write("secret", "b");
+
+        JsonNode secret = get("/groups/mixed").at("/partitions/1");
+        assertEquals("secret 1 -1",
+                secret.get("topic").asText() + " " + secret.get("records") + " " + secret.get("behindMs"));
+        await(true, () -> get("/groups/mixed").at("/partitions/0/behindMs").asLong() >= 0);
+        // The young record in the readable topic must not make the group look as if it kept up.
+        await(true, () -> get("/groups").toString().contains("\"records\":2,\"behindMs\":-1"));
+        await(true, () -> get("/summary").get("unmeasured").asInt() > 0);
+        assertEquals(200, post("/groups/mixed/delete", "{}"));
+    }
+
+    @Test
+    void lagIsShownOfAGroupThatStandsAtACorruptBatch() throws Exception {
+        create("damaged", "a");
+        try (var _ = broker.refuse(RequestKind.FETCH, "CORRUPT_MESSAGE")) {
+            cluster.admin().groups().commit("stuck", Map.of(new TopicPartition("damaged", 0), 0L));
+
+            JsonNode partition = get("/groups/stuck").at("/partitions/0");
+            assertEquals("1 -1", partition.get("records") + " " + partition.get("behindMs"));
+        }
     }
 
     @Test
