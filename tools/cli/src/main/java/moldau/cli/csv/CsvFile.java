@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import moldau.base.Printable;
@@ -31,8 +31,6 @@ import moldau.wire.batch.Header;
 /// A file that Moldau has exported is recognized by its column `_offset`. Its keys, timestamps and headers are
 /// restored, and each of its cells shows its own type.
 public final class CsvFile {
-    private static final Pattern TOTALS =
-            Pattern.compile("(?i)(grand )?(totals?|totale|totaal|sum|summe|gesamt|gesamtsumme|somme|suma):?");
     private static final List<String> NOT_FINITE = List.of("NaN", "Infinity", "-Infinity");
     private static final FieldType UNDECLARED = new FieldType(Kind.ANY, false);
     private static final FieldType TEXT = new FieldType(Kind.TEXT, false);
@@ -136,7 +134,10 @@ public final class CsvFile {
         var first = new ArrayList<CsvRow>(1);
         var unclearTimes = new ArrayList<CsvRow>(1);
         var tombstones = new ArrayList<CsvRow>(1);
+        boolean isLayoutGuessed = !options.isLayoutGiven() && !isExport && columns.size() > 1;
+        Set<String> known = Set.copyOf(names);
         CsvRow last = eachRow(row -> {
+            if (isLayoutGuessed) refuseOtherHeader(row, known);
             if (first.isEmpty()) first.add(row);
             if (timeIndex >= 0 && unclearTimes.isEmpty() && times.isUnclear(row.cells().get(timeIndex).strip())) {
                 unclearTimes.add(row);
@@ -151,7 +152,7 @@ public final class CsvFile {
                 if (!showsItsType(row, i)) columns.get(i).see(row.line(), row.cells().get(i));
             }
         });
-        if (last != null && !options.isLayoutGiven() && !isExport && columns.size() > 1) {
+        if (last != null && isLayoutGuessed) {
             refuseUnits(first.getFirst());
             refuseTotals(last);
         }
@@ -160,6 +161,7 @@ public final class CsvFile {
         boolean isPointDecimal = layout.separator() == ','
                 && columns.stream().noneMatch(each -> each.provenNotation() == Notation.COMMA);
         for (CsvColumn each : columns) each.settle(given, isPointDecimal, notice);
+        if (last != null && isLayoutGuessed) refuseSums(last);
     }
 
     /// Quotes mark a text in an export, unless a program has saved it with quotes around every cell.
@@ -206,9 +208,29 @@ public final class CsvFile {
 
     private void refuseTotals(CsvRow last) {
         String label = last.cells().stream().filter(each -> !each.isBlank()).findFirst().orElseThrow();
-        if (!TOTALS.matcher(label).matches()) return;
+        if (!CsvTotals.isLabel(label)) return;
         throw CsvProblems.at(last.line(), "the last row begins with " + CsvProblems.quoted(label)
                         + ", so it seems to be a sum of the others; remove it")
+                .hint("to send it as a record", "--header-line " + layout.header().line());
+    }
+
+    private void refuseSums(CsvRow last) throws IOException {
+        var totals = new CsvTotals(columns, last);
+        if (totals.isSuspect()) eachRow(totals::see);
+        String column = totals.summedColumn();
+        if (column == null) return;
+        throw CsvProblems.at(last.line(), "the last row has the sum of column " + CsvProblems.quoted(column)
+                        + ", so it seems to be a row of totals; remove it")
+                .hint("to send it as a record", "--header-line " + layout.header().line());
+    }
+
+    /// Files with different columns may have been joined. The cells of the later ones would get the wrong names.
+    private void refuseOtherHeader(CsvRow row, Set<String> known) {
+        int count = 0;
+        for (String each : row.cells()) if (known.contains(each.replace("\ufeff", ""))) count++;
+        if (count <= names.size() / 2 || row.cells().stream().distinct().count() < count) return;
+        throw CsvProblems.at(row.line(), "the row seems to be another header, with other columns than the first")
+                .hint("to import files with different columns", "name each of them: --csv FILE FILE")
                 .hint("to send it as a record", "--header-line " + layout.header().line());
     }
 

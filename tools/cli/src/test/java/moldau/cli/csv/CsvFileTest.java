@@ -116,6 +116,31 @@ class CsvFileTest {
     }
 
     @Test
+    void aLastRowThatAddsUpTheOthersIsRefusedWhateverItsLabel() throws IOException {
+        String sales = "article;pieces;amount\nbike;1;1'200.50\nbell;2;30.25\n";
+        for (String label : List.of("", "Total CHF", "Ergebnis", "Gesamtergebnis", "Total général", "März Summe")) {
+            assertRefused("line 4: the last row", sales + label + ";;1'230.75\n");
+        }
+        assertRefused("line 4: the last row", "day;what;n\n1.3.2026;a;1,5\n2.3.2026;b;2\n;Total;3,5\n");
+
+        assertEquals(3, read(sales + ";;1'230.75\n", "--header-line", "1").size());
+        assertEquals(3, read(sales + "Total Recall;1;9.90\n").size());
+        assertEquals(3, read(sales + "lamp;3;9.90\n").size());
+        assertEquals(3, read(sales + ";1;9.90\n").size());
+        assertEquals(3, read("note,n\n,1\nx,2\n,3\n").size());
+    }
+
+    @Test
+    void joinedFilesWithOtherColumnsAreRefused() throws IOException {
+        String january = "article,net,gross\nbike,100,108\n";
+
+        assertRefused("line 3: the row seems to be another header", january + "article,gross,net\nbell,54,50\n");
+        assertRefused("line 3: the row seems to be another header", january + "\ufeffarticle,net,tax\nbell,50,4\n");
+        assertEquals(2, read(january + "article,1,2\n").size());
+        assertEquals(1, read("yes,no\nno,yes\n", "--header-line", "1").size());
+    }
+
+    @Test
     void aColumnIsReadByItsOwnCellsAlone() throws IOException {
         assertEquals(List.of("{\"address\":\"192.168.100.101\",\"seconds\":1.250}"),
                 read("address,seconds\n192.168.100.101,1.250\n"));
