@@ -413,6 +413,16 @@ class DataCommandsTest extends CommandsOnNode {
     }
 
     @Test
+    void aFieldInAnotherCaseIsExplainedWhereverItIs() {
+        String usual = "{\"amount\":1}\n".repeat(1_100);
+        fill("respelled", usual + "{\"Amount\":5}\n" + usual);
+
+        Said said = say("", "sql", "select sum(amount) from respelled");
+
+        assertTrue(said.err().contains("that field is the column \"Amount_\""), said.err());
+    }
+
+    @Test
     void keysThatAreNumbersNeedNoPermissionForSchemas() throws IOException {
         fill("numbered", "0000000000000007 {\"total\":5}\n0000000002dfa7da {\"total\":6}\n", "-f", "%k{hex} %v\\n");
         HttpServer registry = registryThatAnswers(403);

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.registry.record.TimeText;
 import tools.jackson.core.JacksonException;
@@ -35,6 +36,7 @@ final class FieldReader {
     private final Map<String, Integer> positions = new HashMap<>();
     /// The fields that have a column; null if other fields do not matter to the query.
     private final Set<String> expected;
+    private final Set<String> wantedInAnyCase = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final FieldScanner scanner;
     /// The columns of text in which this reader has met a number.
     private final Set<String> mixed = new HashSet<>();
@@ -47,7 +49,14 @@ final class FieldReader {
         for (int i = 0; i < wanted.size(); i++) {
             if (wanted.get(i).own() == null) positions.put(wanted.get(i).name(), i);
         }
-        scanner = new FieldScanner(wanted, positions, expected);
+        wantedInAnyCase.addAll(positions.keySet());
+        scanner = new FieldScanner(wanted, positions, expected == null, this::needsColumn);
+    }
+
+    /// Names in SQL ignore letter case, so a query must learn of a field that differs only in that from one it uses.
+    private boolean needsColumn(String name) {
+        if (expected != null) return !expected.contains(name);
+        return wantedInAnyCase.contains(name) && !positions.containsKey(name) && !known.has(name);
     }
 
     boolean wantsAny() {
@@ -76,7 +85,7 @@ final class FieldReader {
                 if (position != null && cells[position] == null) {
                     cells[position] = cell(parser, wanted.get(position), numbers);
                     if (cells[position] != null) missing--;
-                } else if (expected != null && !expected.contains(name)) {
+                } else if (needsColumn(name)) {
                     widen(parser, name, typeOf(parser, name, numbers));
                 }
                 parser.skipChildren();

@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.function.Predicate;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.registry.record.TimeText;
 
@@ -56,16 +56,20 @@ final class FieldScanner {
 
     private final Column[] columns;
     private final Map<String, Integer> positions;
-    private final Set<String> expected;
+    private final boolean stopsEarly;
+    private final Predicate<String> needsColumn;
     /// The fields of the previous record. Most records have the same ones in the same order, and need no look-up.
     private final Member[] members = new Member[TopicColumns.FIELDS_MAX];
 
     /// @param positions the position in `wanted`, by field name
-    /// @param expected the fields that have a column; null if other fields do not matter
-    FieldScanner(List<Column> wanted, Map<String, Integer> positions, Set<String> expected) {
+    /// @param stopsEarly whether the fields behind the last wanted one do not matter
+    /// @param needsColumn whether a field is new and matters to the query
+    FieldScanner(List<Column> wanted, Map<String, Integer> positions, boolean stopsEarly,
+            Predicate<String> needsColumn) {
         this.columns = wanted.toArray(Column[]::new);
         this.positions = positions;
-        this.expected = expected;
+        this.stopsEarly = stopsEarly;
+        this.needsColumn = needsColumn;
     }
 
     /// @return false if it has given up; some cells may then be filled
@@ -87,7 +91,7 @@ final class FieldScanner {
                 Object cell = cell(columns[member.position], json, start, stop);
                 if (cell == null) return false;
                 cells[member.position] = cell;
-                if (--missing == 0 && expected == null) return true;
+                if (--missing == 0 && stopsEarly) return true;
             }
             if (json[at] == '}') return true;
         }
@@ -100,7 +104,7 @@ final class FieldScanner {
         int colon = stop == UNUSUAL ? end : spaceEnd(json, stop, end);
         if (colon == end || json[colon] != ':') return null;
         String name = new String(json, start + 1, stop - start - 2, StandardCharsets.UTF_8);
-        if (expected != null && !expected.contains(name)) return null;
+        if (needsColumn.test(name)) return null;
         int length = colon + 1 - from;
         var lead = new byte[Math.ceilDiv(length, Long.BYTES) * Long.BYTES];
         System.arraycopy(json, from, lead, 0, length);

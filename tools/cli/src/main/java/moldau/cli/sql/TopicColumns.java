@@ -195,6 +195,10 @@ final class TopicColumns {
         return columns;
     }
 
+    synchronized boolean has(String field) {
+        return fields.containsKey(field);
+    }
+
     synchronized boolean hasWidened() {
         return hasWidened;
     }
