@@ -4,6 +4,7 @@ import java.net.IDN;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 
 /// The sites that are counted. A site is a host name, and includes its subdomains.
 ///
@@ -26,6 +27,17 @@ public record TrackedSites(List<String> names, boolean acceptsAnyHost) {
     public String find(String host) {
         return names.stream().filter(site -> includes(site, host)).max(Comparator.comparingInt(String::length))
                 .orElse(acceptsAnyHost ? names.getFirst() : null);
+    }
+
+    /// Returns the site that a program means, which may write its name in any form that [#name] accepts, or name a
+    /// subdomain. Any other text stays as it is, because its site may be added later.
+    public String meantBy(String written) {
+        if (names.contains(written)) return written;
+        try {
+            return Objects.requireNonNullElse(find(name(written)), written);
+        } catch (IllegalArgumentException _) {
+            return written;
+        }
     }
 
     static boolean includes(String site, String host) {

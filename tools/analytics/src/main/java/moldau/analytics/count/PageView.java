@@ -67,6 +67,10 @@ public record PageView(
         return !step.isEmpty();
     }
 
+    PageView on(String otherSite) {
+        return new PageView(otherSite, atMs, page, step, cents, origin, profile, isBot);
+    }
+
     PageView at(long ms) {
         return new PageView(site, ms, page, step, cents, origin, profile, isBot);
     }

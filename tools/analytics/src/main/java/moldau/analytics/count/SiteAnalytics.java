@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serdes;
 import moldau.streams.KeyValue;
@@ -32,10 +33,11 @@ import moldau.streams.state.Stores;
 ///
 /// @param events the input topic
 /// @param defaultSite the site of records that name none
+/// @param sites gives the site under which a record counts, for the one that it names
 /// @param zone the time zone in which a day ends
 /// @param retention how long the page views of a site are kept
-public record SiteAnalytics(
-        String events, String deadLetters, String defaultSite, ZoneId zone, Function<String, Duration> retention) {
+public record SiteAnalytics(String events, String deadLetters, String defaultSite, UnaryOperator<String> sites,
+        ZoneId zone, Function<String, Duration> retention) {
     static final String TOTALS = "totals";
     static final String TRAILS = "trails";
     static final String FIRST_SEEN = "first-seen";

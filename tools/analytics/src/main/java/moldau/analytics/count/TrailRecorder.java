@@ -46,6 +46,7 @@ final class TrailRecorder implements Processor<String, PageView, Void, Void> {
         PageView view = record.value().atMs() == 0 ? record.value().at(record.timestamp()) : record.value();
         // A broker can be set to accept any timestamp, but the dashboard has no place for one that far ahead.
         if (view.atMs() > PageView.AT_MS_MAX) view = view.at(context.currentSystemTimeMs());
+        view = view.on(program.sites().apply(view.site()));
         LocalDate day = LocalDate.ofInstant(Instant.ofEpochMilli(view.atMs()), program.zone());
         String key = Trail.key(view.site(), day, record.key());
 
@@ -58,6 +59,8 @@ final class TrailRecorder implements Processor<String, PageView, Void, Void> {
             trails.put(key + HexFormat.of().toHexDigits(context.recordMetadata().orElseThrow().offset()), trail);
         }
 
+        // One time from a wrong clock, or in seconds, would turn all days before counting began into days of no visits.
+        if (view.atMs() < context.currentSystemTimeMs() - program.retention().apply(view.site()).toMillis()) return;
         Long firstMs = firstSeen.get(view.site());
         if (firstMs == null || view.atMs() < firstMs) firstSeen.put(view.site(), view.atMs());
     }

@@ -67,7 +67,7 @@ public final class AnalyticsDemo implements AutoCloseable {
         }
         Duration shopRetention = options.rate == 0 ? RETENTION
                 : Duration.ofSeconds(Math.min(SHOP_VIEWS_MAX / options.rate, TimeUnit.HOURS.toSeconds(2)));
-        var program = new SiteAnalytics(TOPICS.events(), TOPICS.deadLetters(), SHOP, zone,
+        var program = new SiteAnalytics(TOPICS.events(), TOPICS.deadLetters(), SHOP, site -> site, zone,
                 site -> site.equals(SHOP) ? shopRetention : RETENTION);
         var anonymizer = new Anonymizer(new DailySalts(options.stateDir.resolve("salts")), CountryFile.NONE, zone);
         cluster = new CallerClients(options::connection, null);

@@ -23,7 +23,8 @@ public record AnalyticsSettings(Map<String, String> connection, AnalyticsTopics 
         TrackedSites sites, ZoneId zone, Duration retention, TrustedProxies proxies, CountryFile countries,
         PageRules rules) {
     SiteAnalytics program() {
-        return new SiteAnalytics(topics.events(), topics.deadLetters(), sites.names().getFirst(), zone, _ -> retention);
+        return new SiteAnalytics(topics.events(), topics.deadLetters(), sites.names().getFirst(), sites::meantBy, zone,
+                _ -> retention);
     }
 
     public Anonymizer anonymizer() throws IOException {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Random;
+import moldau.analytics.collect.TrackedSites;
 import moldau.analytics.report.Dimension;
 import moldau.analytics.report.Funnel;
 import moldau.analytics.report.ReportPeriod;
@@ -35,8 +36,8 @@ class SiteAnalyticsTest {
     private static final ZoneId PRAGUE = ZoneId.of("Europe/Prague");
     private static final Instant NOW = Instant.parse("2026-03-30T10:00:00Z");
 
-    private final SiteAnalytics program =
-            new SiteAnalytics("events", "dead-letters", "a.example", PRAGUE, _ -> Duration.ofDays(100));
+    private final SiteAnalytics program = new SiteAnalytics("events", "dead-letters", "a.example",
+            new TrackedSites(List.of("a.example"), false)::meantBy, PRAGUE, _ -> Duration.ofDays(100));
     private final TopologyTestDriver driver = new TopologyTestDriver(program.topology(), settings(), NOW);
     private final TestInputTopic<String, String> events =
             driver.createInputTopic("events", new StringSerializer(), new StringSerializer(), NOW, Duration.ZERO);
@@ -100,6 +101,23 @@ class SiteAnalyticsTest {
                 "event:{count:1,rows:[{name:Signup,visitors:2,visits:2,views:0,events:2,",
                 "funnel:[{step:/docs/*,visitors:2},{step:Signup,visitors:1}]");
         assertEquals(new StoreQueries.Totals(7, 1, 0), stores.totals());
+    }
+
+    @Test
+    void aProgramMayNameASiteAsItsOwnerDoes() {
+        for (String site : List.of("www.a.example", "shop.a.example", "https://A.example/", "b.example", "no site")) {
+            view("ann", "30T08:00", "/", ",'step':'Paid','cents':100,'site':'" + site + "'");
+        }
+
+        assertHas(report("today", Map.of()), "total:{visitors:1,visits:1,views:0,events:3,");
+    }
+
+    @Test
+    void aClockThatIsYearsBehindDoesNotMakeThePastKnown() {
+        events.pipeInput("ann", "{\"page\":\"/\",\"at\":" + NOW.getEpochSecond() + "}");
+        view("bob", "30T08:00", "/", "");
+
+        assertHas(report("7d", Map.of()), "comparable:false");
     }
 
     /// A new driver begins at offset 0, as a program does whose offsets have expired or whose topic is new.
