@@ -4,6 +4,8 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Pooled direct buffers of one loop, charged to a budget that all loops share (T1, T2).
@@ -203,6 +205,8 @@ public final class Buffers {
         private final long bytesMax;
         private final AtomicLong used = new AtomicLong();
         private final SpareBuffers spare;
+        /// The readers of frames above [#frameBytesMax()], in the order in which they asked.
+        private final Set<Object> oversized = new LinkedHashSet<>();
 
         public Budget(long bytesMax) {
             this(bytesMax, 0);
@@ -226,6 +230,17 @@ public final class Buffers {
 
         public int frameBytesMax() {
             return frameBytesMax(bytesMax);
+        }
+
+        /// Whether `reader` may hold a frame above [#frameBytesMax()] on the heap. Readers take turns, so that their
+        /// number does not multiply the memory. Whoever has asked must call [#leaveOversized], whatever the answer.
+        public synchronized boolean mayHoldOversized(Object reader) {
+            oversized.add(reader);
+            return oversized.iterator().next() == reader;
+        }
+
+        public synchronized void leaveOversized(Object reader) {
+            oversized.remove(reader);
         }
 
         /// Whether so much is on loan that [Buffers#acquirePart] would refuse `bytes`.

@@ -47,6 +47,8 @@ public final class FrameReader {
     private ByteBuffer kept;
     /// Whether others hold frames in `lease`, so that its bytes must stay where they are.
     private boolean isShared;
+    /// Whether the kept frame is too large for the pool, and has or awaits its turn on the heap.
+    private boolean isOversized;
     private int handedBytes;
     private int pooledReadsLeft;
 
@@ -117,6 +119,8 @@ public final class FrameReader {
         if (wanted <= kept.position()) return true; // whole frames wait to be resumed
         if (frame > buffers.budget().frameBytesMax()) {
             // Only another node can send it, and a batch that a leader has accepted must reach its followers.
+            isOversized = true;
+            if (!buffers.budget().mayHoldOversized(this)) return false;
             moveTo(null, ByteBuffer.allocate(wanted));
         } else {
             Buffers.Lease larger = wanted < frame ? buffers.acquirePart(wanted) : null;
@@ -169,6 +173,8 @@ public final class FrameReader {
         lease = null;
         kept = null;
         isShared = false;
+        if (isOversized) buffers.budget().leaveOversized(this);
+        isOversized = false;
     }
 
     private void handKept() {

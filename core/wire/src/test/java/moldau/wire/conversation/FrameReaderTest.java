@@ -340,6 +340,26 @@ class FrameReaderTest {
         assertEquals(0, tiny.used());
     }
 
+    /// A follower that catches up gets a huge batch from every leader on every event loop.
+    @Test
+    void framesThatTheBudgetCouldNeverHoldTakeTurnsOnTheHeap() {
+        var tiny = new Buffers(new Here(), new Buffers.Budget(FRAME_MAX / 2), 0);
+        var unread = new LinkedHashMap<FrameReader, ByteBuffer>();
+        for (int i = 0; i < 16; i++) unread.put(reader(tiny), ByteBuffer.wrap(stream(List.of(new byte[FRAME_MAX]))));
+        FrameReader gone = reader(tiny);
+        ByteBuffer half = ByteBuffer.wrap(stream(List.of(new byte[FRAME_MAX])), 0, FRAME_MAX / 2);
+        for (int turn = 0; turn < 10; turn++) readSome(gone, half, 10_000);
+        gone.close();
+
+        for (int round = 0; frames.size() < unread.size(); round++) {
+            assertTrue(round < 1_000, "the readers wait for each other");
+            unread.forEach((reader, bytes) -> readSome(reader, bytes, 10_000));
+            long large = unread.keySet().stream().filter(FrameReader::holdsBytes)
+                    .filter(each -> each.readInto().capacity() > FRAME_MAX / 2).count();
+            assertTrue(large <= 1, large + " frames are on the heap");
+        }
+    }
+
     /// One read, as a connection does it; none while the reader has no room.
     private static void readSome(FrameReader reader, ByteBuffer from, int bytesMax) {
         if (!from.hasRemaining() || !reader.makeRoom()) return;
