@@ -41,6 +41,11 @@ public record MemoryBudget(long heapBytes, long directBytes) {
         return (int) Math.min(heapBytes / (withTls ? 32 << 10 : 8 << 10), Integer.MAX_VALUE);
     }
 
+    /// The clients for which one kind of quota keeps a bucket. With its metrics, each costs about a kilobyte of heap.
+    public int quotaBucketsMax() {
+        return (int) Math.min(heapBytes >> 14, 50_000);
+    }
+
     /// What other nodes answer, which is mostly records for followers. Clients cannot use this share up.
     public long replicationBytes() {
         return directBytes / 16 * 3;

@@ -112,7 +112,7 @@ public final class Node {
         this.failovers = new Failovers(world.clock());
         this.guards = guards;
         this.plugins = plugins;
-        this.quotas = new ClientQuotas(world.clock(), settings.settings(), plugins.quotas());
+        this.quotas = new ClientQuotas(world.clock(), settings.settings(), world.memory(), plugins.quotas());
         this.listeners = new NodeListeners(guards, plugins, socketBuffers(settings.settings()));
         this.channel = new LocalChannel(loop, new OwnChanges(world.audit())::answered);
         this.audit = new NodeAudit(world.audit(), world.clock());

@@ -372,12 +372,12 @@ public final class ClientConnection implements Connection.Events, Guard {
     private void afterReading() {
         if (closed) return;
         allBegun();
-        // A client that does not read gets no memory for its next request either.
-        heldBack |= frames.holdsBytes() && leaving.holdsRequestsBack(all.memory());
-        starved = !(heldBack && leaving.count() > 0) && !frames.makeRoom();
+        // A request that cannot start yet gets no memory: it would hold it for as long as its client is throttled.
+        heldBack |= frames.holdsBytes() && (othersOwed > 0 || leaving.holdsRequestsBack(all.memory()));
         // A muted connection is read until something comes, so that the end of one that obeys is noticed.
         // So is one that is being turned away: no frame of it is taken, and more would find no room.
         boolean waits = heldBack || (mute.isOn() || closing) && frames.holdsBytes();
+        starved = !waits && !frames.makeRoom();
         holdsHalfFrame = frames.holdsBytes() && !waits;
         connection.pauseReading(waits || starved);
         if (starved) all.starved(this);

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import moldau.base.Clock;
+import moldau.base.MemoryBudget;
 import moldau.base.Saturating;
 import moldau.base.metrics.Metric;
 import moldau.base.metrics.Readings;
@@ -42,6 +43,7 @@ public final class ClientQuotas implements Bill.Source {
     private final QuotaRules plugin;
     private final int windowMs;
     private final double burstSeconds;
+    private final int bucketsMax;
     private final Map<QuotaKind, QuotaBuckets> buckets = new EnumMap<>(QuotaKind.class);
     private final AtomicIntegerArray muted = new AtomicIntegerArray(QuotaKind.values().length);
     private final RecentSum exempt;
@@ -51,7 +53,8 @@ public final class ClientQuotas implements Bill.Source {
     private volatile QuotaRules rules;
 
     /// @param plugin says which quota holds for users and clients, in the place of the metadata; null without one
-    public ClientQuotas(Clock clock, Settings settings, QuotaRules plugin) {
+    public ClientQuotas(Clock clock, Settings settings, MemoryBudget memory, QuotaRules plugin) {
+        this.bucketsMax = memory.quotaBucketsMax();
         this.clock = clock;
         this.plugin = plugin;
         this.rules = plugin;
@@ -62,8 +65,8 @@ public final class ClientQuotas implements Bill.Source {
         double mutationSeconds = (double) settings.get(QuorumSettings.CONTROLLER_QUOTA_WINDOW_NUM)
                 * settings.get(QuorumSettings.CONTROLLER_QUOTA_WINDOW_SIZE_SECONDS);
         for (QuotaKind kind : QuotaKind.values()) {
-            buckets.put(kind, new QuotaBuckets(
-                    kind == QuotaKind.CONTROLLER_MUTATION ? mutationSeconds : burstSeconds, clock.nowNanos()));
+            double seconds = kind == QuotaKind.CONTROLLER_MUTATION ? mutationSeconds : burstSeconds;
+            buckets.put(kind, new QuotaBuckets(seconds, bucketsMax, clock.nowNanos()));
         }
         this.exempt = new RecentSum(clock.nowNanos());
     }
@@ -137,6 +140,10 @@ public final class ClientQuotas implements Bill.Source {
 
     double burstSeconds() {
         return burstSeconds;
+    }
+
+    int bucketsMax() {
+        return bucketsMax;
     }
 
     StoredQuotas stored() {

@@ -28,7 +28,7 @@ public final class HostRates {
         this.quotas = quotas;
         this.clock = quotas.clock();
         this.byAddress = byAddress;
-        this.buckets = new QuotaBuckets(quotas.burstSeconds(), clock.nowNanos());
+        this.buckets = new QuotaBuckets(quotas.burstSeconds(), quotas.bucketsMax(), clock.nowNanos());
     }
 
     /// Somebody has come from an address.

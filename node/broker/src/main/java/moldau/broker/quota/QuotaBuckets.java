@@ -8,9 +8,6 @@ import java.util.function.BiConsumer;
 /// The buckets of one kind of quota, by their tags. Clients choose their own names, so there is a limit to how many
 /// and how long. Shared by loops.
 final class QuotaBuckets {
-    /// Beyond so many that are in use at once, newcomers share one.
-    static final int BUCKETS_MAX = 50_000;
-
     private static final List<String> OVERFLOW = List.of("overflow", "true");
     private static final long SECOND = 1_000_000_000L;
     /// So long the metrics of who has fallen silent stay.
@@ -18,9 +15,12 @@ final class QuotaBuckets {
 
     private final Map<List<String>, QuotaBucket> all = new ConcurrentHashMap<>();
     private final double burstSeconds;
+    private final int bucketsMax;
     private long sweptNanos;
 
-    QuotaBuckets(double burstSeconds, long nowNanos) {
+    /// @param bucketsMax beyond so many that are in use at once, newcomers share one
+    QuotaBuckets(double burstSeconds, int bucketsMax, long nowNanos) {
+        this.bucketsMax = bucketsMax;
         this.burstSeconds = burstSeconds;
         this.sweptNanos = nowNanos - SECOND;
     }
@@ -33,9 +33,9 @@ final class QuotaBuckets {
     private synchronized QuotaBucket begin(QuotaRules.Grant grant, long nowNanos) {
         List<String> tags = grant.tags().stream()
                 .map(each -> each.substring(0, Math.min(each.length(), QuotaRules.TAG_CHARS_MAX))).toList();
-        boolean isFull = all.size() >= BUCKETS_MAX;
+        boolean isFull = all.size() >= bucketsMax;
         if (nowNanos - sweptNanos >= (isFull ? SECOND : IDLE_NANOS)) sweep(isFull ? 0 : IDLE_NANOS, nowNanos);
-        return all.computeIfAbsent(all.size() >= BUCKETS_MAX && !all.containsKey(tags) ? OVERFLOW : tags,
+        return all.computeIfAbsent(all.size() >= bucketsMax && !all.containsKey(tags) ? OVERFLOW : tags,
                 _ -> new QuotaBucket(grant.perSecond(), burstSeconds, nowNanos));
     }
 

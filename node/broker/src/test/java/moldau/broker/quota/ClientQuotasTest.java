@@ -16,8 +16,11 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
+import moldau.base.MemoryBudget;
 import moldau.base.Network.Connection;
 import moldau.base.World;
+import moldau.base.metrics.Readings;
+import moldau.base.sim.SimHost;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.broker.config.NodeSettings;
@@ -54,13 +57,19 @@ class ClientQuotasTest {
     private static final Endpoint AT = new Endpoint("server", 9092);
 
     private final Universe universe = new Universe(1, Weather.CALM);
-    private final World server = universe.host("server").boot();
+    private final World server = smallServer();
     private final World clients = universe.host("clients").boot();
     private final ClientQuotas quotas = new ClientQuotas(server.clock(),
-            ((NodeSettings.Read.Good) NodeSettings.development(Map.of())).node().settings(), null);
+            ((NodeSettings.Read.Good) NodeSettings.development(Map.of())).node().settings(), server.memory(), null);
     private final List<Request> handled = new ArrayList<>();
     private final List<Integer> readable = new ArrayList<>();
     private Sorted<QuotaEntity, Sorted<String, Double>> set = Sorted.empty();
+
+    private World smallServer() {
+        SimHost host = universe.host("server");
+        host.limitMemory(new MemoryBudget(80 << 20, 16 << 20));
+        return host.boot();
+    }
 
     @BeforeEach
     void listen() {
@@ -70,6 +79,7 @@ class ClientQuotasTest {
                 handled.add(request);
                 if (request.api() == Api.FETCH) fetch(request, responder);
                 else if (request.clientId().equals("silent")) responder.nothing();
+                else if (request.clientId().equals("replicated")) answerLater(request, responder);
                 else responder.send(ProduceResponse.DEFAULT::write);
             }
 
@@ -83,6 +93,10 @@ class ClientQuotasTest {
         var listener = new BoundListener("PLAINTEXT", AT, false);
         server.network().listen(AT, new Loop[] {loop}, peer ->
                 admission.enters(listener.name(), peer) ? all.welcome(listener, peer) : null);
+    }
+
+    private void answerLater(Request request, Responder responder) {
+        request.loop().at(server.clock().nanosIn(200), () -> responder.send(ProduceResponse.DEFAULT::write));
     }
 
     private void fetch(Request request, Responder responder) {
@@ -285,9 +299,48 @@ class ClientQuotasTest {
     }
 
     @Test
+    void throttledProducersLeaveTheMemoryForRequestsToOthers() {
+        assertOthersPassBeside("prompt");
+    }
+
+    @Test
+    void throttledProducersThatWaitForReplicasLeaveTheMemoryForRequestsToOthers() {
+        assertOthersPassBeside("replicated");
+    }
+
+    /// The node has room for seven of these requests, and each of the throttled connections has a second one waiting.
+    private void assertOthersPassBeside(String throttled) {
+        set("client-id=" + throttled, "producer_byte_rate", 10_000.0);
+        for (int i = 0; i < 12; i++) {
+            new Client(Api.PRODUCE, throttled).send(2, 1_000_000);
+            universe.run(SECOND);
+        }
+
+        new Client(Api.PRODUCE, "other").send(1, 1_000_000);
+        universe.run(SECOND);
+
+        assertEquals("other", handled.getLast().clientId());
+        assertEquals(13, handled.size());
+        universe.run(1_300 * SECOND);
+        assertEquals(25, handled.size());
+    }
+
+    /// The buckets and metrics of 50,000 clients would fill this node's heap.
+    @Test
+    void aSmallNodeKeepsFewerBuckets() {
+        set("client-id=*", "producer_byte_rate", 1_000.0);
+        for (int i = 0; i < 20_000; i++) quotas.bucket(QuotaKind.PRODUCE, ALICE, "function-" + i);
+        var readings = new Readings();
+
+        quotas.tell(readings);
+
+        assertTrue(readings.all().get(QuotaKind.PRODUCE.rate).size() <= 5_120 + 1);
+    }
+
+    @Test
     void tooManyNamesShareOneBucketUntilOthersAreSpare() {
-        var buckets = new QuotaBuckets(10, 0);
-        for (int i = 0; i < QuotaBuckets.BUCKETS_MAX; i++) buckets.of(grant("c" + i), 0).take(5, 0);
+        var buckets = new QuotaBuckets(10, 50_000, 0);
+        for (int i = 0; i < 50_000; i++) buckets.of(grant("c" + i), 0).take(5, 0);
         assertSame(buckets.of(grant("one"), 0), buckets.of(grant("two"), 0));
         assertNotSame(buckets.of(grant("one"), 6 * SECOND), buckets.of(grant("two"), 6 * SECOND));
     }
