@@ -44,6 +44,11 @@ public interface Network {
         return List.of(host);
     }
 
+    /// Whether a host is known to have an address of this machine. Blocks.
+    default boolean isLocal(String host) {
+        return false;
+    }
+
     /// Connects; all events, `onOpen` or `onClosed` first, come on `loop`. Callable from any thread.
     ///
     /// @return the connection to be: until `onOpen` only `close` may be called, on `loop`

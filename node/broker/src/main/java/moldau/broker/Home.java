@@ -61,7 +61,7 @@ final class Home {
         var dirs = new ArrayList<LogDir>();
         for (String path : settings.logDirs()) dirs.add(new LogDir(path));
         var all = new Directories(world, dirs, new LogDir(settings.metadataLogDir()));
-        if (isAlone(settings) && all.isUnformatted()) format(world, settings, all, clusterId);
+        if (all.isUnformatted() && settings.isOwnCluster(world.network())) format(world, settings, all, clusterId);
         Directories.Found found = all.open(settings.nodeId());
         try {
             found.offline().forEach((dir, fault) -> LOG.error("Log directory {} is offline: {}", dir,
@@ -82,12 +82,6 @@ final class Home {
             for (Directories.Ready ready : found.ready()) ready.disk().unlock();
             throw e;
         }
-    }
-
-    private static boolean isAlone(NodeSettings settings) {
-        if (!settings.isController() || !settings.isBroker()) return false;
-        if (settings.voters().isEmpty()) return settings.bootstrap().size() <= 1;
-        return settings.voters().size() == 1 && settings.voters().getFirst().id() == settings.nodeId();
     }
 
     private static void format(World world, NodeSettings settings, Directories all, String clusterId) {

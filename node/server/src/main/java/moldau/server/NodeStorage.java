@@ -25,6 +25,13 @@ public final class NodeStorage {
         return new Directories(world, dirs, new LogDir(settings.metadataLogDir()));
     }
 
+    /// Whether the node is a cluster by itself; see [NodeSettings#isOwnCluster].
+    public boolean isOwnCluster() {
+        try (var world = new OsWorld(OsWorld.Options.standard())) {
+            return settings.isOwnCluster(world.network());
+        }
+    }
+
     /// The quorum in which this node is the only voter.
     public Format.Quorum standalone() {
         var listeners = new ArrayList<Voter.Listener>();

@@ -3,6 +3,7 @@ package moldau.base.os;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.StandardSocketOptions;
 import java.net.UnknownHostException;
 import java.nio.channels.ServerSocketChannel;
@@ -46,6 +47,19 @@ final class OsNetwork implements Network {
             return Stream.of(InetAddress.getAllByName(host)).map(InetAddress::getHostAddress).toList();
         } catch (UnknownHostException e) {
             return List.of();
+        }
+    }
+
+    @Override
+    public boolean isLocal(String host) {
+        try {
+            for (InetAddress each : InetAddress.getAllByName(host)) {
+                if (each.isLoopbackAddress() || each.isAnyLocalAddress()) return true;
+                if (NetworkInterface.getByInetAddress(each) != null) return true;
+            }
+            return false;
+        } catch (IOException e) {
+            return false;
         }
     }
 

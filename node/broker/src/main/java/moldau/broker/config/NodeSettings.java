@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import moldau.base.Endpoint;
+import moldau.base.Network;
 import moldau.base.settings.Settings;
 
 /// What one node was told at start, all of it checked and fitting together.
@@ -124,6 +126,19 @@ public record NodeSettings(
         return controllerListeners.stream().map(own -> told.stream()
                 .filter(each -> each.name().equals(own.name()) && !each.isWildcard() && each.at().port() != 0)
                 .findFirst().orElse(own)).toList();
+    }
+
+    /// Whether this node is a cluster by itself, so that it may format empty directories unasked. A node whose only
+    /// bootstrap server is another machine belongs to that machine's cluster, and has lost its disk or is new. Blocks.
+    public boolean isOwnCluster(Network network) {
+        if (!isController || !isBroker) return false;
+        if (!voters.isEmpty()) return voters.size() == 1 && voters.getFirst().id() == nodeId();
+        if (bootstrap.size() != 1) return false;
+        String host = bootstrap.getFirst().host();
+        return host.equals("127.0.0.1") || host.equals("localhost")
+                || Stream.of(listeners, advertised, advertisedControllers()).flatMap(List::stream)
+                        .anyMatch(each -> each.at().host().equalsIgnoreCase(host))
+                || network.isLocal(host);
     }
 
     /// `broker.id` and `node.id` are one setting with two names.

@@ -33,7 +33,7 @@ final class FirstFormat {
     private static Format.Quorum quorum(NodeSettings settings, NodeStorage storage) {
         if (!settings.voters().isEmpty()) return Format.Quorum.None.FIXED;
         if (!settings.isController()) return Format.Quorum.None.ELSEWHERE;
-        if (settings.isBroker() && settings.bootstrap().size() <= 1) return storage.standalone();
+        if (storage.isOwnCluster()) return storage.standalone();
         throw Failure.of(Exit.FAILED, "M-2013 NO_VOTERS",
                 "--format cannot determine the initial voters of the controller quorum")
                 .hint("name the voters", "controller.quorum.voters")
