@@ -177,14 +177,20 @@ public final class ClusterCommand {
         if (nodes.isEmpty()) cluster.node(1);
         boolean deletes = given.has("--delete");
         if (deletes && !Session.isConfirmed(terminal, given, "This will stop " + nodes.size() + " nodes and delete "
-                + cluster.folder() + " with all records.")) return Exit.FAILED;
+                + "their directories in " + cluster.folder() + " with all records.")) return Exit.FAILED;
         List<Integer> forced = cluster.stop(nodes);
         for (int each : forced) terminal.err().println("node " + each + " did not shut down in time and was killed");
-        if (deletes) delete(cluster.folder());
-        terminal.out().println(deletes ? "stopped the cluster and deleted " + cluster.folder()
+        if (deletes) nodes.forEach(each -> delete(each.folder()));
+        String deleted = deletes && deleteIfEmpty(cluster.folder()) ? "" : "its nodes in ";
+        terminal.out().println(deletes ? "stopped the cluster and deleted " + deleted + cluster.folder()
                 : "stopped the cluster; its data stays in " + cluster.folder()
                         + ", and moldau cluster up starts it again");
         return Exit.OK;
+    }
+
+    /// `--dir` may name a directory that has other files too.
+    private static boolean deleteIfEmpty(Path folder) {
+        return !Files.isSymbolicLink(folder) && folder.toFile().delete();
     }
 
     private static void delete(Path folder) {

@@ -36,6 +36,18 @@ class LocalSetupTest {
     }
 
     @Test
+    void deletingAClusterLeavesOtherFilesInItsDirectory() throws IOException {
+        new LocalCluster(directory).make(1, 21_292);
+        Path notes = Files.writeString(directory.resolve("notes.txt"), "mine");
+
+        Said said = Said.of("", List.of("cluster", "down", "--delete", "--yes", "--dir", directory.toString()));
+
+        assertEquals(0, said.exit(), said.err());
+        assertFalse(Files.exists(directory.resolve("node-1")));
+        assertTrue(Files.exists(notes));
+    }
+
+    @Test
     void aClusterIdNeverLooksLikeAnOption() {
         for (int i = 0; i < 2_000; i++) assertFalse(NewNode.randomId().startsWith("-"));
     }
