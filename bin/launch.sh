@@ -183,14 +183,18 @@ run() {
 }
 
 # MBeans for others, as Kafka's scripts offer them: JMX_PORT, and KAFKA_JMX_OPTS for how. Without the latter only
-# this machine can connect, since nobody is asked who they are.
+# this machine can connect, since nobody is asked who they are. Defaults go first, so that the user's options win.
 find_jmx() {
+  local jmx=-Dcom.sun.management.jmxremote
   [ -n "${JMX_PORT:-}${KAFKA_JMX_OPTS:-}" ] || return 0
-  # shellcheck disable=SC2206
-  args+=(${KAFKA_JMX_OPTS:--Dcom.sun.management.jmxremote.authenticate=false -Dcom.sun.management.jmxremote.ssl=false
-    -Dcom.sun.management.jmxremote.host=127.0.0.1 -Djava.rmi.server.hostname=127.0.0.1})
-  [ -z "${JMX_PORT:-}" ] \
-    || args+=("-Dcom.sun.management.jmxremote.port=$JMX_PORT" "-Dcom.sun.management.jmxremote.rmi.port=$JMX_PORT")
+  if [ -n "${KAFKA_JMX_OPTS:-}" ]; then
+    # shellcheck disable=SC2206
+    args+=($KAFKA_JMX_OPTS)
+  else
+    args=("$jmx.authenticate=false" "$jmx.ssl=false" "${args[@]}")
+    [[ $GIVEN == *"$jmx.host="* ]] || args+=("$jmx.host=127.0.0.1" -Djava.rmi.server.hostname=127.0.0.1)
+  fi
+  [ -z "${JMX_PORT:-}" ] || args=("$jmx.rmi.port=$JMX_PORT" "${args[@]}" "$jmx.port=$JMX_PORT")
 }
 
 # launch [ARGS...]: replaces this process by Java.
@@ -199,6 +203,11 @@ launch() {
   find_jdk
   find_lib
   case ${1:-} in connect | connect-*) . "$MOLDAU_HOME/bin/worker.sh" && prepare_worker "$@" ;; esac
+  # A service runs these with the node's variables, and an agent or JMX would fail on the port that the node holds.
+  case "${1:-} ${2:-}" in
+    "kafka-server-stop "* | "server stop" | "server status")
+      unset KAFKA_HEAP_OPTS KAFKA_JVM_PERFORMANCE_OPTS KAFKA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS ;;
+  esac
   # shellcheck disable=SC2206
   args=($JAVA_FLAGS)
   # A query may read millions of records, so the optimizing compiler pays there as it does in a node.

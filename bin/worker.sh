@@ -39,6 +39,7 @@ launch_worker() { # SCRIPT NAME_OF_LOG [-daemon] [ARGS...]
   [ "${3:-}" = -daemon ] || launch "$1" "${@:3}"
   LOG_DIR=${LOG_DIR:-$MOLDAU_HOME/logs}
   mkdir -p "$LOG_DIR"
-  (trap '' HUP && launch "$1" "${@:4}") > "$LOG_DIR/$2.out" 2>&1 < /dev/null &
+  trap '' HUP
+  (launch "$1" "${@:4}") > "$LOG_DIR/$2.out" 2>&1 < /dev/null &
   disown
 }

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import moldau.cli.local.Launcher;
-import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
+import moldau.cli.server.StartedSettings;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
@@ -29,7 +29,7 @@ final class KafkaServerStop {
         var found = new ArrayList<ProcessHandle>();
         ProcessHandle.allProcesses().forEach(process -> {
             String[] arguments = process.info().arguments().orElse(new String[0]);
-            if (Launcher.isNode(arguments) && isWanted(given, file(arguments))) found.add(process);
+            if (Launcher.isNode(arguments) && isWanted(given, process, arguments)) found.add(process);
         });
         if (found.isEmpty()) {
             terminal.out().println("No kafka server to stop");
@@ -48,24 +48,17 @@ final class KafkaServerStop {
         return Exit.OK;
     }
 
-    /// @return the node's settings file, null if it has none
-    private static String file(String[] arguments) {
-        for (String each : arguments) if (each.endsWith(".properties")) return each;
-        return null;
-    }
-
-    private static boolean isWanted(Arguments given, String file) {
+    private static boolean isWanted(Arguments given, ProcessHandle process, String[] arguments) {
         if (!given.has("--process-role") && !given.has("--node-id")) return true;
         Map<String, String> settings;
         try {
-            settings = file == null ? Map.of("node.id", "1", "process.roles", "broker,controller")
-                    : SettingsFile.read(file);
+            settings = StartedSettings.of(process, Launcher.words(arguments));
         } catch (Failure unreadable) {
             return false;
         }
         String id = given.get("--node-id", null);
-        if (id != null) return id.equals(settings.get("node.id"));
-        List<String> roles = List.of(settings.getOrDefault("process.roles", "").split("\\s*,\\s*"));
+        if (id != null) return id.equals(settings.getOrDefault("node.id", settings.getOrDefault("broker.id", "")).strip());
+        List<String> roles = List.of(settings.getOrDefault("process.roles", "").strip().split("\\s*,\\s*"));
         return roles.contains(given.get("--process-role", ""));
     }
 }

@@ -44,6 +44,12 @@ public final class Launcher {
                 .hint("as that user", "run the same command with sudo" + (owner.isEmpty() ? "" : " -u " + owner));
     }
 
+    /// The arguments of a node's process that follow the main class.
+    public static List<String> words(String[] arguments) {
+        List<String> all = List.of(arguments);
+        return all.subList(all.indexOf(ENTRY_POINT) + 1, all.size());
+    }
+
     /// Whether these are the arguments of `java … Main [kafka-server-start | server start | -c …] …`.
     public static boolean isNode(String[] arguments) {
         int main = List.of(arguments).indexOf(ENTRY_POINT);

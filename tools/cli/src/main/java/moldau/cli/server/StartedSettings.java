@@ -1,0 +1,55 @@
+package moldau.cli.server;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.broker.config.EnvironmentSettings;
+import moldau.cli.local.NodeFolders;
+import moldau.cli.local.SettingsFile;
+import moldau.cli.options.Arguments;
+
+/// The settings that another process's node was started with, from its command line, its directory and its variables.
+public final class StartedSettings {
+    private StartedSettings() {}
+
+    /// @param words the process's arguments after the main class
+    /// @throws moldau.cli.terminal.Failure if its options or its file cannot be read
+    public static Map<String, String> of(ProcessHandle process, List<String> words) {
+        String first = words.isEmpty() ? "" : words.getFirst();
+        boolean isScript = first.equals("kafka-server-start");
+        int options = isScript ? 1 : first.equals("server") ? 2 : 0;
+        Arguments given = ServerStart.grammar().read(words.subList(options, words.size()));
+        Path proc = Path.of("/proc", Long.toString(process.pid()));
+        // Without /proc, our own directory is the best guess.
+        Path directory = Files.exists(proc) ? proc.resolve("cwd") : Path.of("");
+        String file = file(given);
+        var settings = new HashMap<>(file == null ? Map.of("node.id", "1", "process.roles", "broker,controller")
+                : SettingsFile.read(directory.resolve(file).toString()));
+        if (!isScript || NodeOptions.file(given) == null) settings.putAll(EnvironmentSettings.read(variables(proc)));
+        settings.putAll(given.pairs("--set"));
+        return settings;
+    }
+
+    private static String file(Arguments given) {
+        if (Securing.isMeant(given)) return NodeFolders.SECURE + "/server.properties";
+        return Joining.isMeant(given) ? NodeFolders.JOINED + "/server.properties" : NodeOptions.file(given);
+    }
+
+    private static Map<String, String> variables(Path proc) {
+        var variables = new HashMap<String, String>();
+        try {
+            String all = new String(Files.readAllBytes(proc.resolve("environ")), StandardCharsets.UTF_8);
+            for (String each : all.split("\0")) {
+                String[] pair = each.split("=", 2);
+                if (pair.length == 2) variables.put(pair[0], pair[1]);
+            }
+        } catch (IOException _) {
+            // The system has no /proc, or the process is another user's, which we may not stop either.
+        }
+        return variables;
+    }
+}
