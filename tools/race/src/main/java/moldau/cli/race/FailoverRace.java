@@ -81,7 +81,7 @@ final class FailoverRace {
             List<Running> writers = start(cluster, clients, "writer", "outage", "node=" + node);
             if (fault == NodeFault.KILL_CONSUMER) killConsumers(cluster, clients);
             else {
-                Thread.sleep(WARM_UP_MS);
+                warmUp(fault, cluster, writers);
                 cluster.awaitInSync();
                 if (cluster.activeController() != controller) throw new IOException("the active controller changed");
                 for (Running each : writers) each.ask("begin");
@@ -95,6 +95,16 @@ final class FailoverRace {
             processes.forEach(LoadProcess::close);
             processes.clear();
         }
+    }
+
+    /// After a kill, the wait is work and no timeout, so it grows with each thread that competes for a core.
+    private static void warmUp(NodeFault fault, RacedCluster cluster, List<Running> writers)
+            throws IOException, InterruptedException {
+        Thread.sleep(WARM_UP_MS);
+        if (fault != NodeFault.KILL && fault != NodeFault.KILL_CONTROLLER) return;
+        var meters = new ArrayList<>(cluster.meters());
+        writers.forEach(each -> meters.add(each.process.meter()));
+        ProcessMeter.awaitWarm(meters);
     }
 
     /// Starts one process for each client, all with the same load.

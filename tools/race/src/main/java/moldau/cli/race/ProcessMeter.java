@@ -17,6 +17,9 @@ record ProcessMeter(long pid) {
     /// Processes rest when together they use less than a tenth of a core for so long.
     private static final int REST_MS = 200;
     private static final int RESTS_AWAITED_MAX = 15;
+    /// Processes are warm when together their compilers use less than a quarter of a core for so long.
+    private static final int WARM_MS = 2_000;
+    private static final int WARM_LOOKS_MAX = 45;
 
     /// @param nanos of all threads but the JIT compilers', which a process that runs for days pays once
     /// @param kernelNanos of those, the kernel's part
@@ -41,6 +44,21 @@ record ProcessMeter(long pid) {
             Thread.sleep(REST_MS);
             if (cpuNanos(meters) - beforeNanos <= REST_MS * 1_000_000L / 10) return;
         }
+    }
+
+    /// Waits a while for the compilers of processes under load, which on a small machine take most of the CPU at first.
+    static void awaitWarm(List<ProcessMeter> meters) throws IOException, InterruptedException {
+        for (int i = 0; i < WARM_LOOKS_MAX; i++) {
+            long beforeNanos = compilerNanos(meters);
+            Thread.sleep(WARM_MS);
+            if (compilerNanos(meters) - beforeNanos <= WARM_MS * 1_000_000L / 4) return;
+        }
+    }
+
+    private static long compilerNanos(List<ProcessMeter> meters) throws IOException {
+        long nanos = 0;
+        for (ProcessMeter each : meters) nanos += each.compilers().nanos();
+        return nanos;
     }
 
     static long cpuNanos(List<ProcessMeter> meters) throws IOException {

@@ -10,7 +10,8 @@ import moldau.server.Version;
 
 /// The sentences at the top of a report, which say how its figures came about.
 final class RaceMethod {
-    static final String FAILOVER = "Each round of a failover has a new cluster, and all count.";
+    static final String FAILOVER = "Each round of a failover has a new cluster, and all count. A node is killed when"
+            + " the compilers of nodes and clients have nearly finished, or after 100 seconds.";
 
     private RaceMethod() {}
 
