@@ -58,7 +58,7 @@ public record Span(Point from, Point to) {
         for (int i = text.indexOf(':'); i >= 0; i = text.indexOf(':', i + 1)) {
             boolean isOfDay = i >= 3 && i + 2 < text.length() && text.lastIndexOf('T', i) >= 0
                     && Character.isDigit(text.charAt(i - 1)) && Character.isDigit(text.charAt(i + 1))
-                    && (i + 3 >= text.length() || !text.substring(i + 1).startsWith("20"));
+                    && !text.substring(i + 1).matches("\\d{4}.*");
             if (!isOfDay) return i;
         }
         return -1;

@@ -37,6 +37,14 @@ class SpanTest {
     }
 
     @Test
+    void twentyMinutesOrSecondsAreNotTheStartOfAYear() {
+        var time = new Span.Point.Time(1_793_578_820_000L);
+        assertEquals(new Span(time, null), span("@2026-11-02T00:20:20Z"));
+        assertEquals(new Span(time, new Span.Point.Time(1_793_664_000_000L)),
+                span("@2026-11-02T02:20:20+02:00:2026-11-03T00:00Z"));
+    }
+
+    @Test
     void anythingElseIsRefused() {
         assertThrows(Failure.class, () -> span("soon"));
         assertThrows(Failure.class, () -> span("@-5parsecs"));
