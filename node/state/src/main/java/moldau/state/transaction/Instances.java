@@ -13,14 +13,15 @@ import moldau.wire.record.TransactionLogValue;
 /// it, and what they left open is aborted first.
 ///
 /// An instance that comes back after an error says which epoch it had (KIP-360): only if nobody else has
-/// come in between does it get the next one.
+/// come in between does it get the next one. The end of its own transaction does not count as that, even if
+/// the coordinator aborted it (KIP-588).
 final class Instances {
     private static final int FENCED_SINCE = 4;
 
     private final Ids ids;
     private final TransactionLimits limits;
-    /// The epoch that was given up for the present one by whoever had it. If its answer is lost it asks again
-    /// with that. No record has it: after a change of leaders such a producer is fenced.
+    /// The previous epoch, if its holder may still ask for the current one: it may have missed the response, or the
+    /// end of its transaction. No record has it, so after a change of leaders such a producer is fenced.
     private final Map<String, Short> epochBefore = new HashMap<>();
 
     Instances(Ids ids, TransactionLimits limits) {
@@ -34,9 +35,16 @@ final class Instances {
         return value == null || Ids.isExhausted(value);
     }
 
-    /// Something new became of the id.
-    void changed(String transactionalId) {
-        epochBefore.remove(transactionalId);
+    /// Notes a record that this coordinator has written.
+    ///
+    /// @param before null if the id is new
+    void changed(TransactionRecord record, TransactionLogValue before) {
+        TransactionLogValue now = record.value();
+        boolean endsEpoch = before != null && now != null && Ids.state(now).isPrepared()
+                && now.producerEpoch() > before.producerEpoch();
+        boolean completes = before != null && Ids.state(before).isPrepared();
+        if (endsEpoch) epochBefore.put(record.transactionalId(), before.producerEpoch());
+        else if (!completes) epochBefore.remove(record.transactionalId());
     }
 
     Decision<TransactionRecord, InitProducerIdResponse> init(
@@ -54,27 +62,28 @@ final class Instances {
         TransactionState state = Ids.state(value);
         if (state.isPrepared()) return refuse(Errors.CONCURRENT_TRANSACTIONS);
         boolean comesBack = request.producerId() != Ids.NO_PRODUCER;
-        if (comesBack && isRepeated(request, value)) return Decision.answer(answered(value));
+        boolean isBehind = comesBack && hasEpochBefore(request, value);
+        if (isBehind && !Ids.onlyFences(value)) return Decision.answer(answered(value));
         boolean isNewest = request.producerId() == value.producerId()
                 && request.producerEpoch() == value.producerEpoch();
-        if (comesBack && !isNewest) return refuse(fenced);
+        if (comesBack && !isNewest && !isBehind) return refuse(fenced);
         if (state == TransactionState.ONGOING) return abortFirst(id, value, wallMs);
         TransactionLogValue empty = empty(value, timeoutMs, wallMs);
-        Short given = comesBack ? (Short) value.producerEpoch() : null;
+        Short given = comesBack ? (Short) request.producerEpoch() : null;
         if (!Ids.isExhausted(value)) return next(id, empty.withProducerEpoch(Ids.next(value.producerEpoch())), given);
         if (freshId < 0) return refuse(Errors.COORDINATOR_LOAD_IN_PROGRESS);
         return next(id, empty.withPreviousProducerId(value.producerId())
                 .withProducerId(freshId).withProducerEpoch((short) 0), given);
     }
 
-    /// Whether it has been given the present epoch for the one it comes back with, and did not hear of it.
-    private boolean isRepeated(InitProducerIdRequest request, TransactionLogValue value) {
+    /// Whether the current epoch follows the one that it comes back with, and no other instance has been given it.
+    private boolean hasEpochBefore(InitProducerIdRequest request, TransactionLogValue value) {
         Short before = epochBefore.get(request.transactionalId());
         if (before == null || before != request.producerEpoch()) return false;
         return request.producerId() == (value.producerEpoch() == 0 ? value.previousProducerId() : value.producerId());
     }
 
-    /// Who asked is to come again when it is done, and gets an epoch then that nobody was fenced with.
+    /// The producer asks again when the abort is complete, and gets its epoch then.
     private static Decision<TransactionRecord, InitProducerIdResponse> abortFirst(
             String id, TransactionLogValue value, long wallMs) {
         return Decision.of(List.of(new TransactionRecord(id, Endings.fenced(value, wallMs))),

@@ -107,8 +107,9 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
 
     @Override
     public void apply(TransactionRecord record, long offset) {
+        // In a compacted log, the record before this one need not be its predecessor.
+        if (active) instances.changed(record, ids.get(record.transactionalId()));
         ids.apply(record, offset);
-        instances.changed(record.transactionalId());
     }
 
     @Override

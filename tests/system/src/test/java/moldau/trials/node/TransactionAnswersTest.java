@@ -156,6 +156,21 @@ class TransactionAnswersTest {
     }
 
     @Test
+    void aProducerThatNobodyReplacedGetsItsNextEpoch() throws Exception {
+        check("back", talk -> {
+            Producer first = talk.init(5, "back-a", MINUTE_MS, null);
+            talk.add(3, first, "back");
+            Producer second = talk.init(4, "back-a", MINUTE_MS, first);
+            talk.produce(12, second, 0);
+            talk.end(5, second, true);
+            talk.init(5, "back-a", MINUTE_MS, second);
+            talk.init(5, "back-a", MINUTE_MS, first);
+            talk.init(5, "back-a", MINUTE_MS, null);
+            talk.init(5, "back-a", MINUTE_MS, second);
+        });
+    }
+
+    @Test
     void whatMakesNoSense() throws Exception {
         check("sense", talk -> {
             talk.init(5, "", MINUTE_MS, null);
