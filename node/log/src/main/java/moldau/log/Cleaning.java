@@ -103,7 +103,7 @@ public final class Cleaning {
 
     Cleaning(Log log, Workbench own, long firstDirty, long upTo, Limits limits, long nowMs) {
         this.log = log;
-        this.disk = own.disk;
+        this.disk = log.durable().lease();
         this.directory = log.directory();
         this.revision = log.health().revision();
         this.settings = log.settings();

@@ -32,7 +32,7 @@ public final class ClosedSegment {
     ClosedSegment(Log log, Segment segment, long end) {
         Workbench bench = log.bench();
         this.log = log;
-        this.disk = bench.disk;
+        this.disk = log.durable().lease();
         this.file = segment.log.path;
         this.revision = log.health().revision();
         this.aborted = segment.txnIndex == null ? List.of() : segment.txnIndex.all(bench);

@@ -6,6 +6,7 @@ import moldau.base.Disk;
 final class Durable {
     private final Log log;
     private final Disk disk;
+    private DirectoryLease lease;
 
     private long recoveryPoint;
     private final Unsynced ownDirectory = new Unsynced();
@@ -44,6 +45,12 @@ final class Durable {
     Durable(Log log, Disk disk) {
         this.log = log;
         this.disk = disk;
+        this.lease = new DirectoryLease(disk);
+    }
+
+    /// The disk for a job that runs off the loop, in the directory that the log has now.
+    DirectoryLease lease() {
+        return lease;
     }
 
     /// Nothing is: the directory was just made.
@@ -73,6 +80,7 @@ final class Durable {
 
     /// The directory has another name: a flush under way may not find its files, and does not count.
     void renamed() {
+        lease = new DirectoryLease(disk);
         generation++;
         doubted();
     }
@@ -173,7 +181,7 @@ final class Durable {
 
     /// Of nothing yet.
     private Flush emptyFlush() {
-        return new Flush(disk, log.directory(), log.endOffset(), generation);
+        return new Flush(lease, log.directory(), log.endOffset(), generation);
     }
 
     /// @return offset before which all is on the platter because of it

@@ -547,6 +547,7 @@ public final class Log {
 
     /// Closes the files of a log whose disk has failed, and writes nothing. No other method may be called after.
     public void abandon() {
+        durable.lease().end();
         if (bench != null) closeFiles(bench);
     }
 
@@ -574,7 +575,7 @@ public final class Log {
     public Path rename(Path renamed) {
         health.revised();
         if (bench != null) closeFiles(bench);
-        disk.rename(directory, renamed);
+        durable.lease().endByRenaming(directory, renamed);
         for (int i = 0; i < segments.count(); i++) segments.get(i).movedTo(renamed);
         snapshots.movedTo(renamed);
         durable.renamed();

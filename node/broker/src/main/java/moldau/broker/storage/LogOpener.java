@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import moldau.base.Containment;
 import moldau.base.LogDir;
@@ -40,6 +42,9 @@ public final class LogOpener {
     private final int filesMax;
     private final Failures failures;
     private final Map<Shard, Workbench[]> benches = new HashMap<>();
+    /// Loops apply metadata at their own pace, so two of them can want one name at the same time, for a deleted topic
+    /// and for its successor. Both would find the directory free.
+    private final Set<TopicPartition> namesInWork = ConcurrentHashMap.newKeySet();
 
     /// A partition that should be here and is not open yet.
     ///
@@ -154,43 +159,57 @@ public final class LogOpener {
         try {
             for (Wanted each : job) {
                 if (!each.taken().compareAndSet(false, true)) continue;
-                if (!kept.prepare(each, shard.clock().wallMs())) {
+                if (!namesInWork.add(each.name())) {
                     later.add(each);
                     continue;
                 }
-                DataDirectory directory = choose(shard, each);
-                if (directory == null) {
-                    failed.add(each);
-                    continue;
-                }
-                int index = places.indexOf(directory);
-                if (mine[index] == null) mine[index] = new Workbench(directory.disk(), OPENING_FILES_MAX);
                 try {
-                    Log log = open(shard, each, directory, mine[index]);
-                    if (log == null) {
-                        places.left(directory);
-                        later.add(each);
-                        continue;
-                    }
-                    places.opened(each.name());
-                    opened.add(new Opened(each, directory, log));
-                } catch (DiskFault fault) {
-                    if (fault.kind() == DiskFault.Kind.FULL) {
-                        LOG.warn("{} cannot be opened in {}, which is full; retrying later", each.name(), directory);
-                        places.hadNoRoom(each, directory);
-                        noRoom.add(each);
-                    } else {
-                        failed.add(each);
-                        failures.failed(directory, fault);
-                    }
-                } catch (RuntimeException | Error bug) {
-                    shard.containment().report(Containment.Part.PARTITION, each.name().toString(), bug);
-                    directory.openingFailed(each.name(), shard.clock().wallMs());
-                    opened.add(new Opened(each, directory, null));
+                    openOne(shard, each, mine, opened, failed, later, noRoom);
+                } finally {
+                    namesInWork.remove(each.name());
                 }
             }
         } finally {
             for (Workbench bench : mine) if (bench != null) bench.close();
+        }
+    }
+
+    private void openOne(
+            Shard shard, Wanted each, Workbench[] mine, List<Opened> opened, List<Wanted> failed, List<Wanted> later,
+            List<Wanted> noRoom) {
+        if (!kept.prepare(each, shard.clock().wallMs())) {
+            later.add(each);
+            return;
+        }
+        DataDirectory directory = choose(shard, each);
+        if (directory == null) {
+            failed.add(each);
+            return;
+        }
+        int index = places.indexOf(directory);
+        if (mine[index] == null) mine[index] = new Workbench(directory.disk(), OPENING_FILES_MAX);
+        try {
+            Log log = open(shard, each, directory, mine[index]);
+            if (log == null) {
+                places.left(directory);
+                later.add(each);
+                return;
+            }
+            places.opened(each.name());
+            opened.add(new Opened(each, directory, log));
+        } catch (DiskFault fault) {
+            if (fault.kind() == DiskFault.Kind.FULL) {
+                LOG.warn("{} cannot be opened in {}, which is full; retrying later", each.name(), directory);
+                places.hadNoRoom(each, directory);
+                noRoom.add(each);
+            } else {
+                failed.add(each);
+                failures.failed(directory, fault);
+            }
+        } catch (RuntimeException | Error bug) {
+            shard.containment().report(Containment.Part.PARTITION, each.name().toString(), bug);
+            directory.openingFailed(each.name(), shard.clock().wallMs());
+            opened.add(new Opened(each, directory, null));
         }
     }
 

@@ -5,13 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.Path;
+import moldau.base.Work;
 import moldau.base.sim.SimHost;
 import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
@@ -56,6 +61,11 @@ class LogOpenerTest {
         return new Uuid(0x1000, dir.path().charAt(1));
     }
 
+    private static LogOpener.Wanted wanted(TopicPartition name, Uuid topic, Uuid where, boolean counts) {
+        var tuning = new TopicTuning(LogSettings.DEFAULT, Rules.DEFAULT, 1, ThrottledSet.NONE, ThrottledSet.NONE);
+        return new LogOpener.Wanted(name, topic, where, counts, tuning, new AtomicBoolean());
+    }
+
     /// The logs that were left are found by the start of this broker.
     private final class Start {
         private final SimWorld world = host.boot(1);
@@ -70,8 +80,12 @@ class LogOpenerTest {
 
         /// @param readable the others are offline
         Start(List<LogDir> readable) {
+            this(readable, disk -> disk);
+        }
+
+        Start(List<LogDir> readable, UnaryOperator<Disk> watched) {
             for (LogDir each : readable) {
-                Disk disk = world.disk(each);
+                Disk disk = watched.apply(world.disk(each));
                 var logs = new Logs(disk);
                 found.add(DataDirectory.of(id(each), disk, logs, logs.takeInventory()));
             }
@@ -79,7 +93,11 @@ class LogOpenerTest {
             opener = new LogOpener(dirs, 16, (_, why) -> {
                 throw why;
             });
-            shard = new Shard(world.loops().data(0), world.clock(), world.work(), world.witness(),
+            shard = shard(world.work());
+        }
+
+        Shard shard(Work work) {
+            return new Shard(world.loops().data(0), world.clock(), work, world.witness(),
                     Throttles.of(world.clock(), 11, 1, new Throttle(world.clock(), 11, 1)),
                     (_, why) -> {
                         throw why;
@@ -99,8 +117,7 @@ class LogOpenerTest {
         }
 
         LogOpener.Opened open(TopicPartition name, Uuid topic, Uuid where, boolean counts) {
-            var tuning = new TopicTuning(LogSettings.DEFAULT, Rules.DEFAULT, 1, ThrottledSet.NONE, ThrottledSet.NONE);
-            var wanted = new LogOpener.Wanted(name, topic, where, counts, tuning, new AtomicBoolean());
+            LogOpener.Wanted wanted = wanted(name, topic, where, counts);
             var outcome = new ArrayList<LogOpener.Opened>();
             shard.loop().post(() -> opener.open(shard, List.of(wanted), (_, opened) -> outcome.add(opened)));
             assertTrue(universe.runUntil(() -> !outcome.isEmpty(), PATIENCE_NANOS));
@@ -371,6 +388,40 @@ class LogOpenerTest {
         assertEquals(TOPIC, opened.log().topicId());
         assertTrue(universe.nowNanos() >= 1_000_000_000L);
         assertEquals(List.of(LogName.Kind.LIVE, LogName.Kind.DELETE), kinds(A));
+    }
+
+    /// One loop is still creating the log of a topic, while another has seen its deletion and the next topic.
+    @Test
+    void twoTopicsOfOneNameAreNotCreatedInOneDirectoryAtOnce() {
+        disk(A);
+        var meanwhile = new AtomicReference<Runnable>();
+        var start = new Start(List.of(A), disk -> beforeCreatingADirectory(disk, meanwhile));
+        Shard faster = start.shard((_, job, loop, done) -> {
+            job.run();
+            loop.insist(() -> done.done(null));
+        });
+        var next = new ArrayList<LogOpener.Opened>();
+        meanwhile.set(() -> start.opener.open(
+                faster, List.of(wanted(NAME, TOPIC, id(A), false)), (_, opened) -> next.add(opened)));
+
+        Log before = start.open(OTHER, A).log();
+
+        assertFalse(universe.runUntil(() -> !next.isEmpty(), SECOND), "both logs have one directory");
+        before.delete(OTHER);
+        assertTrue(universe.runUntil(() -> !next.isEmpty(), PATIENCE_NANOS));
+        assertEquals(TOPIC, Log.topicIdOf(disk(A), NAME));
+    }
+
+    private static Disk beforeCreatingADirectory(Disk disk, AtomicReference<Runnable> once) {
+        return (Disk) Proxy.newProxyInstance(Disk.class.getClassLoader(), new Class<?>[] {Disk.class},
+                (_, method, arguments) -> {
+                    if (method.getName().equals("createDirectory") && once.get() != null) once.getAndSet(null).run();
+                    try {
+                        return method.invoke(disk, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
     }
 
     /// What was noted of the older topic's log would let a start pass over what no sync has seen.
