@@ -1,9 +1,11 @@
 package moldau.cli.server;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.cli.terminal.Exit;
 import moldau.client.Admin;
 import moldau.client.common.serialization.ByteArrayDeserializer;
 import moldau.client.common.serialization.ByteArraySerializer;
@@ -13,7 +15,11 @@ import moldau.client.producer.ProducerRecord;
 
 /// What clients do in a [TrainingCluster]: they write with and without transactions, read in a group, and commit
 /// offsets. The topic, the group and the transactional id have the application's name.
-final class TrainingApplication implements AutoCloseable {
+final class TrainingApplication {
+    /// Each node coordinates one application, because the hashes of these names are consecutive.
+    static final List<String> NAMES = List.of("a", "b", "c");
+    static final String READY = "ready for the failover";
+
     private static final int PARTITIONS = 3;
     private static final int RECORDS = 300;
     private static final byte[] VALUE = new byte[1024];
@@ -26,16 +32,40 @@ final class TrainingApplication implements AutoCloseable {
     private final KafkaConsumer<byte[], byte[]> consumer;
     private int unread;
 
-    TrainingApplication(Admin admin, String name, Map<String, String> client, String codec, String groupProtocol) {
+    private TrainingApplication(Admin admin, String name, Map<String, String> client, String groupProtocol) {
         this.name = name;
         admin.createTopic(new Admin.NewTopic(name, PARTITIONS, (short) 3, Map.of()), false);
-        producer = producer(with(client, Map.of("compression.type", codec)));
+        producer = producer(with(client, Map.of()));
         transactional = producer(with(client, Map.of("transactional.id", name)));
         consumer = new KafkaConsumer<>(with(client, Map.of("group.id", name, "group.protocol", groupProtocol,
                 "auto.offset.reset", "earliest", "isolation.level", "read_committed")),
                 new ByteArrayDeserializer(), new ByteArrayDeserializer());
         consumer.subscribe(List.of(name));
         transactional.initTransactions();
+    }
+
+    /// Runs all applications once, prints [#READY], and runs them again when its input has ended.
+    ///
+    /// @param args the addresses of the listeners without and with TLS, and the truststore
+    public static void main(String[] args) throws IOException {
+        var plain = Map.of("bootstrap.servers", args[0]);
+        var tls = Map.of("bootstrap.servers", args[1], "security.protocol", "SSL", "ssl.truststore.type", "PEM",
+                "ssl.truststore.location", args[2]);
+        int exit = Exit.FAILED;
+        try (Admin admin = Admin.open(plain)) {
+            var all = List.of(new TrainingApplication(admin, NAMES.get(0), plain, "classic"),
+                    new TrainingApplication(admin, NAMES.get(1), tls, "classic"),
+                    new TrainingApplication(admin, NAMES.get(2), plain, "consumer"));
+            all.forEach(TrainingApplication::writeAndRead);
+            all.forEach(TrainingApplication::write);
+            System.out.println(READY);
+            System.in.readAllBytes();
+            all.forEach(TrainingApplication::writeAndRead);
+            exit = Exit.OK;
+        } catch (RuntimeException e) {
+            System.err.println("error an application of the training failed: " + e);
+        }
+        System.exit(exit);
     }
 
     private static KafkaProducer<byte[], byte[]> producer(Map<String, Object> settings) {
@@ -51,7 +81,7 @@ final class TrainingApplication implements AutoCloseable {
     }
 
     /// Returns while the records are under way.
-    void write() {
+    private void write() {
         send(producer, RECORDS);
     }
 
@@ -61,7 +91,7 @@ final class TrainingApplication implements AutoCloseable {
     }
 
     /// Returns when all that was ever written has been read, and its offsets are committed.
-    void writeAndRead() {
+    private void writeAndRead() {
         write();
         transactional.beginTransaction();
         send(transactional, PARTITIONS);
@@ -72,12 +102,5 @@ final class TrainingApplication implements AutoCloseable {
             }
         }
         consumer.commitSync();
-    }
-
-    @Override
-    public void close() {
-        producer.close(Duration.ZERO);
-        transactional.close(Duration.ZERO);
-        consumer.close();
     }
 }

@@ -3,14 +3,17 @@ package moldau.cli.server;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
-import moldau.client.Admin;
 import moldau.server.Server;
+import moldau.state.cluster.ClusterImage;
 
 /// The part of [Training] in which three nodes replicate, lose their active controller, and take it back. A node first
 /// runs the code of a failover while writes wait for it, so that code must be loaded and linked beforehand.
@@ -24,7 +27,7 @@ final class TrainingCluster implements AutoCloseable {
     private final TrainingFiles files;
     /// By id, from node 1 on.
     private final List<Server> nodes = new ArrayList<>();
-    private final List<TrainingApplication> applications = new ArrayList<>();
+    private Process applications;
 
     TrainingCluster(Path folder) throws IOException {
         files = new TrainingFiles(folder, NODES);
@@ -35,30 +38,45 @@ final class TrainingCluster implements AutoCloseable {
         await("start", () -> nodes.stream().allMatch(each -> each.node().ready().isDone()));
         nodes.forEach(Server::awaitReady);
         long watchBeginsNanos = System.nanoTime() + WATCH_BEGINS_MS * 1_000_000L;
-        try (Admin admin = Admin.open(client("PLAINTEXT"))) {
-            await("register its brokers", () -> admin.describeCluster().brokers().size() == NODES);
-            startApplications(admin);
-            applications.forEach(TrainingApplication::writeAndRead);
-            await("watch its brokers", () -> System.nanoTime() - watchBeginsNanos >= 0);
-            failOver(admin);
+        await("register its brokers", () -> nodes.stream().allMatch(each -> isWhole(each.node().image())));
+        startApplications();
+        await("watch its brokers", () -> System.nanoTime() - watchBeginsNanos >= 0);
+
+        int id = activeController();
+        nodes.get(id - 1).kill();
+        finishApplications();
+        nodes.set(id - 1, launch(id));
+        await("take node " + id + " back", () -> isWhole(nodes.get(id % NODES).node().image()));
+    }
+
+    /// Every node loads all classes of the cache when it starts, so the clients run in another process.
+    private void startApplications() throws IOException {
+        applications = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
+                TrainingApplication.class.getName(), addresses("PLAINTEXT"), addresses("SSL"),
+                files.truststore().toString()).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        if (applications.inputReader().lines().noneMatch(TrainingApplication.READY::equals)) {
+            throw new IllegalStateException("the applications failed before the failover");
         }
     }
 
-    /// Each node coordinates one application, because the hashes of their names are consecutive.
-    private void startApplications(Admin admin) {
-        applications.add(new TrainingApplication(admin, "a", client("PLAINTEXT"), "none", "classic"));
-        applications.add(new TrainingApplication(admin, "b", client("SSL"), "lz4", "consumer"));
-        applications.add(new TrainingApplication(admin, "c", client("PLAINTEXT"), "zstd", "classic"));
+    private void finishApplications() throws IOException, InterruptedException {
+        applications.getOutputStream().close();
+        applications.getInputStream().transferTo(System.err);
+        if (applications.waitFor() != 0) throw new IllegalStateException("the applications failed after the failover");
     }
 
-    private void failOver(Admin admin) throws IOException, InterruptedException {
-        int id = admin.quorum().describe().partition().leaderId();
-        applications.forEach(TrainingApplication::write);
-        nodes.get(id - 1).kill();
-        applications.forEach(TrainingApplication::writeAndRead);
-        nodes.set(id - 1, launch(id));
-        await("take node " + id + " back", () -> admin.topics().stream().flatMap(each -> each.partitions().stream())
-                .allMatch(each -> each.isrNodes().size() == NODES));
+    private int activeController() {
+        return nodes.stream().map(Server::node).max(Comparator.comparingInt(Node::leadsQuorumIn)).orElseThrow()
+                .settings().nodeId();
+    }
+
+    /// Whether all brokers serve, and are in sync in the applications' topics.
+    private static boolean isWhole(ClusterImage image) {
+        return IntStream.rangeClosed(1, NODES).allMatch(image::isActive)
+                && TrainingApplication.NAMES.stream().map(image::topic).filter(Objects::nonNull)
+                        .flatMap(topic -> IntStream.range(0, topic.partitionCount()).mapToObj(topic::partition))
+                        .allMatch(each -> each.isr().size() == NODES);
     }
 
     private Server launch(int id) throws IOException {
@@ -71,12 +89,10 @@ final class TrainingCluster implements AutoCloseable {
         return Server.launch(settings, "");
     }
 
-    private Map<String, String> client(String listener) {
-        var settings = new HashMap<>(listener.equals("SSL") ? files.tlsOfClient() : Map.of());
-        settings.put("bootstrap.servers", nodes.stream().flatMap(each -> each.node().listeners().stream())
+    private String addresses(String listener) {
+        return nodes.stream().flatMap(each -> each.node().listeners().stream())
                 .filter(each -> each.name().equals(listener)).map(each -> each.bound().toString())
-                .collect(Collectors.joining(",")));
-        return settings;
+                .collect(Collectors.joining(","));
     }
 
     private static void await(String what, BooleanSupplier condition) throws InterruptedException {
@@ -90,10 +106,7 @@ final class TrainingCluster implements AutoCloseable {
     /// The last nodes could not stop in good order, because they would have no controller.
     @Override
     public void close() {
-        try {
-            applications.forEach(TrainingApplication::close);
-        } finally {
-            nodes.forEach(Server::kill);
-        }
+        if (applications != null) applications.destroyForcibly();
+        nodes.forEach(Server::kill);
     }
 }

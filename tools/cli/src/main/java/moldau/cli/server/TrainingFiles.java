@@ -69,10 +69,9 @@ final class TrainingFiles {
                 .collect(Collectors.joining(","));
     }
 
-    /// What a client of the TLS listeners needs.
-    Map<String, String> tlsOfClient() {
-        return Map.of("security.protocol", "SSL", "ssl.truststore.type", "PEM",
-                "ssl.truststore.certificates", authority.pem());
+    /// The certificate that a client of the TLS listeners must trust.
+    Path truststore() throws IOException {
+        return Files.writeString(directory.resolve("ca.pem"), authority.pem());
     }
 
     private Path write(int id, Map<String, String> own) throws IOException {
