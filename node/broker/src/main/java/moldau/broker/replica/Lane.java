@@ -25,6 +25,10 @@ final class Lane {
     private static final long LATEST = -1;
     private static final long EARLIEST = -2;
     private static final long EARLIEST_LOCAL = -4;
+    /// A response gets its whole buffer at once, as one that grows has to be copied. It is larger than its records, by
+    /// a row for each partition.
+    private static final int ROWS_BYTES = 1 << 20;
+    private static final int TRUSTED_RECORDS_MAX = 64 << 20;
 
     private final Fetchers all;
     private final Fetcher fetcher;
@@ -38,7 +42,7 @@ final class Lane {
     Lane(Fetchers all, Fetcher fetcher) {
         this.all = all;
         this.fetcher = fetcher;
-        this.peers = new Peers(all.way());
+        this.peers = new Peers(all.way(), Math.min(all.rules().answerBytes(), TRUSTED_RECORDS_MAX) + ROWS_BYTES);
         this.portion = new Portion(all.rules().answerBytes());
     }
 
