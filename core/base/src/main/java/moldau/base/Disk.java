@@ -123,6 +123,14 @@ public interface Disk {
 
         int bytes();
 
+        /// Whether it can be sent without waiting for the disk. True if the system cannot tell.
+        default boolean isCached() {
+            return true;
+        }
+
+        /// Brings it into the page cache. Blocks. A failure is left for whoever sends these bytes to find.
+        default void load() {}
+
         void release();
     }
 }

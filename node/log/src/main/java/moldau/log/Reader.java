@@ -26,6 +26,8 @@ final class Reader {
         if (damage != null && damage.holds(offset)) {
             throw new DiskFault(DiskFault.Kind.ROTTEN, "corrupt at offset " + offset, null);
         }
+        // A response that is full asks this of all its other partitions, and finding a position can take the disk.
+        if (maxBytes == 0 && !wholeFirst) return null;
         int i = segments.floor(offset);
         int position = position(i, offset);
         // A gap may reach to the segment's end, where compaction took its last batches.
@@ -38,7 +40,6 @@ final class Reader {
         if (position >= limit) return null;
         int bytes = Math.min(maxBytes, limit - position);
         if (bytes < limit - position) {
-            if (bytes == 0 && !wholeFirst) return null;
             int first = batchBytes(i, position);
             // A reader learns nothing from a piece of one batch.
             if (bytes < first && !wholeFirst) return null;

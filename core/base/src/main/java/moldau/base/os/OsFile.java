@@ -177,6 +177,15 @@ final class OsFile implements Disk.File {
         return sent;
     }
 
+    boolean isCached(long position, int bytes) {
+        return !LinuxCalls.Support.EXISTS || PageCache.holds(channel, position, bytes);
+    }
+
+    void load(long position, int bytes) {
+        assert OsLoop.mayBlock() : "a cold read on a loop";
+        if (LinuxCalls.Support.EXISTS) PageCache.load(channel, position, bytes);
+    }
+
     void sliceReleased() {
         if (slices.decrementAndGet() == 0) Descriptors.letGo();
         let();

@@ -52,6 +52,17 @@ final class OsSlice implements Disk.Slice {
     }
 
     @Override
+    public boolean isCached() {
+        return file.isCached(position, bytes);
+    }
+
+    @Override
+    public void load() {
+        assert !released : "loaded after release";
+        file.load(position, bytes);
+    }
+
+    @Override
     public void release() {
         assert !released : "released twice";
         released = true;

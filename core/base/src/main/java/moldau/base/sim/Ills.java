@@ -22,6 +22,7 @@ public final class Ills {
     private boolean failsReads;
     private boolean failsWrites;
     private boolean gone;
+    private boolean isUncached;
     private int onlookers;
 
     private record Range(Path path, long from, long to) {
@@ -101,6 +102,16 @@ public final class Ills {
         return this;
     }
 
+    /// No range of a file is ever said to be in the page cache, as on a file system with a cache of its own.
+    public Ills uncached(boolean isUncached) {
+        this.isUncached = isUncached;
+        return this;
+    }
+
+    boolean isUncached() {
+        return isUncached;
+    }
+
     /// Who looks from outside of the world sees what is there, whatever ails the disk, until [#lookedOn].
     public void looksOn() {
         onlookers++;
@@ -120,6 +131,7 @@ public final class Ills {
         astray = null;
         sizeBytes = TEBIBYTE;
         gone = false;
+        isUncached = false;
         return this;
     }
 

@@ -147,6 +147,11 @@ final class SimFile implements Disk.File {
         }
 
         @Override
+        public boolean isCached() {
+            return !file.disk.ills().isUncached();
+        }
+
+        @Override
         public void release() {
             assert !released : "released twice: " + this;
             released = true;

@@ -61,6 +61,25 @@ final class OsDiskTest extends DiskContract {
         two.unlock();
     }
 
+    /// A range beyond the end is what a reader holds after the file was truncated.
+    @Test
+    void askingForAndLoadingARangeLeaveTheFileAsItIs() {
+        Disk disk = new OsDisk(new LogDir(folder.toString()));
+        try (Disk.File file = disk.open(new moldau.base.Path("file"), Disk.Mode.WRITE)) {
+            file.write(0, ByteBuffer.allocate(100_000));
+            for (int bytes : new int[] {99_000, 200_000}) {
+                Disk.Slice range = file.slice(1_000, bytes);
+                range.load();
+                boolean isCached = range.isCached();
+                range.release();
+
+                // The system may evict a page at any time, so only the range that is not asked about is certain.
+                assertTrue(isCached || bytes < file.size());
+                assertEquals(100_000, file.size());
+            }
+        }
+    }
+
     @Test
     void aFullDiskIsToldApart() throws IOException {
         Path full = Path.of("/dev/full");

@@ -28,6 +28,8 @@ public final class Asked {
     boolean isAgain;
     /// Where it was sent records from last.
     private long sentOffset = -1;
+    /// Where its records were last found fit to be sent, so that a fetch that waits for more does not lose them again.
+    long cachedOffset = -1;
 
     // What the client knows, if this is part of a session; -1 before the first answer.
     long toldHighWatermark = -1;
@@ -52,6 +54,8 @@ public final class Asked {
     /// Whether a reassignment is adding the follower's replica.
     boolean isAdded;
     Disk.Slice records;
+    /// In place of `records`, while so many bytes are on their way from the disk into the page cache.
+    int loadingBytes;
 
     /// In place of `records`, where they come from the tier.
     ByteBuffer remoteRecords;
@@ -77,6 +81,7 @@ public final class Asked {
         preferredReplica = -1;
         isUrgent = false;
         throttle = null;
+        loadingBytes = 0;
         aborted = null;
         releaseRecords();
     }

@@ -2,6 +2,8 @@ package moldau.broker.fetch;
 
 import moldau.broker.partition.Tier;
 import java.util.List;
+import moldau.base.Disk;
+import moldau.broker.partition.ColdReads;
 import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
@@ -114,10 +116,28 @@ final class Lookup {
         }
         // As if the answer were full: the next fetch gets it.
         if (!log.hasFilesToSpare()) return;
-        asked.records = partition.read(asked.fetchOffset, bytes, first, upTo);
+        // A fetch that does not wait could not hear of the end of a cold read.
+        asked.records = terms.mayWait() ? readCached(partition, asked, bytes, first, upTo)
+                : partition.read(asked.fetchOffset, bytes, first, upTo);
         if (tellsAborted && asked.records != null) {
             asked.aborted = log.abortedTransactions(asked.fetchOffset, upTo, asked.records);
         }
+    }
+
+    /// @return null if there are no records, or if they are still on their way from the disk
+    private static Disk.Slice readCached(Partition partition, Asked asked, int bytes, boolean first, long upTo) {
+        if (asked.cachedOffset == asked.fetchOffset) return partition.read(asked.fetchOffset, bytes, first, upTo);
+        ColdReads cold = partition.shard().coldReads();
+        asked.loadingBytes = cold.loadingBytes(partition, asked.fetchOffset);
+        if (asked.loadingBytes > 0) return null;
+        Disk.Slice records = partition.read(asked.fetchOffset, bytes, first, upTo);
+        if (records == null) return null;
+        if (cold.loads(partition, asked.fetchOffset, records)) {
+            asked.loadingBytes = records.bytes();
+            return null;
+        }
+        asked.cachedOffset = asked.fetchOffset;
+        return records;
     }
 
     /// While a deletion can still be undone, a consumer gets an empty response. The error would make it reset its

@@ -71,8 +71,9 @@ final class Part {
             lookUp(each, Math.max(0, left), first);
             if (each.abortedCount() > 0) limitAborted(each, abortedCount, first);
             abortedCount += each.abortedCount();
-            left -= each.recordBytes();
-            first &= !each.hasRecords();
+            // No more is loaded from the disk than a response can hold.
+            left = Math.max(0, left - each.recordBytes() - each.loadingBytes);
+            first &= !each.hasRecords() && each.loadingBytes == 0;
         }
         if (watch && watches == null && !gone) watchAll();
     }

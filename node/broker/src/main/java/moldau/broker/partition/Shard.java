@@ -30,6 +30,7 @@ public final class Shard {
     private final Throttles throttles;
     private final Traffic traffic = new Traffic();
     private final Waits waits = new Waits();
+    private final ColdReads coldReads = new ColdReads(this);
     private final BiConsumer<LogDir, RuntimeException> brokenDirectories;
     private final TreeMap<String, Partition[]> byName = new TreeMap<>();
     private final TreeMap<Uuid, Partition[]> byId = new TreeMap<>();
@@ -161,6 +162,10 @@ public final class Shard {
     /// As [#traffic].
     public Waits waits() {
         return waits;
+    }
+
+    public ColdReads coldReads() {
+        return coldReads;
     }
 
     /// The broker's.
