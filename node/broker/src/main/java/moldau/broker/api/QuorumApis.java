@@ -109,6 +109,7 @@ final class QuorumApis {
             responder.send(BeginQuorumEpochResponse.DEFAULT.withErrorCode(wrong)::write);
             return;
         }
+        if (asked.epoch() >= log.epoch()) log.courier().announced(asked.leaderId(), EpochMessages.listeners(body));
         log.ask(asked, answer -> responder.send(EpochMessages.response(
                 (Answer.BeginEpoch) answer, endpoint(answer.leaderId()))::write));
     }

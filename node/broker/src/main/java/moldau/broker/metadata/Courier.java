@@ -1,10 +1,12 @@
 package moldau.broker.metadata;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import moldau.replication.raft.Answer;
 import moldau.replication.raft.OffsetAndEpoch;
 import moldau.replication.raft.ReplicaKey;
 import moldau.replication.raft.Request;
+import moldau.replication.raft.Voter;
 
 /// Carries the quorum's requests to other members. Answers come on the controller's loop.
 public interface Courier {
@@ -31,6 +33,9 @@ public interface Courier {
 
         void unanswered();
     }
+
+    /// A leader has said where it listens, which the voters of this node's log may not know yet.
+    default void announced(int leaderId, List<Voter.Listener> listeners) {}
 
     /// Asks for a piece of a snapshot.
     void fetchSnapshot(int from, SnapshotAsk ask, PieceReply reply);

@@ -91,6 +91,7 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
         bench = new Workbench(disk, FILES_OPEN_MAX);
         log.use(bench);
         shelf = new SnapshotShelf(disk, DIRECTORY);
+        checkBeginning(disk);
         var stateFile = new QuorumStateFile(disk, DIRECTORY);
         var found = new ArrayList<Fetched.Control>();
         quorum = load(stateFile, found);
@@ -104,7 +105,7 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
     /// after it, and a sync of all that a crash may have left in the page cache only.
     ///
     /// @param inventory of `disk`; says whether the last stop was clean
-    /// @throws DirectoryRefused if `quorum-state` is damaged
+    /// @throws DirectoryRefused if `quorum-state` is damaged, or the snapshot that the log goes on from
     public static MetadataLog open(World world, Disk disk, Logs.Inventory inventory,
             MetadataLogSettings settings) {
         long wallMs = world.clock().wallMs();
@@ -144,6 +145,16 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
                 level);
     }
 
+    /// Without its snapshot, the rest of a log would pass for all metadata: a cluster without its topics and ACLs.
+    private void checkBeginning(Disk disk) {
+        if (log.startOffset() <= (shelf.newest() == null ? 0 : shelf.newest().offset())) return;
+        bench.close();
+        throw new DirectoryRefused("The metadata log in " + disk.dir() + "/" + DIRECTORY + " begins at offset "
+                + log.startOffset() + ", and no intact snapshot has the records before it.\n  to do: on a broker, move"
+                + " that directory away, and the broker fetches the metadata again. On a\n    controller, replace the"
+                + " disk if the quorum has other voters, or else restore the snapshot");
+    }
+
     /// Whether the log is not that of the snapshot, which came from a leader: the node ended before it took the
     /// place of the log.
     private boolean contradicts(OffsetAndEpoch snapshot) {
@@ -172,6 +183,10 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
     public MetadataLog courier(Courier courier) {
         driver.courier(courier);
         return this;
+    }
+
+    public Courier courier() {
+        return driver.courier();
     }
 
     /// In which version each record is written, as the metadata version allows; before [#start].

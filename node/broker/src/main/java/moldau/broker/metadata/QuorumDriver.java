@@ -110,6 +110,10 @@ final class QuorumDriver {
         }
     }
 
+    Courier courier() {
+        return courier;
+    }
+
     void courier(Courier courier) {
         this.courier = courier;
     }

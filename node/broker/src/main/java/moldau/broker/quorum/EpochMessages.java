@@ -53,6 +53,12 @@ public final class EpochMessages {
                 new ReplicaKey(voter, it.voterDirectoryId()), it.leaderId(), it.leaderEpoch());
     }
 
+    /// Where the leader says that it listens. Version 0 does not say.
+    public static List<Voter.Listener> listeners(BeginQuorumEpochRequest request) {
+        return request.leaderEndpoints().stream()
+                .map(each -> new Voter.Listener(each.name(), new Endpoint(each.host(), each.port()))).toList();
+    }
+
     /// @param leader where the leader of the answer is; null if that is not known
     public static BeginQuorumEpochResponse response(Answer.BeginEpoch it, Endpoint leader) {
         var partition = BeginQuorumEpochResponse.Partition.DEFAULT

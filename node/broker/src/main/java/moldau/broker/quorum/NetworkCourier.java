@@ -15,6 +15,7 @@ import moldau.replication.raft.ReplicaKey;
 import moldau.replication.raft.Request;
 import moldau.replication.raft.Voter;
 import moldau.replication.raft.VoterSet;
+import moldau.wire.Uuid;
 import moldau.wire.conversation.Link;
 import moldau.wire.conversation.Silence;
 import moldau.wire.message.AddRaftVoterResponse;
@@ -37,6 +38,8 @@ public final class NetworkCourier implements Courier {
     private final Portion records;
     private final Portion snapshots;
     private final Map<Integer, Endpoint> told = new HashMap<>();
+    /// For each member, the address at which it was missed last.
+    private final Map<Integer, Endpoint> missed = new HashMap<>();
     private int nextBootstrap;
 
     /// Where to look.
@@ -69,8 +72,34 @@ public final class NetworkCourier implements Courier {
     /// Where node `id` of the quorum listens, or null.
     public Endpoint endpoint(int id) {
         Voter voter = known.voters().get().byId(id);
-        if (voter != null && !voter.listeners().isEmpty()) return reach(voter.listeners());
-        return told.get(id);
+        if (voter == null || voter.listeners().isEmpty()) return told.get(id);
+        Endpoint logged = reach(voter.listeners());
+        return logged.equals(missed.get(id)) && mayHaveMoved(voter) ? told.get(id) : logged;
+    }
+
+    /// A node that was away can read a voter's new address only from the leader's log, and that voter may be the
+    /// leader. The voters of a static quorum have no directory ids, and only the settings say where they are.
+    private boolean mayHaveMoved(Voter voter) {
+        return !voter.key().directoryId().equals(Uuid.ZERO) && told.get(voter.id()) instanceof Endpoint other
+                && voter.listeners().stream().noneMatch(each -> each.endpoint().equals(other));
+    }
+
+    /// Another controller may have taken over the address of the one that was asked.
+    private static boolean mayBeFromAnother(Answer answer) {
+        return answer instanceof Answer.Refused
+                || answer instanceof Answer.Vote vote && vote.outcome() == Answer.Outcome.INVALID_VOTER
+                || answer instanceof Answer.BeginEpoch begin && begin.outcome() == Answer.Outcome.INVALID_VOTER;
+    }
+
+    private void miss(int id, Endpoint at) {
+        if (known.voters().get().byId(id) != null) missed.put(id, at);
+    }
+
+    @Override
+    public void announced(int leaderId, List<Voter.Listener> listeners) {
+        if (listeners.isEmpty()) return;
+        Endpoint at = reach(listeners);
+        learn(leaderId, at.host(), at.port());
     }
 
     private Endpoint reach(List<Voter.Listener> listeners) {
@@ -111,6 +140,7 @@ public final class NetworkCourier implements Courier {
                 if (fetches) records.arrived();
                 learn(response);
                 Answer answer = answer(request, response);
+                if (answer == null || mayBeFromAnother(answer)) miss(to, at);
                 if (answer == null) reply.unanswered();
                 else reply.answered(answer, records(response));
             }
@@ -118,6 +148,7 @@ public final class NetworkCourier implements Courier {
             @Override
             public void unanswered(Silence why) {
                 if (fetches) records.missed();
+                miss(to, at);
                 reply.unanswered();
             }
         });

@@ -178,8 +178,8 @@ public final class AssignedPartitions {
 
     private LogOpener.Wanted wanted(TopicPartition name, TopicImage topic, PartitionImage now, ClusterImage image) {
         boolean counts = (now.complete().has(nodeId) || now.lastKnownElr().has(nodeId)) && now.partitionEpoch() > 0;
-        return new LogOpener.Wanted(
-                name, topic.id(), now.directory(nodeId), counts, tuning.of(topic.name(), image), new AtomicBoolean());
+        return new LogOpener.Wanted(name, topic.id(), now.directory(nodeId), counts, now.replicas().size() > 1,
+                tuning.of(topic.name(), image), new AtomicBoolean());
     }
 
     private void reopen(TopicPartition name, Uuid topicId) {

@@ -51,9 +51,10 @@ public final class LogOpener {
     /// @param directory the id the metadata names, perhaps a reserved one: any will do then
     /// @param counts whether an earlier life may have left what others count on: the replica is complete or
     ///     leads as the last resort, and something has happened to the partition since it was made
+    /// @param hasOthers whether the partition has other replicas
     /// @param taken by one of the jobs that look for what is left to do
     record Wanted(
-            TopicPartition name, Uuid topicId, Uuid directory, boolean counts, TopicTuning tuning,
+            TopicPartition name, Uuid topicId, Uuid directory, boolean counts, boolean hasOthers, TopicTuning tuning,
             AtomicBoolean taken) {}
 
     /// @param log null if a bug has kept it from being opened
@@ -241,6 +242,8 @@ public final class LogOpener {
         if (found) {
             if (directory.id().equals(wanted.directory())) strays.setOthersAside(wanted.name(), directory);
             else strays.setOtherTopicsAside(wanted, directory);
+        } else {
+            strays.setUnfinishedCopyAside(wanted, directory);
         }
         if (found || promote(wanted.name(), directory)) {
             OpeningHints hints = directory.hints(wanted.name(), nowMs);

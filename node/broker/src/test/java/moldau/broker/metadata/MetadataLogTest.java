@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -275,6 +277,32 @@ class MetadataLogTest {
 
         assertEquals(List.of("a", "b"), again.state);
         assertEquals(0, again.log.newestSnapshot().offset());
+    }
+
+    @Test
+    void aLogWhoseOnlySnapshotIsDamagedIsRefused() {
+        Universe universe = new Universe(5, Weather.CALM);
+        SimHost host = universe.host("n");
+        UnaryOperator<MetadataLogSettings> tuned = settings ->
+                settings.withSnapshots(new MetadataLogSettings.Snapshots(500, 0, 0, -1)).withSegments(400, 1_000_000);
+        var node = new MetadataNode(host.boot(), tuned, VoterSet.EMPTY);
+        universe.run(SECOND);
+        for (int i = 0; i < 40; i++) {
+            node.append("t" + i);
+            universe.run(SECOND / 10);
+        }
+        universe.run(100 * SECOND);
+        Path snapshot = new Path("__cluster_metadata-0").child(SnapshotFile.name(node.log.newestSnapshot()));
+        host.kill();
+        host.disk(MetadataNode.DIR).flipBit(snapshot, 100, 3);
+
+        var refused = assertThrows(DirectoryRefused.class, () -> {
+            var again = new MetadataNode(host.boot(), tuned, VoterSet.EMPTY);
+            universe.run(SECOND);
+            fail("it has started with the topics " + again.state);
+        });
+
+        assertTrue(refused.getMessage().contains("no intact snapshot"), refused.getMessage());
     }
 
     @Test

@@ -63,7 +63,7 @@ class LogOpenerTest {
 
     private static LogOpener.Wanted wanted(TopicPartition name, Uuid topic, Uuid where, boolean counts) {
         var tuning = new TopicTuning(LogSettings.DEFAULT, Rules.DEFAULT, 1, ThrottledSet.NONE, ThrottledSet.NONE);
-        return new LogOpener.Wanted(name, topic, where, counts, tuning, new AtomicBoolean());
+        return new LogOpener.Wanted(name, topic, where, counts, false, tuning, new AtomicBoolean());
     }
 
     /// The logs that were left are found by the start of this broker.

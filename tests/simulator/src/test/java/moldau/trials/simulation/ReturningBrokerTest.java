@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import moldau.base.Endpoint;
 import moldau.base.LogDir;
+import moldau.base.Path;
 import moldau.base.sim.SimDisk;
 import moldau.base.sim.SimHost;
 import moldau.base.sim.SimWorld;
@@ -22,6 +24,12 @@ import moldau.broker.logging.LogProvider;
 import moldau.broker.metadata.Directories;
 import moldau.broker.metadata.Format;
 import moldau.broker.quorum.VoterMessages;
+import moldau.log.Log;
+import moldau.log.LogName;
+import moldau.log.LogSettings;
+import moldau.log.Origin;
+import moldau.log.TopicPartition;
+import moldau.log.Workbench;
 import moldau.replication.raft.ReplicaKey;
 import moldau.replication.raft.Voter;
 import moldau.replication.raft.VoterSet;
@@ -29,6 +37,8 @@ import moldau.state.cluster.Bootstrap;
 import moldau.state.cluster.Features;
 import moldau.state.cluster.PartitionImage;
 import moldau.wire.Uuid;
+import moldau.wire.batch.BatchBuilder;
+import moldau.wire.batch.Head;
 import moldau.wire.message.CreateTopicsRequest;
 import moldau.wire.message.ElectLeadersRequest;
 import moldau.wire.message.Request;
@@ -41,6 +51,7 @@ class ReturningBrokerTest {
     private static final long SECOND = 1_000_000_000L;
     private static final LogDir DATA = new LogDir("/data");
     private static final int BROKER = 4;
+    private static final int NEW_PORT = 9094;
     private static final byte UNCLEAN = 1;
     private static final VoterSet VOTERS = new VoterSet(IntStream.rangeClosed(1, 3)
             .mapToObj(id -> VoterMessages.own(new ReplicaKey(id, new Uuid(7, id)),
@@ -49,6 +60,7 @@ class ReturningBrokerTest {
 
     private final Universe universe = new Universe(1, Weather.CALM);
     private final Map<Integer, Node> nodes = new TreeMap<>();
+    private final Map<Integer, Integer> ports = new TreeMap<>();
 
     @BeforeAll
     static void quiet() {
@@ -76,7 +88,56 @@ class ReturningBrokerTest {
     }
 
     @Test
+    void itFindsAnActiveControllerThatHasMovedToAnotherAddress() {
+        host(BROKER).kill();
+        await(() -> isFenced(BROKER));
+        int first = active();
+        int moved = first == 1 ? 2 : 1;
+        move(moved, first);
+        for (int i = 0; i < 20 && active() != moved; i++) restartActive();
+        assertEquals(moved, active());
+
+        boot(BROKER);
+
+        await(() -> knowsOfMove(BROKER, moved) && !isFenced(BROKER));
+    }
+
+    @Test
+    void aVoterFollowsALeaderThatHasMovedWhileItWasAway() {
+        int first = active();
+        int moved = first % 3 + 1;
+        int away = moved % 3 + 1;
+        host(away).kill();
+        move(moved, first);
+        host(first).kill();
+
+        boot(away);
+
+        await(() -> knowsOfMove(away, moved));
+    }
+
+    @Test
     void itsEmptyDiskDoesNotReplaceTheRecordsOfAReplicaThatWasOutOfSync() {
+        loseDiskOfLastLeader(new SimDisk(DATA), () -> { });
+    }
+
+    @Test
+    void neitherDoesTheCopyOfAnUnfinishedMoveFromItsLostDisk() {
+        var left = new SimDisk(DATA);
+        loseDiskOfLastLeader(left, () -> {
+            var name = new TopicPartition("two", 0);
+            left.createDirectory(Path.ROOT);
+            Log copy = Log.create(left, name, nodes.get(2).image().topic("two").id(), LogSettings.DEFAULT, 0);
+            copy.use(new Workbench(left, 16));
+            var builder = new BatchBuilder();
+            builder.append(1_000, null, new byte[10]);
+            copy.appendAsLeader(builder.build(Head.DEFAULT), 0, Origin.CLIENT, 1_000);
+            copy.write();
+            copy.rename(LogName.future(name, new Uuid(9, 9)));
+        });
+    }
+
+    private void loseDiskOfLastLeader(SimDisk next, Runnable fill) {
         ask(CreateTopicsRequest.DEFAULT.withTopics(List.of(topic("two", BROKER, 3), topic("one", BROKER))));
         await(() -> nodes.get(2).image().topic("two") != null);
         host(3).kill();
@@ -84,7 +145,8 @@ class ReturningBrokerTest {
         host(BROKER).kill();
         await(() -> isFenced(BROKER));
 
-        host(BROKER).replace(new SimDisk(DATA));
+        fill.run();
+        host(BROKER).replace(next);
         boot(BROKER);
         await(() -> partition("one").leader() == BROKER);
         boot(3);
@@ -102,10 +164,38 @@ class ReturningBrokerTest {
                 .withAssignments(List.of(new CreateTopicsRequest.Assignment(0, List.of(replicas))));
     }
 
+    /// Restarts a controller at another port, and waits until it and `witness` have that in their logs.
+    private void move(int id, int witness) {
+        host(id).kill();
+        ports.put(id, NEW_PORT);
+        boot(id);
+        await(() -> knowsOfMove(witness, id) && knowsOfMove(id, id));
+    }
+
+    private boolean knowsOfMove(int id, int moved) {
+        return nodes.get(id).voters().byId(moved) instanceof Voter it
+                && it.listeners().getFirst().endpoint().port() == NEW_PORT;
+    }
+
+    private int active() {
+        IntPredicate leads = id -> nodes.get(id).leadsQuorumIn() >= 0;
+        await(() -> IntStream.rangeClosed(1, 3).filter(leads).count() == 1);
+        return IntStream.rangeClosed(1, 3).filter(leads).findFirst().orElseThrow();
+    }
+
+    private void restartActive() {
+        int id = active();
+        host(id).kill();
+        universe.run(5 * SECOND);
+        boot(id);
+        universe.run(5 * SECOND);
+    }
+
     private void boot(int id) {
         boolean votes = id != BROKER;
+        String controller = votes ? ",CONTROLLER://node" + id + ":" + ports.getOrDefault(id, 9093) : "";
         var settings = Map.of("process.roles", votes ? "broker,controller" : "broker", "node.id", "" + id,
-                "listeners", "PLAINTEXT://node" + id + ":9092" + (votes ? ",CONTROLLER://node" + id + ":9093" : ""),
+                "listeners", "PLAINTEXT://node" + id + ":9092" + controller,
                 "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT",
                 "controller.listener.names", "CONTROLLER", "controller.quorum.bootstrap.servers", "node1:9093",
                 "log.dirs", DATA.path());
