@@ -40,6 +40,7 @@ import org.rocksdb.WriteOptions;
 final class DiskBase {
     private static final byte[] STATUS = "status".getBytes(StandardCharsets.UTF_8);
     private static final byte[] POSITION = "position".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] LAYOUT = "layout".getBytes(StandardCharsets.UTF_8);
     /// Where a sorted file is written before the database takes it over.
     private static final String FILLING = "filling.sst";
 
@@ -416,6 +417,16 @@ final class DiskBase {
 
     Position position() {
         return DiskPosition.read(note(POSITION));
+    }
+
+    /// True also if none is noted, as by Kafka Streams.
+    boolean mayHaveLayout(String layout) {
+        byte[] noted = note(LAYOUT);
+        return noted == null || layout.equals(new String(noted, StandardCharsets.UTF_8));
+    }
+
+    void noteLayout(String layout) {
+        write(batch -> batch.put(offsets, LAYOUT, layout.getBytes(StandardCharsets.UTF_8)));
     }
 
     private byte[] note(byte[] name) {

@@ -32,6 +32,7 @@ import org.rocksdb.WriteOptions;
 /// offsets    <changelog>-<partition>  i64 last offset applied
 ///            status                   i64 0 if all content is committed, else 1
 ///            position                 see DiskPosition
+///            layout                   of a segment, as text: its interval and its order. Kafka Streams ignores it
 /// ```
 final class DiskFamilies {
     /// The file without which a directory has no database.

@@ -18,7 +18,7 @@ final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingSto
     private DiskBase base;
 
     DiskKeyValues(String name, ValueLayout layout) {
-        this.database = new DiskSingle(name);
+        this.database = new DiskSingle(name, _ -> true);
         this.lifecycle = new DiskLifecycle(name, database, root -> DiskValues.of(layout, root));
     }
 

@@ -6,9 +6,12 @@ import java.util.function.Supplier;
 import moldau.client.TopicPartition;
 import moldau.streams.StreamsConfig;
 import moldau.streams.processor.StateStoreContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// When what is on disk may be used.
 final class DiskRules {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskRules.class);
     /// A database up to this size is read whole when it is opened. A larger one would hold up the thread's other tasks,
     /// and RocksDB verifies each block when it is read or compacted.
     private static final long VERIFIED_BYTES_MAX = 64 << 20;
@@ -47,6 +50,17 @@ final class DiskRules {
     static boolean mustBeWiped(StateStoreContext context, DiskBase base) {
         Object guarantee = context.appConfigs().get(StreamsConfig.PROCESSING_GUARANTEE_CONFIG);
         return StreamsConfig.EXACTLY_ONCE_V2.equals(guarantee) && base.isUncertain();
+    }
+
+    /// Decides about a store whose files were made for other settings, and logs the decision.
+    ///
+    /// @return whether to delete the files. Those of a store that nothing can restore are kept
+    static boolean isRebuiltForNewLayout(String store, File directory, StoreRecovery recovery) {
+        LOG.warn("Store {} in {} was written with another window size, grace period, retention or emit strategy. {}",
+                store, directory, recovery.isRebuildable() ? "It is restored from the beginning of its changelog."
+                        : "It has no changelog to restore it from, so lookups can miss entries. Go back to the former"
+                                + " settings, or delete the directory to start with an empty store.");
+        return recovery.isRebuildable();
     }
 
     /// Changes wait for their commit if the database is of a task, which makes commits.

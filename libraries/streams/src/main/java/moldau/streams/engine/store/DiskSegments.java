@@ -33,6 +33,8 @@ final class DiskSegments implements DiskDatabases {
     private final String name;
     private final long retentionMs;
     private final long segmentMs;
+    /// What decides in which database an entry lies, and under which key. Each database has it as a note.
+    private final String layout;
     /// How old entries may be that are shown.
     private final long shownMs;
     private final ConcurrentSkipListMap<Long, DiskBase> segments = new ConcurrentSkipListMap<>();
@@ -54,8 +56,8 @@ final class DiskSegments implements DiskDatabases {
 
     /// @param showsLast whether entries are shown that are exactly as old as the retention, as
     ///     those of windows ordered by time are
-    DiskSegments(
-            String name, long retentionMs, long segmentMs, boolean showsLast) {
+    DiskSegments(String name, long retentionMs, long segmentMs, Supplied.Order order, boolean showsLast) {
+        this.layout = segmentMs + " " + order;
         this.shownMs = showsLast ? retentionMs : retentionMs - 1;
         this.name = name;
         this.retentionMs = retentionMs;
@@ -74,17 +76,7 @@ final class DiskSegments implements DiskDatabases {
         if (context instanceof StoreContext own) own.keeps(this);
         String[] found = directory.list();
         if (found == null) return;
-        for (String each : found) {
-            if (!each.startsWith(name + ".")) continue;
-            String start = each.substring(name.length() + 1);
-            if (!start.chars().allMatch(Character::isDigit)) continue;
-            long id = Long.parseLong(start) / segmentMs;
-            DiskBase segment =
-                    DiskRules.openChecked(new File(directory, fileName(id)), recovery, errors, () -> base(id));
-            segments.put(id, segment);
-            // Under another name it stands for one of another interval, and its lack of an offset has all read again.
-            if (each.equals(fileName(id)) && segment.isUnused()) segments.remove(id).destroy();
-        }
+        if (!openAll(found, recovery) && DiskRules.isRebuiltForNewLayout(name, directory, recovery)) deleteAll();
         if (segments.values().stream().anyMatch(each -> DiskRules.mustBeWiped(context, each))) {
             // The reason goes last, so that it is found again if the process ends meanwhile.
             segments.values().stream().sorted(Comparator.comparing(DiskBase::isUncertain)).toList()
@@ -94,6 +86,39 @@ final class DiskSegments implements DiskDatabases {
         for (DiskBase each : segments.values()) {
             progress.merge(each.position());
             DiskRules.begin(context, each, Map.of());
+            each.noteLayout(layout);
+        }
+    }
+
+    /// Opens those of the databases that begin where a segment does.
+    ///
+    /// @return false if a database was made for another interval or order, so that its entries would not be found
+    private boolean openAll(String[] found, StoreRecovery recovery) {
+        boolean fit = true;
+        for (String each : found) {
+            if (!each.startsWith(name + ".")) continue;
+            String start = each.substring(name.length() + 1);
+            if (!start.chars().allMatch(Character::isDigit)) continue;
+            long id = Long.parseLong(start) / segmentMs;
+            if (!each.equals(fileName(id))) {
+                fit = false;
+                continue;
+            }
+            DiskBase segment = DiskRules.openChecked(new File(directory, each), recovery, errors, () -> base(id));
+            segments.put(id, segment);
+            fit &= segment.mayHaveLayout(layout);
+            if (segment.isUnused()) segments.remove(id).destroy();
+        }
+        return fit;
+    }
+
+    private void deleteAll() {
+        while (!segments.isEmpty()) segments.pollFirstEntry().getValue().abandon();
+        Path task = directory.toPath().getParent();
+        try {
+            Trees.deleteAtOnce(directory.toPath(), task.resolveSibling(task.getFileName() + Trees.GOING));
+        } catch (IOException failure) {
+            throw errors.of("delete", failure);
         }
     }
 
@@ -124,6 +149,7 @@ final class DiskSegments implements DiskDatabases {
             segment = base(id);
             try {
                 DiskRules.begin(context, segment, offsets);
+                segment.noteLayout(layout);
             } catch (RuntimeException failure) {
                 throw DiskRules.abandoned(segment, failure);
             }

@@ -22,7 +22,8 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore
     DiskSessions(Supplied.Sessions traits) {
         this.traits = traits;
         this.byTime = traits.order() != Supplied.Order.BY_KEY;
-        this.segments = new DiskSegments(traits.name(), traits.retentionPeriod(), traits.segmentIntervalMs(), false);
+        this.segments = new DiskSegments(
+                traits.name(), traits.retentionPeriod(), traits.segmentIntervalMs(), traits.order(), false);
         this.lifecycle = new DiskLifecycle(traits.name(), segments,
                 root -> byTime ? DiskValues.unchanged(ValueLayout.PLAIN) : DiskValues.of(traits.layout(), root));
     }

@@ -4,6 +4,7 @@ import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import moldau.client.TopicPartition;
 import moldau.streams.processor.StateStoreContext;
@@ -12,14 +13,17 @@ import moldau.streams.query.Position;
 /// The files of a store that has one database, in `<task>/rocksdb/<store>`.
 final class DiskSingle implements DiskDatabases {
     private final String name;
+    private final Predicate<DiskBase> fits;
     private final StorePosition progress = new StorePosition();
     private File directory;
     /// Null until it has been opened.
     private DiskBase base;
     private volatile boolean isOpen;
 
-    DiskSingle(String name) {
+    /// @param fits whether the entries of a database lie where the store looks for them
+    DiskSingle(String name, Predicate<DiskBase> fits) {
         this.name = name;
+        this.fits = fits;
     }
 
     @Override
@@ -31,7 +35,8 @@ final class DiskSingle implements DiskDatabases {
         Supplier<DiskBase> opening = () -> new DiskBase(errors, directory, values, context.appConfigs(), meters);
         DiskBase opened = DiskRules.openChecked(directory, recovery, errors, opening);
         try {
-            if (DiskRules.mustBeWiped(context, opened)) {
+            if (DiskRules.mustBeWiped(context, opened)
+                    || !fits.test(opened) && DiskRules.isRebuiltForNewLayout(name, directory, recovery)) {
                 opened.destroy();
                 opened = opening.get();
             }

@@ -36,7 +36,7 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
     DiskVersions(String name, long historyMs, long segmentMs) {
         this.historyMs = historyMs;
         this.segmentMs = segmentMs;
-        this.database = new DiskSingle(name);
+        this.database = new DiskSingle(name, this::hasSameInterval);
         this.lifecycle = new DiskLifecycle(name, database, _ -> DiskValues.unchanged(ValueLayout.PLAIN));
     }
 
@@ -49,19 +49,28 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
     public void init(StateStoreContext context, StateStore root) {
         lifecycle.init(context, root);
         base = database.base();
-        findSegments();
+        segments.addAll(firstRowEnds(base).keySet());
         context.register(root, (RestoresRecords) (key, value, timestampMs, _) ->
                 put(Bytes.wrap(key), value, timestampMs));
     }
 
+    /// The interval follows from the history retention, which a program may have changed.
+    private boolean hasSameInterval(DiskBase found) {
+        return firstRowEnds(found).entrySet().stream().allMatch(each -> each.getValue() / segmentMs == each.getKey());
+    }
+
     /// Jumps from each stretch of time to the next one that has a row.
-    private void findSegments() {
+    ///
+    /// @return when the first row of each ends
+    private static Map<Long, Long> firstRowEnds(DiskBase found) {
+        Map<Long, Long> ends = new HashMap<>();
         for (long from = 0; ; ) {
-            try (KeyValueIterator<Bytes, byte[]> entries = base.range(key(from, new byte[0]), null, false)) {
-                if (!entries.hasNext()) return;
-                long segment = Longs.at(entries.peekNextKey().get(), 0);
-                if (segment == LATEST) return;
-                segments.add(segment);
+            try (KeyValueIterator<Bytes, byte[]> entries = found.range(key(from, new byte[0]), null, false)) {
+                if (!entries.hasNext()) return ends;
+                KeyValue<Bytes, byte[]> first = entries.next();
+                long segment = Longs.at(first.key.get(), 0);
+                if (segment == LATEST) return ends;
+                ends.put(segment, Longs.at(first.value, 0));
                 from = segment + 1;
             }
         }

@@ -22,7 +22,8 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
     DiskWindows(Supplied.Windows traits) {
         this.traits = traits;
         this.byTime = traits.order() != Supplied.Order.BY_KEY;
-        this.segments = new DiskSegments(traits.name(), traits.retentionPeriod(), traits.segmentIntervalMs(), byTime);
+        this.segments = new DiskSegments(
+                traits.name(), traits.retentionPeriod(), traits.segmentIntervalMs(), traits.order(), byTime);
         this.lifecycle = new DiskLifecycle(traits.name(), segments,
                 root -> byTime ? DiskValues.unchanged(ValueLayout.PLAIN) : DiskValues.of(traits.layout(), root));
     }
@@ -62,14 +63,14 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
 
     @Override
     public void put(Bytes key, byte[] value, long windowStartTimestamp) {
-        if (value == null && traits.retainDuplicates()) return;
-        DiskBase segment = segments.at(windowStartTimestamp);
-        if (segment == null) {
-            lifecycle.expired();
-        } else {
-            if (traits.retainDuplicates()) counter = counter + 1 & Integer.MAX_VALUE;
-            put(segment, WindowKey.of(key, windowStartTimestamp, counter), value);
+        if (traits.retainDuplicates()) {
+            // It counts every call, as the changelog's keys do. An entry that is restored again then replaces itself.
+            counter = counter + 1 & Integer.MAX_VALUE;
+            if (value == null) return;
         }
+        DiskBase segment = segments.at(windowStartTimestamp);
+        if (segment == null) lifecycle.expired();
+        else put(segment, WindowKey.of(key, windowStartTimestamp, counter), value);
         lifecycle.advance();
     }
 
@@ -165,6 +166,10 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
     private KeyValueIterator<Windowed<Bytes>, byte[]> between(
             Bytes keyFrom, Bytes keyTo, long timeFrom, long timeTo, boolean backwards) {
         if (Ranges.isEmpty(keyFrom, keyTo)) return new StoreEntries<>(Collections.emptyIterator());
+        if (Ranges.isOneKey(keyFrom, keyTo) && traits.order() != Supplied.Order.BY_TIME) {
+            return new Mapped<>(fetch(keyFrom, timeFrom, timeTo, backwards),
+                    start -> WindowKey.windowed(keyFrom, start, traits.windowSize()), value -> value);
+        }
         long from = Math.max(timeFrom, segments.live());
         KeyValueIterator<Windowed<Bytes>, byte[]> found = !byTime
                 ? new Mapped<>(segments.range(from, timeTo, keyFrom == null ? null : keyFrom.get(),

@@ -99,7 +99,16 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, KeptLifecycle.Sto
     /// The cache is read first, here and below: a change that goes on meanwhile is in the store by then.
     private WindowStoreIterator<byte[]> merged(Supplier<WindowStoreIterator<byte[]>> stored, Bytes key,
             long timeFrom, long timeTo, boolean backwards) {
-        if (held() == null || timeTo < timeFrom) return stored.get();
+        if (held() == null) return stored.get();
+        List<KeyValue<Long, byte[]>> above = changes(key, timeFrom, timeTo, backwards);
+        if (above.isEmpty()) return stored.get();
+        return new Starts<>(new Merged<>(stored.get(), above.iterator(),
+                backwards ? Comparator.reverseOrder() : Comparator.naturalOrder()));
+    }
+
+    /// The cache's changes of one key, by the start of their windows.
+    private List<KeyValue<Long, byte[]>> changes(Bytes key, long timeFrom, long timeTo, boolean backwards) {
+        if (timeTo < Math.max(0, timeFrom)) return List.of();
         List<KeyValue<Long, byte[]>> above = new ArrayList<>();
         try (CachedEntries.InOrder range = held().range(
                 WindowKey.of(key, Math.max(0, timeFrom), 0), WindowKey.of(key, timeTo, 0), true, backwards)) {
@@ -112,9 +121,7 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, KeptLifecycle.Sto
                 }
             }
         }
-        if (above.isEmpty()) return stored.get();
-        return new Starts<>(new Merged<>(stored.get(), above.iterator(),
-                backwards ? Comparator.reverseOrder() : Comparator.naturalOrder()));
+        return above;
     }
 
     @Override
@@ -156,12 +163,18 @@ final class KeptWindows implements WindowStore<Bytes, byte[]>, KeptLifecycle.Sto
             long timeFrom, long timeTo, boolean backwards) {
         if (held() == null) return stored.get();
         List<KeyValue<Windowed<Bytes>, byte[]>> above = new ArrayList<>();
-        for (KeyValue<byte[], byte[]> entry : held().changes(
-                each -> WindowKey.start(each) >= timeFrom && WindowKey.start(each) <= timeTo)) {
-            Bytes key = WindowKey.key(entry.key);
-            if ((keyFrom == null || key.compareTo(keyFrom) >= 0) && (keyTo == null || key.compareTo(keyTo) <= 0)) {
-                above.add(new KeyValue<>(
-                        WindowKey.windowed(key, WindowKey.start(entry.key), traits.windowSize()), entry.value));
+        if (Ranges.isOneKey(keyFrom, keyTo)) {
+            for (KeyValue<Long, byte[]> each : changes(keyFrom, timeFrom, timeTo, backwards)) {
+                above.add(new KeyValue<>(WindowKey.windowed(keyFrom, each.key, traits.windowSize()), each.value));
+            }
+        } else {
+            for (KeyValue<byte[], byte[]> entry : held().changes(
+                    each -> WindowKey.start(each) >= timeFrom && WindowKey.start(each) <= timeTo)) {
+                Bytes key = WindowKey.key(entry.key);
+                if ((keyFrom == null || key.compareTo(keyFrom) >= 0) && (keyTo == null || key.compareTo(keyTo) <= 0)) {
+                    above.add(new KeyValue<>(
+                            WindowKey.windowed(key, WindowKey.start(entry.key), traits.windowSize()), entry.value));
+                }
             }
         }
         if (above.isEmpty()) return stored.get();

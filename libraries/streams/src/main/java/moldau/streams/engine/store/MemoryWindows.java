@@ -116,6 +116,10 @@ final class MemoryWindows implements WindowStore<Bytes, byte[]>, DelegatingStore
     private KeyValueIterator<Windowed<Bytes>, byte[]> between(
             Bytes keyFrom, Bytes keyTo, long timeFrom, long timeTo, boolean backwards) {
         if (Ranges.isEmpty(keyFrom, keyTo)) return new StoreEntries<>(Collections.emptyIterator());
+        if (Ranges.isOneKey(keyFrom, keyTo)) {
+            return new Mapped<>(fetch(keyFrom, Math.max(0, timeFrom), timeTo, backwards),
+                    start -> WindowKey.windowed(keyFrom, start, windowSizeMs), value -> value);
+        }
         List<Timelines.Entry> found = entries.between(keyFrom, keyTo, timeFrom, timeTo);
         return new StoreEntries<>((backwards ? found.reversed() : found).stream()
                 .map(entry -> new KeyValue<>(WindowKey.windowed(

@@ -20,6 +20,11 @@ final class Ranges {
         return true;
     }
 
+    /// Sliding windows ask for such a range with each record, so it must not cost a look at the other keys.
+    static boolean isOneKey(Bytes from, Bytes to) {
+        return from != null && from.equals(to);
+    }
+
     /// The first key that does not begin with `prefix`; null if there is none.
     static Bytes after(Bytes prefix) {
         byte[] bytes = prefix.get();

@@ -27,7 +27,7 @@ public final class Supplied {
     }
 
     /// In which order a store on disk keeps its windows: by key, unless all that close at a time
-    /// are asked for. Then some operators need those of one key, too.
+    /// are asked for. Then some operators need those of one key, too. The names are written to disk.
     public enum Order {
         BY_KEY, BY_TIME, BY_TIME_AND_KEY
     }
