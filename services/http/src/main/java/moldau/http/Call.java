@@ -22,6 +22,7 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Fields;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -390,6 +391,14 @@ public final class Call {
     /// Whether the status has been sent.
     public boolean isAnswered() {
         return response.isCommitted();
+    }
+
+    /// Whether the caller has closed its side of the connection. Ask only between the body's end and the response.
+    public boolean hasCallerClosed() throws IOException {
+        int count = request.getConnectionMetaData().getConnection().getEndPoint().fill(BufferUtil.allocate(1));
+        // That byte began a pipelined request, which HTTP has the caller repeat when the connection ends before it.
+        if (count > 0) with("Connection", "close");
+        return count < 0;
     }
 
     /// Breaks the connection, so that the client does not take what it has received for a whole response.

@@ -14,6 +14,7 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.Unreachable;
 import moldau.client.consumer.CloseOptions.GroupMembershipOperation;
+import moldau.client.consumer.OffsetAndMetadata;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
 import moldau.http.RecordTooLarge;
@@ -53,6 +54,8 @@ final class ConsumerInstance {
     private String pattern;
     private long matchedNanos;
     private boolean hasUncommitted;
+    /// The positions of the last automatic commit that succeeded.
+    private Map<TopicPartition, OffsetAndMetadata> committed = Map.of();
     private boolean isClosed;
 
     /// @param usual the dialect, unless the request has a setting that only one dialect knows
@@ -174,9 +177,14 @@ final class ConsumerInstance {
         boolean isSent = false;
         try (var page = new ResponsePage(call.http().memory())) {
             collect(call, page, firsts);
+            // A write to a caller who has given up waiting would succeed, and the next request would skip the records.
+            if (!page.isEmpty() && call.http().hasCallerClosed()) {
+                throw new ProxyError(ProxyError.BAD_REQUEST, "keep the connection open until the response has come");
+            }
             page.send(call.http(), format.mediaType(), "", "");
             isSent = true;
-            hasUncommitted |= !page.isEmpty();
+            // A position counts without records too. Otherwise the next instance would begin at a later end.
+            hasUncommitted |= !page.isEmpty() || !consumer().positions().equals(committed);
         } finally {
             if (!isSent) firsts.forEach(this::goBack);
         }
@@ -214,7 +222,9 @@ final class ConsumerInstance {
     void commitDelivered() {
         if (!commitsByItself || !hasUncommitted) return;
         try {
-            consumer().commitSync();
+            Map<TopicPartition, OffsetAndMetadata> positions = consumer().positions();
+            consumer().commitOffsets(positions);
+            committed = positions;
         } catch (Refused e) {
             if (ProxyError.of(e).status() == 403) throw e;
             LOG.info("The REST proxy could not commit for group {}, whose records will be read again: {}", group,

@@ -116,7 +116,26 @@ public final class PlainJson {
         try (JsonGenerator json = STRICT.createGenerator(ObjectWriteContext.empty(), text)) {
             write(json, value);
         }
-        return text.toString();
+        return withHalvesEscaped(text.toString());
+    }
+
+    /// Programs that cut a string in the middle of an emoji write half of a surrogate pair. JSON can hold that as an
+    /// escape, but UTF-8 has no bytes for it.
+    private static String withHalvesEscaped(String json) {
+        StringBuilder escaped = null;
+        int copied = 0;
+        for (int at = 0; at < json.length(); at++) {
+            char each = json.charAt(at);
+            if (!Character.isSurrogate(each)) continue;
+            if (json.codePointAt(at) != each) {
+                at++;
+                continue;
+            }
+            if (escaped == null) escaped = new StringBuilder();
+            escaped.append(json, copied, at).append("\\u").append(Integer.toHexString(each));
+            copied = at + 1;
+        }
+        return escaped == null ? json : escaped.append(json, copied, json.length()).toString();
     }
 
     /// To any format that Jackson writes.

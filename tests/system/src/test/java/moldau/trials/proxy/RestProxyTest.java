@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -428,9 +430,75 @@ class RestProxyTest {
         String instance = "/consumers/auto/instances/a";
         user.post(instance + "/subscription", "{'topic_pattern':'automa.*'}").expect(204);
         assertEquals("['MA==']", user.await("GET", instance + "/records?max_bytes=150", "value").column("value"));
-        assertEquals(-1, committed("auto", "automatic"));
+        assertTrue(committed("auto", "automatic") <= 0, "an empty response may have led to a commit of the start");
         user.send("DELETE", instance, "").expect(204);
         assertEquals(1, committed("auto", "automatic"));
+    }
+
+    @Test
+    void aConsumerThatHasSeenNoRecordReturnsToWhereItWas() throws IOException {
+        String topic = create("quiet", 1);
+        user.post(topic, "0").expect(200);
+        String instance = assigned("quiet", "'auto.offset.reset':'latest'");
+        user.post(instance + "/positions/end", "{'partitions':[]}").expect(204);
+        assertEquals("[]", user.get(instance + "/records?timeout=0").expect(200).text());
+        user.send("DELETE", instance, "").expect(204);
+        assertEquals(1, committed("quiet", "quiet"));
+
+        user.post(topic, "1").expect(200);
+        assigned("quiet", "'auto.offset.reset':'latest'");
+        assertEquals("[1]", user.await("GET", instance + "/records", "value").column("value"));
+    }
+
+    @Test
+    void aRequestThatItsCallerHasGivenUpTakesNoRecords() throws IOException {
+        String topic = create("impatient", 1);
+        String instance = assigned("impatient", "'auto.offset.reset':'earliest','auto.commit.enable':false");
+        user.begin("GET " + instance + "/records?timeout=30000 HTTP/1.1").close();
+        user.post(topic, "1").expect(200);
+        // This waits for its turn behind the request above.
+        user.get(instance + "/assignments").expect(200);
+        user.post(topic, "2").expect(200);
+
+        assertEquals("1", user.await("GET", instance + "/records", "value").text(0, "value"));
+    }
+
+    @Test
+    void aConnectionCarriesTheNextRequestAfterRecords() throws IOException {
+        user.post(create("kept", 1), "1").expect(200);
+        String instance = assigned("kept", "'auto.offset.reset':'earliest'");
+        try (Exchange exchange = user.begin("GET " + instance + "/records?timeout=30000 HTTP/1.1")) {
+            assertTrue(exchange.next("[").contains("'value':1"));
+            exchange.write("DELETE " + instance + " HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n");
+            assertTrue(exchange.next("HTTP/1.1 ").startsWith("204"));
+        }
+    }
+
+    /// @return the path of a new instance that reads a topic's first partition, in a group of the topic's name
+    private static String assigned(String topic, String settings) throws IOException {
+        user.post("/consumers/" + topic, "{'name':'a','format':'json'," + settings + "}").expect(200);
+        String instance = "/consumers/" + topic + "/instances/a";
+        user.post(instance + "/assignments", "{'partitions':[{'topic':'" + topic + "','partition':0}]}").expect(204);
+        return instance;
+    }
+
+    @Test
+    void halfAnEmojiInARecordWithAJsonSchemaIsWrittenAndRead() throws IOException {
+        String topic = create("cut", 1);
+        String whole = "{'\\ud83d\\udc4d':'" + "a😀".repeat(3_000) + "'}";
+        Reply written = user.post(topic, "{'value_schema':'{}','records':[{'value':" + whole
+                + "},{'value':'\\ud83d'}]}", "Content-Type: application/vnd.kafka.jsonschema.v2+json").expect(200);
+        byte[] json = "\"\\ude00b\\ud83d\"".getBytes(StandardCharsets.UTF_8);
+        try (Producer producer = Producer.open(server.clientSettings())) {
+            producer.send(Event.of("cut", null, ByteBuffer.allocate(5 + json.length).put((byte) 0)
+                    .putInt(Integer.parseInt(written.text("value_schema_id"))).put(json).array())).join();
+        }
+
+        Reply page = user.get(topic + "/records").expect(200);
+
+        assertEquals("a😀".repeat(3_000), page.at("records", 0, "value", "👍"));
+        assertEquals("\ud83d", page.at("records", 1, "value"));
+        assertEquals("\ude00b\ud83d", page.at("records", 2, "value"));
     }
 
     @Test

@@ -166,11 +166,24 @@ class SecureRestProxyTest {
         as("ann", ALLOWED).post(instance + "/offsets", "{'offsets':" + partition).expect(200);
         as("ann", ALLOWED).send("DELETE", instance, "").expect(204);
 
-        bob.post("/consumers/billing", create).expect(200);
+        bob.post("/consumers/billing", create.replace("}", ",'auto.commit.enable':false}")).expect(200);
         bob.post(instance + "/assignments", "{'partitions':[{'topic':'orders','partition':0}]}").expect(204);
         bob.await("GET", instance + "/records", "value").expect(403);
         bob.post(instance + "/offsets", "{'offsets':" + partition).expect(403);
         bob.send("DELETE", instance, "").expect(204);
+    }
+
+    @Test
+    void aConsumerGetsItsRecordsOverTls() throws IOException {
+        admin.createTopic(new Admin.NewTopic("receipts", 1, (short) 1, Map.of()), false);
+        ProxyUser user = as("node", OTHER);
+        String instance = "/consumers/auditing/instances/a";
+        user.post("/topics/receipts", "1").expect(200);
+        user.post("/consumers/auditing", "{'name':'a','format':'json','auto.offset.reset':'earliest'}").expect(200);
+        user.post(instance + "/assignments", "{'partitions':[{'topic':'receipts','partition':0}]}").expect(204);
+
+        assertEquals("[1]", user.await("GET", instance + "/records", "value").expect(200).column("value"));
+        user.send("DELETE", instance, "").expect(204);
     }
 
     @Test
