@@ -5,9 +5,9 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
-import java.net.UnknownHostException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 import moldau.base.Endpoint;
 import moldau.base.Network;
 import moldau.base.Work;
@@ -16,19 +16,22 @@ import moldau.base.Work;
 /// its addresses are tried one after the other.
 final class Connecting implements OsLoop.Ready {
     private final Endpoint to;
+    private final HostAddresses hosts;
     private final OsLoop loop;
     private final int receiveBytes;
     private final int sendBytes;
     private final OsConnection connection;
-    private InetAddress[] addresses;
+    private List<InetAddress> addresses = List.of();
     private int tried;
     private SocketChannel channel;
     private SelectionKey key;
 
     /// @param receiveBytes of the socket's buffer; -1 leaves it to the system
     /// @param sendBytes likewise
-    Connecting(Endpoint to, OsLoop loop, int receiveBytes, int sendBytes, Network.Connection.Events events) {
+    Connecting(Endpoint to, HostAddresses hosts, OsLoop loop, int receiveBytes, int sendBytes,
+            Network.Connection.Events events) {
         this.to = to;
+        this.hosts = hosts;
         this.loop = loop;
         this.receiveBytes = receiveBytes;
         this.sendBytes = sendBytes;
@@ -42,7 +45,7 @@ final class Connecting implements OsLoop.Ready {
     void begin(Work work) {
         InetAddress literal = literal(to.host());
         if (literal != null) {
-            addresses = new InetAddress[] {literal};
+            addresses = List.of(literal);
             if (loop.isCurrent()) {
                 // Not at once: nothing may be told from within `connect`.
                 loop.atTurnEnd(this::tryNext);
@@ -55,11 +58,7 @@ final class Connecting implements OsLoop.Ready {
     }
 
     private void lookUp() {
-        try {
-            addresses = InetAddress.getAllByName(to.host());
-        } catch (UnknownHostException e) {
-            addresses = new InetAddress[0];
-        }
+        addresses = hosts.of(to);
     }
 
     private static InetAddress literal(String host) {
@@ -73,25 +72,30 @@ final class Connecting implements OsLoop.Ready {
     private void tryNext() {
         if (connection.isClosed()) return;
         Network.Connection.Reason reason = Network.Connection.Reason.REFUSED;
-        while (addresses != null && tried < addresses.length) {
+        while (tried < addresses.size()) {
+            InetSocketAddress address = new InetSocketAddress(addresses.get(tried++), to.port());
             try {
                 channel = SocketChannel.open();
                 channel.configureBlocking(false);
                 // Before it connects: the window's scale depends on it.
                 if (receiveBytes > 0) channel.setOption(StandardSocketOptions.SO_RCVBUF, receiveBytes);
                 if (sendBytes > 0) channel.setOption(StandardSocketOptions.SO_SNDBUF, sendBytes);
-                connection.opening(channel);
-                InetSocketAddress address = new InetSocketAddress(addresses[tried++], to.port());
+                connection.opening(channel, this::noteFailure);
                 boolean connected = channel.connect(address);
                 key = channel.register(loop.selector(), SelectionKey.OP_CONNECT, this);
                 if (connected) opened();
                 return;
             } catch (IOException e) {
-                OsConnection.shut(channel);
+                // There is no channel if the process has run out of file descriptors.
+                if (channel != null) OsConnection.shut(channel);
                 reason = reason(e);
             }
         }
         connection.close(reason);
+    }
+
+    private void noteFailure() {
+        if (addresses.size() > 1) hosts.failed(to, addresses.get(tried - 1));
     }
 
     private static Network.Connection.Reason reason(IOException e) {
@@ -105,7 +109,7 @@ final class Connecting implements OsLoop.Ready {
             if (channel.finishConnect()) opened();
         } catch (IOException e) {
             OsConnection.shut(channel);
-            if (tried < addresses.length) {
+            if (tried < addresses.size()) {
                 tryNext();
             } else {
                 connection.close(reason(e));

@@ -28,6 +28,8 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
     private OsLoop loop;
     private SocketChannel channel;
     private SelectionKey key;
+    /// Null unless the connection is on its way to the peer.
+    private Runnable ifNeverOpen;
     private Endpoint peer;
     private Endpoint local;
     private State state = State.NEW;
@@ -44,8 +46,11 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
     }
 
     /// `channel` is on its way to the peer: closing this connection closes it.
-    void opening(SocketChannel channel) {
+    ///
+    /// @param ifNeverOpen runs if the connection is closed before it has opened
+    void opening(SocketChannel channel, Runnable ifNeverOpen) {
         this.channel = channel;
+        this.ifNeverOpen = ifNeverOpen;
     }
 
     /// A connection that was accepted or has connected begins its life here.
@@ -58,6 +63,7 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
         peer = endpoint(channel.getRemoteAddress());
         local = endpoint(channel.getLocalAddress());
         state = State.OPEN;
+        ifNeverOpen = null;
         key.attach(this);
         updateInterest(false);
         events.onOpen(this);
@@ -255,6 +261,7 @@ final class OsConnection implements Network.Connection, OsLoop.Ready {
         state = State.CLOSED;
         outgoing.clear();
         if (channel != null) shut(channel);
+        if (ifNeverOpen != null) ifNeverOpen.run();
         loop.atTurnEnd(() -> events.onClosed(this, reason));
     }
 

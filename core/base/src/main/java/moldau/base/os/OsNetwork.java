@@ -18,27 +18,33 @@ import moldau.base.fault.NetworkFault;
 /// TCP of the machine.
 final class OsNetwork implements Network {
     private final Work work;
+    private final HostAddresses hosts;
     private final int receiveBytes;
     private final int sendBytes;
 
     OsNetwork(Work work) {
-        this(work, -1, -1);
+        this(work, InetAddress::getAllByName);
     }
 
-    private OsNetwork(Work work, int receiveBytes, int sendBytes) {
+    OsNetwork(Work work, HostAddresses.NameService names) {
+        this(work, new HostAddresses(names), -1, -1);
+    }
+
+    private OsNetwork(Work work, HostAddresses hosts, int receiveBytes, int sendBytes) {
         this.work = work;
+        this.hosts = hosts;
         this.receiveBytes = receiveBytes;
         this.sendBytes = sendBytes;
     }
 
     @Override
     public Network receiving(int bytes) {
-        return new OsNetwork(work, bytes, sendBytes);
+        return new OsNetwork(work, hosts, bytes, sendBytes);
     }
 
     @Override
     public Network sending(int bytes) {
-        return new OsNetwork(work, receiveBytes, bytes);
+        return new OsNetwork(work, hosts, receiveBytes, bytes);
     }
 
     @Override
@@ -99,7 +105,7 @@ final class OsNetwork implements Network {
 
     @Override
     public Connection connect(Endpoint to, Loop loop, Connection.Events events) {
-        Connecting connecting = new Connecting(to, (OsLoop) loop, receiveBytes, sendBytes, events);
+        Connecting connecting = new Connecting(to, hosts, (OsLoop) loop, receiveBytes, sendBytes, events);
         connecting.begin(work);
         return connecting.connection();
     }

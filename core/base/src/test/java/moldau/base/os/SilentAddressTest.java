@@ -1,0 +1,54 @@
+package moldau.base.os;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import moldau.base.Endpoint;
+import moldau.base.Loop;
+import moldau.base.Network.Connection;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/// A name whose first address neither accepts nor refuses, as that of a machine that is down. Linux behaves so on
+/// loopback while a listener's backlog is full.
+@EnabledOnOs(OS.LINUX)
+class SilentAddressTest {
+    @Test
+    void aCallerThatGivesUpAndTriesAgainReachesTheNextAddress() throws IOException {
+        InetAddress[] both = {InetAddress.getByName("127.0.0.2"), InetAddress.getByName("127.0.0.3")};
+        try (var stage = new OsStage();
+                var silent = new ServerSocket(0, 1, both[0]);
+                var alive = new ServerSocket(silent.getLocalPort(), 1_000, both[1])) {
+            var network = new OsNetwork(stage.world().work(), _ -> both);
+            Loop loop = stage.world().loops().data(0);
+            var to = new Endpoint("brokers", alive.getLocalPort());
+
+            // The first attempts fill the backlog, in which they stay when they are closed.
+            stage.until(() -> attempt(network, to, loop).equals("127.0.0.3"));
+        }
+    }
+
+    /// @return the address that has accepted; empty if none has in time
+    private static String attempt(OsNetwork network, Endpoint to, Loop loop) {
+        var reached = new CompletableFuture<String>();
+        Connection connection = network.connect(to, loop, new Connection.Events() {
+            @Override
+            public void onOpen(Connection it) {
+                reached.complete(it.peer().host());
+            }
+
+            @Override
+            public void onBytes(Connection it, ByteBuffer borrowed) {}
+
+            @Override
+            public void onClosed(Connection it, Connection.Reason reason) {}
+        });
+        String address = reached.completeOnTimeout("", 300, TimeUnit.MILLISECONDS).join();
+        loop.insist(connection::close);
+        return address;
+    }
+}
