@@ -3,7 +3,9 @@ package moldau.client.net;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import moldau.base.Endpoint;
 import moldau.wire.conversation.Link;
 import moldau.wire.message.MetadataResponse;
@@ -17,9 +19,14 @@ final class Entrances {
     private static final long PREFERRED_MS = 30_000;
     /// A broker that has answered within this time need not show that it is there.
     private static final long RECENT_MS = 1_000;
+    /// For how long a broker's address is believed. Another broker may have taken it over, and then nothing fails.
+    private static final long BELIEVED_MS = 300_000;
 
     private final Links links;
     private volatile List<MetadataResponse.Broker> brokers = List.of();
+    private volatile long learntMs;
+    /// Where a request has failed since the latest metadata.
+    private final Set<Endpoint> failed = ConcurrentHashMap.newKeySet();
     /// Null before the first of their kind.
     private volatile Heard preferred;
     private volatile Heard last;
@@ -32,11 +39,26 @@ final class Entrances {
 
     void learn(MetadataResponse response) {
         brokers = response.brokers();
+        learntMs = links.nowMs();
+        failed.clear();
     }
 
-    /// The brokers of the latest metadata.
-    List<MetadataResponse.Broker> brokers() {
-        return brokers;
+    void failed(Endpoint at) {
+        failed.add(at);
+    }
+
+    /// Where a broker listens. It blocks for new metadata if that is not known, or if the broker may have moved.
+    ///
+    /// @return null if the cluster has no such broker
+    Endpoint ofBroker(int id) {
+        Endpoint known = addressIn(brokers, id);
+        if (known != null && !failed.contains(known) && links.nowMs() - learntMs < BELIEVED_MS) return known;
+        return addressIn(links.metadata(List.of(), false).brokers(), id);
+    }
+
+    private static Endpoint addressIn(List<MetadataResponse.Broker> brokers, int id) {
+        for (var each : brokers) if (each.nodeId() == id) return new Endpoint(each.host(), each.port());
+        return null;
     }
 
     List<Endpoint> ofBrokers() {

@@ -291,6 +291,7 @@ public final class Links implements AutoCloseable {
             @Override
             public void unanswered(Silence why) {
                 if (why.cause() == Silence.Cause.UNSAFE || why.cause() == Silence.Cause.DENIED) wasTurnedAway = true;
+                entrances.failed(at);
                 answer.completeExceptionally(failure.hasHappened() ? failure.exception() : failure(at, request, why));
             }
 
@@ -491,16 +492,12 @@ public final class Links implements AutoCloseable {
     }
 
     /// Where broker `id` listens, or the controller of that id among controllers. Blocks if it is not
-    /// known.
+    /// known, or may have changed.
     public Endpoint broker(int id) {
         if (controllers != null) return controllers.at(id);
-        for (int tries = 0; tries < 2; tries++) {
-            if (tries > 0 || entrances.brokers().isEmpty()) metadata(List.of(), false);
-            for (var each : entrances.brokers()) {
-                if (each.nodeId() == id) return new Endpoint(each.host(), each.port());
-            }
-        }
-        throw new Unreachable("broker " + id + " is not in the cluster");
+        Endpoint at = entrances.ofBroker(id);
+        if (at == null) throw new Unreachable("broker " + id + " is not in the cluster");
+        return at;
     }
 
     /// Every broker. Blocks.

@@ -59,8 +59,12 @@ public final class TopicLookup {
         }
     }
 
+    private long deadlineMs() {
+        return links.nowMs() + Math.min(blockMs, Long.MAX_VALUE / 2);
+    }
+
     private Leaders.Topic ask(String name, int partition) {
-        long deadlineMs = links.nowMs() + Math.min(blockMs, Long.MAX_VALUE / 2);
+        long deadlineMs = deadlineMs();
         RuntimeException why = null;
         for (int tries = 1; ; tries++) {
             try {
@@ -99,17 +103,26 @@ public final class TopicLookup {
         throw refused;
     }
 
-    private static void pause(long ms) {
-        try {
-            Thread.sleep(ms);
-        } catch (InterruptedException e) {
-            throw Unreachable.interrupted();
-        }
+    private void pause(long ms) {
+        if (!links.sleep(ms)) throw Unreachable.interrupted();
     }
 
     /// Who leads and keeps the partitions of a topic, as of now.
     public Cluster cluster(String topic) {
-        await(topic, -1);
+        long deadlineMs = deadlineMs();
+        for (int tries = 1; ; tries++) {
+            await(topic, -1);
+            Cluster heard = describe(topic);
+            if (!heard.partitionsForTopic(topic).isEmpty()) return heard;
+            // This broker has not heard of the topic yet, or it was deleted. A partitioner would divide by zero.
+            leaders.look(List.of(topic));
+            long leftMs = deadlineMs - links.nowMs();
+            if (leftMs <= 0) throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION, "topic " + topic, null);
+            pause(Math.min(leftMs, links.patience().retry().ms(tries, links.random())));
+        }
+    }
+
+    private Cluster describe(String topic) {
         var request = MetadataRequest.DEFAULT.withAllowAutoTopicCreation(false)
                 .withTopics(List.of(MetadataRequest.Topic.DEFAULT.withName(topic)));
         // Any broker that is known will do: the bootstrap servers may be gone by now.
