@@ -177,10 +177,7 @@ final class ConsumerInstance {
         boolean isSent = false;
         try (var page = new ResponsePage(call.http().memory())) {
             collect(call, page, firsts);
-            // A write to a caller who has given up waiting would succeed, and the next request would skip the records.
-            if (!page.isEmpty() && call.http().hasCallerClosed()) {
-                throw new ProxyError(ProxyError.BAD_REQUEST, "keep the connection open until the response has come");
-            }
+            if (!page.isEmpty()) call.checkCallerWaits();
             page.send(call.http(), format.mediaType(), "", "");
             isSent = true;
             // A position counts without records too. Otherwise the next instance would begin at a later end.

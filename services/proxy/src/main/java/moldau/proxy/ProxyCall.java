@@ -63,6 +63,17 @@ record ProxyCall(Call http, ProxyCaller caller, Callers addresses) {
         return Duration.ofMillis(Math.min(TIMEOUT_MS_MAX, ms < 0 ? otherwiseMs : ms));
     }
 
+    /// Ends a request whose caller has given up waiting. A write to that caller would succeed, so records would count
+    /// as delivered. Call it only between the body's end and the response.
+    void checkCallerWaits() {
+        try {
+            if (!http.hasCallerClosed()) return;
+        } catch (IOException _) {
+            // The connection was reset.
+        }
+        throw new ProxyError(ProxyError.BAD_REQUEST, "keep the connection open until the response has come");
+    }
+
     /// The media type of the body, without parameters; empty if the request names none.
     String mediaType() {
         String header = http.header("Content-Type");

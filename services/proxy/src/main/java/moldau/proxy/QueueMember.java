@@ -41,6 +41,8 @@ final class QueueMember {
     private final PackedJob.Packer packer;
     private final ShareWorker<PackedJob> worker;
     private final Set<Place> held = new HashSet<>();
+    /// The take that waits for jobs; null at other times.
+    private ProxyCall taking;
 
     QueueMember(ProxyCall call, Purpose purpose, ReaderSlots slots, Runnable beforeWait) {
         this.purpose = purpose;
@@ -55,6 +57,7 @@ final class QueueMember {
             worker = new ShareWorker<>(settings, packer, () -> {
                 beforeWait.run();
                 packer.checkAdmitted();
+                if (taking != null) taking.checkCallerWaits();
             });
         } catch (RuntimeException | Error e) {
             own.close();
@@ -64,11 +67,18 @@ final class QueueMember {
         worker.subscribe(List.of(purpose.topic));
     }
 
-    /// The jobs can be unpacked until [#forgetContent] is called.
-    List<PackedJob> take(Duration timeout) {
+    /// The jobs can be unpacked until [#forgetContent] is called. A take whose caller has gone throws, because each
+    /// job that it got would lose one of its deliveries unseen.
+    List<PackedJob> take(ProxyCall call, Duration timeout) {
         assert held.isEmpty() : held;
         packer.checkRoom();
-        return hold(worker.pollOnce(timeout, JOINING));
+        call.checkCallerWaits();
+        taking = call;
+        try {
+            return hold(worker.pollOnce(timeout, JOINING));
+        } finally {
+            taking = null;
+        }
     }
 
     private List<PackedJob> hold(Map<TopicPartition, List<PackedJob>> polled) {

@@ -70,7 +70,7 @@ final class QueueRoutes implements AutoCloseable {
         OutputStream out;
         List<PackedJob> jobs;
         try {
-            jobs = member.take(timeout);
+            jobs = member.take(call, timeout);
             out = new BufferedOutputStream(call.http().stream(ProxyCall.JSON), ProxyCall.READ_BYTES);
             int written = write(call, jobs, format, out);
             member.forgetContent();

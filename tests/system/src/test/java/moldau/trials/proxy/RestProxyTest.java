@@ -377,6 +377,18 @@ class RestProxyTest {
     }
 
     @Test
+    void aTakeThatItsCallerHasGivenUpWaitsForNoJob() throws Exception {
+        create("late-jobs", 1);
+        try (Exchange abandoned = user.begin("POST /queues/gone/take?topic=late-jobs&timeout=30000 HTTP/1.1")) {
+            // The take is under way once its member has created the group.
+            while (admin.groups().shares().find("gone") == null) Thread.sleep(10);
+            abandoned.socket().shutdownOutput();
+
+            assertEquals("400 Bad Request", abandoned.next("HTTP/1.1 "));
+        }
+    }
+
+    @Test
     void aStreamOfVersion3IsAnsweredRecordByRecord() throws IOException {
         String topic = create("streamed", 1);
         try (Exchange stream = user.begin("POST " + v3("streamed") + " HTTP/1.1", "Transfer-Encoding: chunked")) {
