@@ -50,6 +50,8 @@ final class HostedShare implements Requester {
 
     private static final Logger LOG = LoggerFactory.getLogger(HostedShare.class);
     private static final long IDLE_MS = 60_000;
+    /// For one that is not cheap to read again. A worker that comes by now and then may never stay for that long.
+    private static final long COSTLY_IDLE_MS = 25 * 3_600_000;
     private static final int DEAD_LETTERS_AT_ONCE = 500;
     /// So many waiting records are read again without a noticeable pause.
     private static final int CHEAP_RECORDS = 10_000;
@@ -185,9 +187,11 @@ final class HostedShare implements Requester {
         return machine != null && sleepers.isEmpty() && !isWriting && machine.isAtRest();
     }
 
-    /// Whether few records wait. What is known of waiting records is lost with this, and read from the log again.
+    /// What is known of waiting records is lost with this, and later records are not delivered until those have been
+    /// read from the log again. In remote storage, each of them may cost a download.
     boolean isCheapToReadAgain() {
-        return machine.unfinishedCount() <= CHEAP_RECORDS;
+        boolean downloads = terms().rules().scheduling().readsRecords() && partition.isRemote(machine.start());
+        return machine.unfinishedCount() <= (downloads ? 0 : CHEAP_RECORDS);
     }
 
     /// The member may be of a group that has begun anew, so it waits until the coordinator has taken a write of this.
@@ -398,7 +402,10 @@ final class HostedShare implements Requester {
         // Dead letters that wait would keep it for ever, though its group may be gone.
         isInDoubt |= isUnused && isSendingLetters;
         isInDoubt |= limit == QueueLimit.STATE_SIZE && nowMs - writtenMs >= ROOM_CHECK_MS;
-        if (isUnused && isIdle() && delays().isEmpty()) end(Errors.NONE);
+        boolean isWorthKeeping = !isCheapToReadAgain() && nowMs - usedMs < COSTLY_IDLE_MS;
+        // If its group is gone, a refused write frees the memory.
+        isInDoubt |= isUnused && isWorthKeeping && nowMs - writtenMs >= IDLE_MS;
+        if (isUnused && isIdle() && delays().isEmpty() && !isWorthKeeping) end(Errors.NONE);
         else changed();
     }
 
