@@ -2,6 +2,7 @@ package moldau.backup;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import moldau.backup.Manifest.Partition;
@@ -32,6 +34,10 @@ import moldau.wire.message.MetadataResponse;
 /// The order of the steps makes it safe to restore. Group offsets are read first, so none is beyond the records. Then
 /// the transactions that are open end, so that each transaction that was committed before the backup is whole in all
 /// its partitions. Only then are the end offsets read. The schemas come last, so that no record names a missing one.
+///
+/// Streams deletes the records of a repartition topic when it has processed them. If that happens before they are
+/// copied, their results lie beyond the end offsets, and the backup would have neither. So these topics come first, and
+/// if a deletion overtakes their copy, another round begins with new end offsets.
 public final class Backup {
     /// A quota for this client id limits the rate of backups.
     public static final String CLIENT_ID = "moldau-backup";
@@ -41,6 +47,11 @@ public final class Backup {
     /// No backup has these, and metadata tells that a topic is internal only to those who may describe it.
     private static final Set<String> INTERNAL =
             Set.of("__consumer_offsets", "__transaction_state", "__share_group_state", REMOTE_LOG_METADATA);
+    /// The names that Streams gives to repartition topics, also to those of foreign-key joins.
+    private static final Predicate<String> IS_REPARTITION =
+            Pattern.compile("(?i).*-(repartition|subscription-(registration|response)(-\\d+)?-topic)")
+                    .asMatchPredicate();
+    private static final int ROUNDS_MAX = 10;
     private static final long TRANSACTIONS_WAIT_MS = 10_000;
     private static final byte READ_COMMITTED = 1;
 
@@ -54,6 +65,7 @@ public final class Backup {
     private final Set<String> leftOut = new HashSet<>();
     private Checkpoint checkpoint;
     private EarlierCopies earlier;
+    private int round = 1;
 
     /// @param topics which topics to copy. The schemas are always copied.
     /// @param isFull whether to copy everything again, whatever earlier backups have
@@ -247,9 +259,27 @@ public final class Backup {
                 sources = left;
                 continue;
             }
-            return topics(sources, copy(owners, starts, ends));
+            Map<TopicPartition, Partition> copied = copy(owners, IS_REPARTITION, starts, ends);
+            if (beginsAnotherRound(copied, starts)) continue;
+            copied.putAll(copy(owners, IS_REPARTITION.negate(), starts, ends));
+            return topics(sources, owners.keySet().stream().map(copied::get).toList());
         }
         return List.of();
+    }
+
+    private boolean beginsAnotherRound(Map<TopicPartition, Partition> copied, Map<TopicPartition, Long> starts) {
+        TopicPartition overtaken = copied.keySet().stream().filter(each -> copied.get(each).start() > starts.get(each))
+                .sorted().findFirst().orElse(null);
+        if (overtaken == null) return false;
+        if (round == ROUNDS_MAX) {
+            notes.accept("The backup may lack results of the records in " + overtaken + ", because their deletion kept"
+                    + " overtaking it.");
+            return false;
+        }
+        // The next round builds on the checkpoint, and the files that it replaces are deleted with the checkpoint.
+        checkpoint.save();
+        round++;
+        return true;
     }
 
     private Set<Uuid> liveTopicIds() {
@@ -276,10 +306,12 @@ public final class Backup {
         return owners;
     }
 
-    private List<Partition> copy(
-            Map<TopicPartition, Source> owners, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+    /// @return the partitions of the wanted topics, without those that are gone
+    private Map<TopicPartition, Partition> copy(Map<TopicPartition, Source> owners, Predicate<String> isWanted,
+            Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
         Set<Uuid> deleted = ConcurrentHashMap.newKeySet();
-        return Workers.map(admin, List.copyOf(owners.keySet()), options.threads(), each -> {
+        List<TopicPartition> names = owners.keySet().stream().filter(each -> isWanted.test(each.topic())).toList();
+        List<Partition> copies = Workers.map(admin, names, options.threads(), each -> {
             Source source = owners.get(each);
             if (deleted.contains(source.topic.topicId())) return null;
             try {
@@ -292,12 +324,16 @@ public final class Backup {
                 return null;
             }
         });
+        var copied = new HashMap<TopicPartition, Partition>();
+        for (int i = 0; i < names.size(); i++) if (copies.get(i) != null) copied.put(names.get(i), copies.get(i));
+        return copied;
     }
 
     private Partition copy(Source source, TopicPartition name, long start, long end) {
         String topicId = source.topic.topicId().toString();
         Partition before = earlier.toBuildOn(topicId, name, admin.links().wallMs(), source.compaction());
-        String stem = BackupStore.recordFolder(id) + source.number + "-" + name.partition() + "-";
+        String stem = BackupStore.recordFolder(id) + source.number + "-" + name.partition() + "-"
+                + (round == 1 ? "" : round + "-");
         Partition copied = new PartitionBackup(store, admin, name, source.topic.topicId(), notes,
                 part -> checkpoint.reached(topicId, name, part)).copy(stem, before, start, end);
         try {

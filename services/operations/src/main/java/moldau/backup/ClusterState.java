@@ -1,5 +1,6 @@
 package moldau.backup;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +19,18 @@ public record ClusterState(
                 group.offsets.stream().filter(each -> !topics.contains(each.topic)).toList()))
                 .filter(group -> !group.offsets.isEmpty()).toList();
         return new ClusterState(left, settings, acls, users, quotas);
+    }
+
+    /// The state after a topic has grown. Its share groups read the new partitions from their first record.
+    ClusterState withPartitions(String topic, int oldCount, int newCount) {
+        if (newCount <= oldCount) return this;
+        List<GroupOffsets> grown = groups.stream().map(group -> {
+            if (!group.isShare || group.offsets.stream().noneMatch(each -> each.topic.equals(topic))) return group;
+            var offsets = new ArrayList<>(group.offsets);
+            for (int i = oldCount; i < newCount; i++) offsets.add(new Offset(topic, i, 0, ""));
+            return new GroupOffsets(group.group, true, offsets);
+        }).toList();
+        return new ClusterState(grown, settings, acls, users, quotas);
     }
 
     /// @param isShare whether the offsets are the start offsets of a share group

@@ -286,6 +286,10 @@ public final class Restore {
         }
         oldestMs.forEach(this::warnOfRetention);
         int restored = state.groups(groups.idleFrom(starts, notes), ends);
+        if (restored < groups.idle().size()) {
+            notes.accept("Some groups lack offsets, and may skip records. Before you start them, restore with --only"
+                    + " offsets: --skip-existing sets none in a finished topic.");
+        }
         targets.forEach(this::unmark);
         if (stateChanges != null) state.access(stateChanges);
         var failures = new ArrayList<>(state.failures());

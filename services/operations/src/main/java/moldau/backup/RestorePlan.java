@@ -101,7 +101,13 @@ public record RestorePlan(
         var topics = new TreeMap<String, Topic>();
         before.topics().forEach(each -> topics.put(each.name(), each));
         after.topics().forEach(each -> topics.merge(each.name(), each, RestorePlan::continued));
-        return of(before, source, List.copyOf(topics.values()), untilMs, gaps(before, after));
+        ClusterState state = before.state();
+        for (Topic each : before.topics()) {
+            int count = topics.get(each.name()).partitions().size();
+            state = state.withPartitions(each.name(), each.partitions().size(), count);
+        }
+        return of(new Manifest(before.summary(), before.topics(), state), source, List.copyOf(topics.values()), untilMs,
+                gaps(before, after));
     }
 
     private static List<Gap> gaps(Manifest before, Manifest after) {

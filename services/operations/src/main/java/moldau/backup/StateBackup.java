@@ -29,6 +29,7 @@ import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.DescribeUserScramCredentialsRequest;
 import moldau.wire.message.DescribeUserScramCredentialsResponse;
 import moldau.wire.message.ListGroupsResponse;
+import moldau.wire.message.MetadataResponse;
 
 /// Reads a cluster's group offsets, settings, ACLs, users and quotas.
 final class StateBackup {
@@ -88,7 +89,7 @@ final class StateBackup {
         for (ListGroupsResponse.Group group : listGroups()) {
             boolean isShare = "share".equalsIgnoreCase(group.groupType());
             Map<TopicPartition, Groups.Committed> committed = isShare
-                    ? admin.groups().shares().starts(group.groupId()) : admin.groups().committed(group.groupId());
+                    ? shareStarts(group.groupId()) : admin.groups().committed(group.groupId());
             List<Offset> offsets = new TreeMap<>(committed).entrySet().stream()
                     .filter(it -> it.getValue().offset() >= 0)
                     .map(it -> new Offset(it.getKey().topic(), it.getKey().partition(), it.getValue().offset(),
@@ -97,6 +98,23 @@ final class StateBackup {
             if (!offsets.isEmpty()) groups.add(new GroupOffsets(group.groupId(), isShare, offsets));
         }
         return groups;
+    }
+
+    /// A share group reads a partition that was added to its topic from the first record, but has no offset there until
+    /// a member has seen it. Without one, the restored group would begin at the end.
+    ///
+    /// @return with -1 where the group has not begun
+    private Map<TopicPartition, Groups.Committed> shareStarts(String group) {
+        var starts = new TreeMap<TopicPartition, Groups.Committed>();
+        admin.groups().shares().offsets(group, null)
+                .forEach((partition, it) -> starts.put(partition, new Groups.Committed(it.start(), -1, "")));
+        for (String name : starts.keySet().stream().map(TopicPartition::topic).distinct().toList()) {
+            if (!(admin.topic(name) instanceof MetadataResponse.Topic topic)) continue;
+            for (int i = 0; i < topic.partitions().size(); i++) {
+                starts.putIfAbsent(new TopicPartition(name, i), new Groups.Committed(0, -1, ""));
+            }
+        }
+        return starts;
     }
 
     /// A backup without the groups of one coordinator would look complete, so it waits for all of them. No broker

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -362,6 +363,54 @@ class BackupTest {
         // A consumer resets an offset below the start, by default to the end.
         assertEquals(List.of("2 unread"), site.values("trimmed-back"));
         assertEquals(2, site.admin.groups().committed("trimmer").get(new TopicPartition("trimmed-back", 0)).offset());
+    }
+
+    @Test
+    void whatStreamsPurgesDuringTheBackupIsKeptInItsResults() throws IOException {
+        String purged = "app-KTABLE-FK-JOIN-SUBSCRIPTION-RESPONSE-0000000014-topic";
+        List<String> results = List.of("app-A-changelog", "app-A-repartition");
+        site.run("topic", "create", purged, results.getFirst(), results.getLast());
+        site.write(purged, "waiting");
+        backUp(purged);
+        // The note about the missing file comes after the backup has read the end offsets.
+        Files.delete(Site.files(backups, ".batches").getFirst());
+        results.forEach(each -> site.write(each, "earlier"));
+        var isProcessed = new AtomicBoolean();
+
+        backUpWith("app-.*", note -> {
+            if (!note.contains("is copied again") || isProcessed.getAndSet(true)) return;
+            results.forEach(each -> site.write(each, "result"));
+            site.admin.deleteRecords(Map.of(new TopicPartition(purged, 0), 1L));
+        });
+
+        for (String each : results) {
+            assertEquals(0, restore(each).exit());
+            assertEquals(List.of("0 earlier", "1 result"), site.values(each + "-back"));
+        }
+        assertEquals(results.size(), Site.files(backups, ".batches").size());
+    }
+
+    @Test
+    void aQueueSkipsNoPartitionThatWasAddedWhileItsWorkersWereStopped() {
+        site.run("topic", "create", "jobs");
+        site.write("jobs", "done");
+        assertEquals(Map.of(),
+                site.admin.groups().shares().alterOffsets("stopped", Map.of(new TopicPartition("jobs", 0), 1L)));
+        backUp("jobs");
+        site.admin.createPartitions("jobs", 2, null);
+        Site.await("the partition", () -> site.admin.partitions("jobs").size() == 2);
+        long untilMs = System.currentTimeMillis();
+        Site.await("a later time", () -> System.currentTimeMillis() > untilMs);
+        backUp("jobs");
+
+        site.run("restore", backups, "--topics", "jobs", "--as", "jobs-newest");
+        site.run("restore", backups, "--topics", "jobs", "--as", "jobs-until", "--until", untilMs);
+
+        // Without a start offset, the group would begin at the end.
+        var starts = new ArrayList<String>();
+        site.admin.groups().shares().starts("stopped").forEach((each, at) -> starts.add(each + "@" + at.offset()));
+        assertEquals(List.of("jobs-0@1", "jobs-newest-0@1", "jobs-newest-1@0", "jobs-until-0@1", "jobs-until-1@0"),
+                starts);
     }
 
     private void backUpWith(String topics, Consumer<String> notes) {
