@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.Endpoint;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.requests.RequestContext;
 import org.apache.kafka.server.authorizer.AclCreateResult;
 import org.apache.kafka.server.authorizer.AclDeleteResult;
@@ -31,7 +32,8 @@ public final class Agent implements Authorizer {
             ((CompletableFuture<?>) System.getProperties().get("acme.entered")).complete(null);
             ((CompletableFuture<?>) System.getProperties().get("acme.release")).join();
         }
-        boolean isDenied = name.equals(System.getProperty("acme.denied"));
+        boolean deletesAll = name.equals("kafka-cluster") && actions.getFirst().operation() == AclOperation.DELETE;
+        boolean isDenied = deletesAll || name.equals(System.getProperty("acme.denied"));
         return List.of(isDenied ? AuthorizationResult.DENIED : AuthorizationResult.ALLOWED);
     }
 

@@ -53,10 +53,7 @@ public interface Kerberos {
         /// Whether the other end has proved who it is.
         boolean isOver();
 
-        /// The principal of who was let in.
+        /// The principal of who was let in, as its ticket has it.
         String peer();
-
-        /// For whom it wants to act: itself, unless it said another name.
-        String actsFor();
     }
 }

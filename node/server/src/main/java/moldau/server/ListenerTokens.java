@@ -7,6 +7,7 @@ import moldau.base.Saturating;
 import moldau.base.fault.Malformed;
 import moldau.broker.Node;
 import moldau.broker.security.BearerTokens;
+import moldau.broker.security.IssuerKeysMissing;
 import moldau.http.CallerClients;
 import moldau.http.Refusal;
 import moldau.http.TokenAccess;
@@ -25,6 +26,8 @@ record ListenerTokens(Node node, String listener, Function<String, Map<String, S
         BearerTokens.Good good;
         try {
             good = rules.judgeWithFreshKeys(token);
+        } catch (IssuerKeysMissing e) {
+            throw new Refusal(503, e.getMessage());
         } catch (Malformed e) {
             throw new Refusal(401, e.getMessage());
         }

@@ -12,7 +12,7 @@ public interface TokenAccess {
 
     /// Checks a token by the rules of the Kafka listener. Blocks if the provider is asked for a new key.
     ///
-    /// @throws Refusal with 401 and the reason, if the listener would refuse it
+    /// @throws Refusal with 401 and the reason, if the listener would refuse it, and with 503 if it cannot tell yet
     Claims check(String token);
 
     /// The cluster as a user sees it from an address. Does not connect yet.

@@ -167,18 +167,12 @@ final class OsKerberos implements Kerberos {
         public String peer() {
             return service;
         }
-
-        @Override
-        public String actsFor() {
-            return service;
-        }
     }
 
     private static final class Accepting implements Talk {
         private final Subject subject;
         private final SaslServer server;
         private String peer = "";
-        private String actsFor = "";
 
         Accepting(Subject subject, String service) {
             this.subject = subject;
@@ -186,12 +180,11 @@ final class OsKerberos implements Kerberos {
             this.server = as(subject, () -> Sasl.createSaslServer(GSSAPI, service, null, Map.of(), this::authorize));
         }
 
-        /// Who may act for whom is for the caller to say.
+        /// The authorization id is ignored, as in Apache Kafka: kafka-python and aiokafka send the broker's name there.
         private void authorize(Callback[] callbacks) throws SaslException {
             for (Callback each : callbacks) {
                 if (!(each instanceof AuthorizeCallback asked)) throw new SaslException("asks for " + each);
                 peer = asked.getAuthenticationID();
-                actsFor = asked.getAuthorizationID();
                 asked.setAuthorized(true);
             }
         }
@@ -210,11 +203,6 @@ final class OsKerberos implements Kerberos {
         @Override
         public String peer() {
             return peer;
-        }
-
-        @Override
-        public String actsFor() {
-            return actsFor;
         }
     }
 }

@@ -1,13 +1,17 @@
 package moldau.wire.sasl;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The file that `-Djava.security.auth.login.config` names, for who has no `sasl.jaas.config`: as Apache Kafka's
 /// scripts are told by `KAFKA_OPTS`.
 public final class JaasFile {
     private static final String PROPERTY = "java.security.auth.login.config";
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\{([^{}]+)}");
 
     private JaasFile() {}
 
@@ -23,9 +27,21 @@ public final class JaasFile {
         Map<String, List<Jaas.Entry>> found = Jaas.sections(ScramText.text(files.apply(file)));
         for (String each : sections) {
             if (!found.containsKey(each)) continue;
-            for (Jaas.Entry entry : found.get(each)) if (entry.moduleName().equals(module)) return entry;
+            for (Jaas.Entry entry : found.get(each)) if (entry.moduleName().equals(module)) return expanded(entry);
             return null;
         }
         return null;
+    }
+
+    /// As for the JDK, `${name}` in a value of the file is a system property, and `${/}` the separator of paths.
+    private static Jaas.Entry expanded(Jaas.Entry entry) {
+        var options = new LinkedHashMap<>(entry.options());
+        options.replaceAll((option, value) -> REFERENCE.matcher(value).replaceAll(found -> {
+            String text = System.getProperty(found.group(1).equals("/") ? "file.separator" : found.group(1));
+            if (text != null) return Matcher.quoteReplacement(text);
+            throw new IllegalArgumentException("the option " + option + " of " + entry.moduleName()
+                    + " in the JAAS file refers to a system property that is not set");
+        }));
+        return new Jaas.Entry(entry.module(), options);
     }
 }

@@ -155,8 +155,10 @@ final class TopicScreens {
                 .withNumPartitions(-1).withReplicationFactor((short) -1).withConfigs(List.of());
     }
 
-    /// By id a topic keeps its name to itself, if it may not be seen.
+    /// By id a topic keeps its name to itself, if it may not be seen. As in Apache Kafka, `Delete` on the cluster
+    /// covers every topic, even one whose own ACLs deny it.
     static Screened delete(Access access, DeleteTopicsRequest question) {
+        if (access.sees(AclOperation.DELETE)) return Screened.all(question);
         var refused = new ArrayList<DeleteTopicsResponse.Topic>(0);
         Predicate<String> isThere = KeptTopics.liveOrKeptNames(access.image());
         var names = Access.sift(question.topicNames(), name -> mayDelete(access, name, isThere),

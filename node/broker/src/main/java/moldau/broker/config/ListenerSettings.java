@@ -13,7 +13,18 @@ public final class ListenerSettings {
 
     /// @throws SettingsRefused if a value of the listener's own is none
     public static Settings of(Settings all, String listener) {
-        String prefix = "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
+        return behind("listener.name." + listener.toLowerCase(Locale.ROOT) + ".", all, "the listener " + listener);
+    }
+
+    /// Those of one SASL mechanism, for which `listener.name.<name>.<mechanism>.` counts over the listener's own.
+    ///
+    /// @param own the result of [#of]
+    /// @throws SettingsRefused if a value of the mechanism's own is invalid
+    public static Settings ofMechanism(Settings own, String mechanism) {
+        return behind(mechanism.toLowerCase(Locale.ROOT) + ".", own, "the SASL mechanism " + mechanism);
+    }
+
+    private static Settings behind(String prefix, Settings all, String owner) {
         var texts = new HashMap<>(all.given());
         for (Map.Entry<String, String> each : all.given().entrySet()) {
             if (each.getKey().startsWith(prefix)) {
@@ -23,7 +34,7 @@ public final class ListenerSettings {
         return switch (Settings.parse(all.table(), texts)) {
             case Settings.Parsed.Good(Settings settings) -> settings;
             case Settings.Parsed.Bad(List<String> complaints) -> throw SettingsRefused.because(
-                    "Settings of the listener " + listener + ": " + String.join("; ", complaints));
+                    "Settings of " + owner + ": " + String.join("; ", complaints));
         };
     }
 }

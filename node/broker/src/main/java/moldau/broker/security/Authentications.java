@@ -106,7 +106,8 @@ public final class Authentications {
         }
 
         private Principal named(Connection it) {
-            if (maker != null) return mechanisms.isEmpty() ? made(it) : Principal.ANONYMOUS;
+            if (!mechanisms.isEmpty()) return Principal.ANONYMOUS;
+            if (maker != null) return made(it);
             if (it.certifiedName().isEmpty()) return Principal.ANONYMOUS;
             String name = names.of(it.certifiedName());
             if (name == null) throw new Malformed(
@@ -154,11 +155,20 @@ public final class Authentications {
                     isSasl ? mechanisms(world, own, listener) : Map.of(), maker, superUsers,
                     own.get(AccessSettings.SASL_SERVER_MAX_RECEIVE_SIZE),
                     new SaslLogin.Terms(own.get(AccessSettings.CONNECTION_FAILED_AUTHENTICATION_DELAY_MS),
-                            Math.max(0, own.get(AccessSettings.CONNECTIONS_MAX_REAUTH_MS)), world.audit()),
+                            isSasl ? lifetimesMs(own) : Map.of(), world.audit()),
                     world.work());
         } catch (IllegalArgumentException e) {
             throw SettingsRefused.because("Listener " + listener.name() + ": " + e.getMessage());
         }
+    }
+
+    private static Map<String, Long> lifetimesMs(Settings own) {
+        var lifetimesMs = new HashMap<String, Long>();
+        for (String each : own.get(AccessSettings.SASL_ENABLED_MECHANISMS)) {
+            long ms = ListenerSettings.ofMechanism(own, each).get(AccessSettings.CONNECTIONS_MAX_REAUTH_MS);
+            lifetimesMs.put(each, Math.max(0, ms));
+        }
+        return lifetimesMs;
     }
 
     private Map<String, Supplier<Exchange>> mechanisms(World world, Settings own, Listener listener) {
@@ -173,8 +183,9 @@ public final class Authentications {
             } else if (scram != null) {
                 offered.put(each, () -> new Exchange.ByScram(scram, users));
             } else if (each.equals(OAUTHBEARER)) {
-                var keys = new IssuerKeys(world.clock(), url -> Urls.read(world, url, List.of(), null), provider, own);
-                var tokens = new BearerTokens(world.clock(), keys, superUsers, own);
+                Settings its = ListenerSettings.ofMechanism(own, each);
+                var keys = new IssuerKeys(world.clock(), url -> Urls.read(world, url, List.of(), null), provider, its);
+                var tokens = new BearerTokens(world.clock(), keys, superUsers, its);
                 issuers.add(keys);
                 tokensByListener.put(listener.name(), tokens);
                 offered.put(each, () -> new Exchange.ByToken(tokens));

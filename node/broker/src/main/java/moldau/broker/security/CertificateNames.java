@@ -18,6 +18,8 @@ import java.util.regex.PatternSyntaxException;
 final class CertificateNames {
     private static final Pattern RULE = Pattern.compile(
             "\\s*(?:(DEFAULT)|RULE:((?:\\\\.|[^\\\\/])*)/((?:\\\\.|[^\\\\/])*)/([LU]?))\\s*(?:,|$)");
+    /// In a replacement: an escaped character, or a `$` with the number or the name of a group, if it has one.
+    private static final Pattern SPECIAL = Pattern.compile("\\\\.|\\$(?:(\\d)|\\{(\\w+)})?");
 
     private final List<Rule> rules = new ArrayList<>();
 
@@ -52,8 +54,8 @@ final class CertificateNames {
             if (each.pattern == null) return subject;
             Matcher matcher = each.pattern.matcher(subject);
             if (!matcher.matches()) continue;
-            String name = matcher.replaceFirst(literal(each.name, matcher.groupCount()));
-            return inLetters(name, each.letters);
+            // Apache Kafka replaces every match, even an empty one at the end, and ACLs name what results.
+            return inLetters(matcher.replaceAll(literal(each.name, matcher)), each.letters);
         }
         return null;
     }
@@ -67,14 +69,13 @@ final class CertificateNames {
         };
     }
 
-    /// A `$` that stands for no group stands for itself.
-    static String literal(String name, int groups) {
-        var text = new StringBuilder();
-        for (int i = 0; i < name.length(); i++) {
-            boolean isStray = name.charAt(i) == '$' && (i + 1 == name.length() || !Character.isDigit(name.charAt(i + 1))
-                    || name.charAt(i + 1) - '0' > groups);
-            text.append(isStray ? "\\$" : name.charAt(i));
-        }
-        return text.toString();
+    /// Returns the replacement for a matcher, in which a `$` that stands for none of its groups stands for itself.
+    static String literal(String replacement, Matcher matcher) {
+        return SPECIAL.matcher(replacement).replaceAll(found -> {
+            boolean isKept = found.group().startsWith("\\")
+                    || found.group(1) != null && Integer.parseInt(found.group(1)) <= matcher.groupCount()
+                    || found.group(2) != null && matcher.pattern().pattern().contains("(?<" + found.group(2) + ">");
+            return Matcher.quoteReplacement(isKept ? found.group() : "\\" + found.group());
+        });
     }
 }

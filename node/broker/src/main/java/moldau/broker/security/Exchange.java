@@ -53,6 +53,10 @@ interface Exchange {
 
         /// @param why in Apache Kafka's words, which say nothing of what was wrong
         record Refused(String why) implements Said {}
+
+        /// The proof cannot be checked now. The connection is closed without a response, because clients retry after
+        /// that, but not after a refusal.
+        record Undecided(String why) implements Said {}
     }
 
     /// PLAIN (RFC 4616): `authzid NUL user NUL password`.
@@ -129,6 +133,8 @@ interface Exchange {
             try {
                 String token = Bearer.token(message);
                 good = mayBlock ? tokens.judgeWithFreshKeys(token) : tokens.judge(token);
+            } catch (IssuerKeysMissing missing) {
+                return new Said.Undecided(missing.getMessage());
             } catch (Malformed bad) {
                 trouble = "Authentication failed: " + bad.getMessage();
                 return new Said.Challenge(ScramText.utf8(BAD));
@@ -167,11 +173,6 @@ interface Exchange {
             if (name == null) {
                 return new Said.Refused("Authentication failed: no rule in sasl.kerberos.principal.to.local.rules"
                         + " matches " + talk.peer());
-            }
-            // Some clients say the short name, which is the same user.
-            if (!talk.actsFor().equals(talk.peer()) && !talk.actsFor().equals(name)) {
-                return new Said.Refused(
-                        "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
             return new Said.Proved(answer, new Principal("User", name, false));
         }

@@ -68,8 +68,7 @@ final class IssuerKeys {
         SigningKeys known = keys;
         if (known.signed(token)) return;
         isWanted = true;
-        throw new Malformed(known.isEmpty() ? "the node could not load the token issuer's keys yet"
-                : BearerTokens.NOT_SIGNED);
+        throw known.isEmpty() ? new IssuerKeysMissing() : new Malformed(BearerTokens.NOT_SIGNED);
     }
 
     /// Whether the token names an unknown key, and the issuer may be asked for it now. On any thread.

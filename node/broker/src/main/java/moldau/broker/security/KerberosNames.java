@@ -87,7 +87,7 @@ final class KerberosNames {
         if (rule.whole != null && !rule.whole.matcher(text).matches()) return null;
         if (rule.from != null) {
             Matcher from = rule.from.matcher(text);
-            String to = CertificateNames.literal(rule.to, from.groupCount());
+            String to = CertificateNames.literal(rule.to, from);
             text = rule.all ? from.replaceAll(to) : from.replaceFirst(to);
         }
         return CertificateNames.inLetters(text, rule.letters);

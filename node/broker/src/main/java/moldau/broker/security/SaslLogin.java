@@ -59,8 +59,8 @@ final class SaslLogin implements ListenerAuthentication.Login {
     private Actor attempt;
 
     /// @param delayMs how long who fails waits for it
-    /// @param lifetimeMs after which a log-in has to be repeated; 0 for never
-    record Terms(int delayMs, long lifetimeMs, Audit audit) {}
+    /// @param lifetimesMs by mechanism, after which a log-in has to be repeated; 0 for never
+    record Terms(int delayMs, Map<String, Long> lifetimesMs, Audit audit) {}
 
     /// @param mechanisms that are offered, by their names
     /// @param work for those that take long
@@ -146,10 +146,8 @@ final class SaslLogin implements ListenerAuthentication.Login {
                 client.letIn(proved.principal(), lifetimeMs(proved));
                 client.sendBare(proved.bytes());
             }
-            case Exchange.Said.Refused(String why) -> {
-                failed(why);
-                client.turnAway(terms.delayMs(), why);
-            }
+            case Exchange.Said.Refused(String why) -> hangUp(why);
+            case Exchange.Said.Undecided(String why) -> hangUp(why);
         }
     }
 
@@ -194,6 +192,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
                     responder.send(SaslAuthenticateResponse.DEFAULT.withAuthBytes(challenge(bytes))::write);
             case Exchange.Said.Proved proved -> letIn(proved, responder);
             case Exchange.Said.Refused(String why) -> refuse(responder, why);
+            case Exchange.Said.Undecided(String why) -> hangUp(why);
         }
     }
 
@@ -213,9 +212,10 @@ final class SaslLogin implements ListenerAuthentication.Login {
 
     /// Returns 0 for a session that never ends. Clients could not add a time beyond a century to their clocks.
     private long lifetimeMs(Exchange.Said.Proved proved) {
-        long ms = proved.lifetimeMs() == 0 || terms.lifetimeMs() == 0
-                ? Math.max(proved.lifetimeMs(), terms.lifetimeMs())
-                : Math.min(proved.lifetimeMs(), terms.lifetimeMs());
+        long limitMs = terms.lifetimesMs().get(mechanism);
+        long ms = proved.lifetimeMs() == 0 || limitMs == 0
+                ? Math.max(proved.lifetimeMs(), limitMs)
+                : Math.min(proved.lifetimeMs(), limitMs);
         return ms > CENTURY_MS ? 0 : ms;
     }
 
@@ -233,6 +233,11 @@ final class SaslLogin implements ListenerAuthentication.Login {
         if (attempt == null) return;
         terms.audit().record(AuditEntry.login(attempt.withPrincipal(principal), mechanism, outcome));
         attempt = null;
+    }
+
+    private void hangUp(String why) {
+        failed(why);
+        client.turnAway(terms.delayMs(), why);
     }
 
     private void refuse(Responder responder, String why) {

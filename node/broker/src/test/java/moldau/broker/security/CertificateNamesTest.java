@@ -34,6 +34,20 @@ class CertificateNamesTest {
     }
 
     @Test
+    void aGroupMayHaveAName() {
+        assertEquals("duke", new CertificateNames("RULE:^CN=(?<cn>[^,]+),.*$/${cn}/L").of(ADMIN));
+        assertEquals("Duke$", new CertificateNames("RULE:^CN=([^,]+),.*$/$1\\$/").of(ADMIN));
+        assertEquals("${x}", new CertificateNames("RULE:^CN=.*$/${x}/").of(ADMIN));
+    }
+
+    /// Apache Kafka also replaces the empty match at the end, and existing ACLs have the name that results.
+    @Test
+    void everyMatchIsReplaced() {
+        assertEquals("guestguest", new CertificateNames("RULE:.*/guest/").of(ADMIN));
+        assertEquals("guest", new CertificateNames("RULE:^.*$/guest/").of(ADMIN));
+    }
+
+    @Test
     void whatIsNoRuleIsRefused() {
         for (String text : List.of("DEFAULTS", "RULE:a/b", "RULE:a/b/X", "rule:a/b/", "RULE:(/b/",
                 "DEFAULT;RULE:a/b/")) {
