@@ -55,7 +55,7 @@ public final class GroupLag {
                 }
             });
         }
-        writtenAt.learn(places);
+        writtenAt.learn(places, ends);
         retention.learn(admin, places.keySet(), admin.describeCluster().brokers().stream()
                 .map(DescribeClusterResponse.Broker::brokerId).toList());
         long nowMs = System.currentTimeMillis();

@@ -2,7 +2,9 @@ package moldau.status;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -28,7 +30,8 @@ public final class GroupSurvey {
     ///
     /// @param lag records still to come
     /// @param readPerSecond by how many its offsets went on since the look before
-    /// @param behindMs how long ago the first record was written that it has not read
+    /// @param behindMs how long ago the first record was written that it has not read. Above a minute, it may
+    ///        leave out partitions whose records could not be read.
     /// @param leftMs how long until retention may delete that; -1 also if it does not
     public record Fare(String group, boolean hasMembers, long lag, double readPerSecond, long behindMs, long leftMs) {}
 
@@ -68,15 +71,18 @@ public final class GroupSurvey {
         var now = new Ends(System.currentTimeMillis(), ends);
         long sinceMs = trail.isEmpty() ? 0 : now.atMs - trail.getLast().atMs;
         if (sinceMs < 0 || sinceMs > PAUSE_MS) trail.clear();
-        var places = new HashMap<TopicPartition, TreeSet<Long>>();
-        for (Groups.Progress group : groups.values()) {
+        // When many groups lag at once, one look cannot read a record for all, and none may always be the last.
+        var shuffled = new ArrayList<>(groups.values());
+        Collections.shuffle(shuffled);
+        var places = new LinkedHashMap<TopicPartition, TreeSet<Long>>();
+        for (Groups.Progress group : shuffled) {
             group.committed().forEach((each, at) -> {
                 if (at.offset() < ends.getOrDefault(each, UNKNOWN) && isOlderThanTrail(each, at.offset())) {
                     places.computeIfAbsent(each, _ -> new TreeSet<>()).add(at.offset());
                 }
             });
         }
-        writtenAt.learn(places);
+        writtenAt.learn(places, ends);
         retention.learn(admin, places.keySet(), brokers);
         var fares = new ArrayList<Fare>();
         for (Groups.Progress each : groups.values()) fares.add(fare(each, now));
@@ -90,15 +96,18 @@ public final class GroupSurvey {
         long lag = 0;
         long behindMs = 0;
         long leftMs = Retention.NEVER;
+        boolean hasUnknownAge = false;
         for (var each : group.committed().entrySet()) {
             long offset = each.getValue().offset();
             long end = now.all.getOrDefault(each.getKey(), UNKNOWN);
             long ageMs = end < 0 ? UNKNOWN : offset >= end ? 0 : ageMs(each.getKey(), offset, now);
             lag = lag < 0 || end < 0 ? UNKNOWN : lag + Math.max(0, end - offset);
-            behindMs = behindMs < 0 || ageMs < 0 ? UNKNOWN : Math.max(behindMs, ageMs);
+            hasUnknownAge |= ageMs < 0;
+            behindMs = Math.max(behindMs, ageMs);
             long left = retention.leftMs(each.getKey(), offset, end, ageMs);
             if (left >= 0) leftMs = leftMs < 0 ? left : Math.min(leftMs, left);
         }
+        if (lag < 0 || hasUnknownAge && behindMs <= GroupView.LATE_MS) behindMs = UNKNOWN;
         return new Fare(group.group().groupId(), !group.group().groupState().equals("Empty"), lag,
                 readPerSecond(group, now), behindMs, leftMs);
     }

@@ -29,7 +29,7 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
     private static final int RISING_MOMENTS = 3;
     private static final int URGENT = 5;
     /// Below this lag, a group would look well although the partitions that cannot be measured may be far behind.
-    private static final long LATE_MS = 60_000;
+    static final long LATE_MS = 60_000;
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
     public static final Moments AXIS = new Moments(4_000);
 
@@ -106,7 +106,7 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
             });
         }
         if (isWhole) {
-            writtenAt.learn(oldest);
+            writtenAt.learn(oldest, ends);
             retention.learn(admin, oldest.keySet(), brokers);
         }
         var rows = new ArrayList<Row>();
@@ -138,6 +138,7 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
         long behindMs = 0;
         boolean hasUnknownEnd = false;
         boolean hasUnreadable = false;
+        boolean hasUnread = false;
         var topics = new TreeSet<String>();
         for (var each : progress.committed().entrySet()) {
             topics.add(each.getKey().topic());
@@ -146,6 +147,7 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
             if (end <= each.getValue().offset()) continue;
             records += end - each.getValue().offset();
             long written = knowledge.writtenAt.of(each.getKey(), each.getValue().offset());
+            hasUnread |= written != WrittenAt.NOT_YET;
             hasUnreadable |= written < 0 && knowledge.writtenAt.isUnreadable(each.getKey());
             if (written < 0) continue;
             long age = Math.max(0, now - written);
@@ -154,7 +156,7 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
             if (left >= 0) leftMs = leftMs < 0 ? left : Math.min(leftMs, left);
         }
         boolean isMisleading = (hasUnknownEnd || hasUnreadable) && behindMs <= LATE_MS;
-        if (isMisleading || records > 0 && behindMs == 0) behindMs = Moments.UNKNOWN;
+        if (isMisleading || hasUnread && behindMs == 0) behindMs = Moments.UNKNOWN;
         trend[Moments.COUNT - 1] = behindMs;
         return new Row(group.groupId(), group.groupType(), group.groupState(), List.copyOf(topics),
                 hasUnknownEnd && records == 0 ? Moments.UNKNOWN : records, behindMs, leftMs, trend);

@@ -93,10 +93,10 @@ public final class Retention {
     /// How long the record at `offset` stays at least; [#NEVER] if it always does.
     ///
     /// @param end of the partition
-    /// @param behindMs how long ago the record was written; -1 if unknown
+    /// @param behindMs how long ago the record was written; 0 if there is none, -1 if unknown
     synchronized long leftMs(TopicPartition partition, long offset, long end, long behindMs) {
         Rule rule = rules.getOrDefault(partition.topic(), Rule.NONE);
-        if (behindMs < 0 || offset >= end) return NEVER;
+        if (behindMs <= 0 || offset >= end) return NEVER;
         long left = rule.ms < 0 ? Long.MAX_VALUE : Math.max(0, rule.ms - behindMs);
         Long start = starts.get(partition);
         Long size = sizes.get(partition);

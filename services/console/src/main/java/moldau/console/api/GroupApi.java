@@ -116,7 +116,7 @@ final class GroupApi {
             }
         });
         Map<TopicPartition, Long> times = Objects.requireNonNullElse(views.unlessOutage(() -> {
-            writtenAt.learn(places);
+            writtenAt.learn(places, ends);
             var found = new HashMap<TopicPartition, Long>();
             places.forEach((each, offsets) -> found.put(each, writtenAt.of(each, offsets.first())));
             return found;
