@@ -204,6 +204,9 @@ public final class Call {
         for (int i = 0; i < parts.length; i++) {
             // A plus is a plus in a path.
             parts[i] = URLDecoder.decode(parts[i].replace("+", "%2B"), StandardCharsets.UTF_8);
+            if (parts[i].chars().anyMatch(each -> each < ' ' || each == 0x7f)) {
+                throw new Refusal(400, "the path must not contain a control character");
+            }
         }
         return parts;
     }

@@ -139,10 +139,11 @@ public final class HttpListener implements AutoCloseable {
         configuration.setOutputBufferSize(BUFFER_BYTES);
         // The cache takes about 100 kB for each connection that has carried two requests.
         configuration.setHeaderCacheSize(0);
-        // Names of topics may hold what is ambiguous in a path, encoded; each part is decoded once.
+        // Names may hold slashes, percent signs and backslashes, encoded; each part is decoded once.
         configuration.setUriCompliance(UriCompliance.from(
                 Set.of(UriCompliance.Violation.AMBIGUOUS_PATH_SEPARATOR,
-                        UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING)));
+                        UriCompliance.Violation.AMBIGUOUS_PATH_ENCODING,
+                        UriCompliance.Violation.SUSPICIOUS_PATH_CHARACTERS)));
         var http = new HttpConnectionFactory(configuration);
         if (place.tls != null) {
             // Which name was asked for is no matter: there is one certificate.

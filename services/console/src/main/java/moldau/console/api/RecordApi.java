@@ -42,6 +42,9 @@ final class RecordApi {
     private static final int MISSING_NAMED_MAX = 5;
     /// A consumer fetches ahead. At the end of a partition, the broker would hold that fetch and the search behind it.
     private static final Map<String, String> OF_SEARCH = Map.of("fetch.max.wait.ms", "10");
+    /// An export reads one partition after the other, and would wait like that at the end of each.
+    private static final Map<String, String> OF_EXPORT =
+            Map.of("fetch.max.wait.ms", "10", "isolation.level", "read_committed");
     /// A page that follows a topic notices added partitions within this time.
     private static final Map<String, String> OF_NEWS = Map.of("metadata.max.age.ms", "3000");
 
@@ -156,7 +159,7 @@ final class RecordApi {
         read.retainAll(to.keySet());
         String missing = missing(call, read);
         try (var _ = ReadBudget.SCANS.enter();
-                RecordReader reader = cluster.reader(call.memory(), Map.of("isolation.level", "read_committed"))) {
+                RecordReader reader = cluster.reader(call.memory(), OF_EXPORT)) {
             var export = new RecordExport(reader, search(call, reader), from, to, missing);
             if (call.query("dry", "").equals("true")) SmallAnswer.send(call, Map.of("gaps", export.gaps()));
             else export.send(call, call.part("topic"));

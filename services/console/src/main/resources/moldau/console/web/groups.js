@@ -11,7 +11,7 @@ import { virtual } from './table.js';
 import { refocus } from './rows.js';
 import { reset } from './group-reset.js';
 import { confirm, counted } from './change.js';
-import { state } from './talk.js';
+import { say, state } from './talk.js';
 
 const STEP_MS = 4000;
 const NOISE_MS = 20_000;
@@ -391,8 +391,11 @@ function told(found) {
     );
     return;
   }
-  if (!groups.some((g) => g.name === current) && innerWidth > 900)
+  if (!groups.some((g) => g.name === current) && innerWidth > 900) {
+    // Whoever follows a colleague's link must not take another group for the one that was meant.
+    if (current) say(`${current} is not among the groups that you can see. Another group is shown.`, 8000);
     [current, detail, noDetail] = [groups[0].name, null, ''];
+  }
   rows();
   draw();
   if (current) look();

@@ -12,6 +12,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -299,6 +300,19 @@ class ConsoleReadingTest {
 
         assertEquals(200, post("/groups/billing/delete", "{}"));
         await(false, () -> get("/groups").toString().contains("billing"));
+    }
+
+    @Test
+    void aGroupIsReachedWhateverItsName() throws Exception {
+        create("named", "a");
+        for (String name : List.of("a/../b", "//x/.", "50% <b>a;b+c?</b>", "x%2Fy", "%2e%2e", "CORP\\reports")) {
+            cluster.admin().groups().commit(name, Map.of(new TopicPartition("named", 0), 1L));
+            String path = "/groups/" + URLEncoder.encode(name, UTF_8).replace("+", "%20");
+
+            assertEquals(name, get(path).get("name").asText());
+            assertEquals(200, post(path + "/delete", "{}"), name);
+        }
+        assertEquals(400, ask("/groups/a%0Ab").statusCode());
     }
 
     @Test
