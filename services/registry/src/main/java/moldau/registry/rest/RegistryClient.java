@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.json.JsonFields;
 import moldau.registry.json.PlainJson;
@@ -47,10 +48,12 @@ public final class RegistryClient {
                 answer -> list(answer, each -> kept.apply(SubjectVersion.of(JsonFields.of(each)))));
     }
 
-    /// The names of all subjects in all contexts, those that are deleted too.
+    /// The names of all subjects in all contexts, those that are deleted too. Some registries list other contexts than
+    /// the usual one only for the wildcard, and some take the wildcard for a prefix that no subject has.
     public List<String> subjects() {
-        return ask("GET", "/subjects?deleted=true&subjectPrefix=" + encoded(SubjectNames.ANY_CONTEXT), null,
-                answer -> list(answer, String::valueOf));
+        return Stream.of("&subjectPrefix=" + encoded(SubjectNames.ANY_CONTEXT), "")
+                .map(prefix -> ask("GET", "/subjects?deleted=true" + prefix, null, it -> list(it, String::valueOf)))
+                .flatMap(List::stream).distinct().toList();
     }
 
     public List<Integer> versions(String subject, boolean withDeleted) {

@@ -3,13 +3,16 @@ package moldau.registry.rest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import moldau.registry.json.JsonFields;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.rule.SubjectSettings;
 import moldau.registry.store.ReservedIds;
 import moldau.registry.store.Ruling;
+import moldau.registry.store.SchemaDefinition.Use;
 import moldau.registry.store.SchemaRecord;
 import moldau.registry.store.SchemaStore;
 import moldau.registry.store.SubjectNames;
@@ -81,7 +84,11 @@ public final class SchemaImport {
     ///
     /// @throws RegistryError as [#run] does
     public static List<String> missing(Registry source, SchemaStore store, Predicate<String> follows) {
-        var listed = new Listed(store.current());
+        return missing(source, store.current(), follows);
+    }
+
+    static List<String> missing(Registry source, Subjects here, Predicate<String> follows) {
+        var listed = new Listed(here);
         new SchemaImport(source, listed, follows).all();
         return listed.changes;
     }
@@ -92,9 +99,10 @@ public final class SchemaImport {
     }
 
     private void subject(String subject) {
-        List<Integer> live = live(subject);
         List<Integer> all = source.versions(subject, true);
         if (all.isEmpty()) return;
+        // In the other order, a version that is registered between the two requests would look deleted.
+        List<Integer> live = live(subject);
         boolean isFollowed = follows.test(subject) || here.known().versions(subject, true).isEmpty();
         // The newest version is read every time, so that one that was registered here is noticed.
         int newest = live.isEmpty() ? all.getLast() : live.getLast();
@@ -127,8 +135,7 @@ public final class SchemaImport {
 
     private static List<SchemaRecord> records(Subjects now, SubjectVersion wanted) {
         SubjectVersion here = now.version(wanted.subject(), wanted.version());
-        boolean isIdTaken = now.withId(wanted.context(), wanted.id()).stream()
-                .anyMatch(each -> !each.definition().text().equals(wanted.definition().text()));
+        boolean isIdTaken = now.withId(wanted.context(), wanted.id()).stream().anyMatch(it -> !readsAlike(it, wanted));
         if (isIdTaken || here != null && here.id() != wanted.id()) {
             throw new RegistryError(RegistryError.NOT_PERMITTED, "version " + wanted.version() + " of '"
                     + wanted.subject() + "' with id " + wanted.id() + " conflicts with a schema in this cluster");
@@ -140,6 +147,19 @@ public final class SchemaImport {
         records.add(SchemaRecord.of(wanted));
         records.addAll(ReservedIds.after(now, wanted));
         return records;
+    }
+
+    /// Whether both read a record in the same way. The same text can name other types through its references.
+    private static boolean readsAlike(SubjectVersion one, SubjectVersion other) {
+        return one.definition().type().equals(other.definition().type())
+                && one.definition().text().equals(other.definition().text())
+                && references(one).equals(references(other));
+    }
+
+    private static Set<Use> references(SubjectVersion version) {
+        return version.definition().references().stream()
+                .map(each -> new Use(each.name(), SubjectNames.in(version.context(), each.subject()), each.version()))
+                .collect(Collectors.toSet());
     }
 
     private void level(String scope) {
