@@ -53,6 +53,14 @@ public record TopicMirror(
                 List.of(text(settings, STARTS).split(",")));
     }
 
+    /// Returns the first leader epoch of the records that were written after a promotion; -1 if there was none.
+    ///
+    /// @param promotedAt the value of [#PROMOTED_AT], or null
+    public static int firstOwnEpoch(String promotedAt) {
+        boolean isSet = promotedAt != null && promotedAt.matches("\\d{1,9}:\\d{1,9}");
+        return isSet ? Integer.parseInt(promotedAt.split(":")[0]) : -1;
+    }
+
     private static String text(UnaryOperator<String> settings, String key) {
         String text = settings.apply(key);
         return text == null ? "" : text.strip();

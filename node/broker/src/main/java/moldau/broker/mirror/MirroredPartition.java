@@ -371,6 +371,9 @@ final class MirroredPartition {
             stops("", what + " A compacted topic cannot be truncated." + COPY_AGAIN);
         } else if (offset < Math.max(log.startOffset(), remoteEnd)) {
             stops("", what + " Some of them were deleted or uploaded, so the log cannot be truncated." + COPY_AGAIN);
+        } else if (log.epochAt(offset) < 0) {
+            // Followers find a truncation only by the epochs of their batches.
+            stops("", what + " Messages in a format before Kafka 0.11 cannot be truncated." + COPY_AGAIN);
         } else if (partition.mirror().accepts(index(), cut)) {
             LOG.warn("Mirror {} truncates {} from offset {} to {}, as an operator has accepted",
                     partition.mirror().name(), partition, log.endOffset(), offset);

@@ -69,13 +69,18 @@ public final class TopicChoice {
             if (isSchemas && mirror.registry() == null) noteSchemas(topic, notes);
         } else if (here != null) {
             String text = "topic " + topic.name() + ", which belongs to mirror " + here.name();
-            if (here.sourceId().equals(topic.id())) notes.notCopied(text);
-            else notes.leftOut(text + " and has another source");
+            if (isCopyOf(here, topic)) notes.notCopied(text);
+            else notes.leftOut(text + (topic.id().isEmpty() ? " and may have" : " and has") + " another source");
         } else if (isPromoted(topic) && !mirror.isFailback()) {
             notes.leftOut(isSchemas ? SCHEMAS_ON_BOTH_SIDES : "topic " + topic.name() + ", which was promoted here"
                     + " before. After a rehearsal, delete it here to copy it again. For a standby, run: moldau mirror"
                     + " alter " + mirror.name() + " --failback");
         }
+    }
+
+    /// Without topic ids, nothing shows that another mirror has the same source.
+    private static boolean isCopyOf(TopicMirror here, Offer topic) {
+        return !topic.id().isEmpty() && topic.id().equals(here.sourceId());
     }
 
     /// Release 0.4.0 let anybody add partitions to a mirrored topic.
@@ -91,7 +96,7 @@ public final class TopicChoice {
         TopicMirror here = local.mirrorOf(schemas.name());
         if (local.outline(schemas.name()) == null) {
             notes.notCopied("the schemas, because --topics does not match " + schemas.name());
-        } else if (here == null || !here.sourceId().equals(schemas.id())) {
+        } else if (here == null || !isCopyOf(here, schemas)) {
             notes.leftOut(SCHEMAS_ON_BOTH_SIDES);
         }
     }
@@ -114,21 +119,14 @@ public final class TopicChoice {
                     + " --topics REGEX";
         }
         if (theirs.containsKey(TopicMirror.NAME)) return exists + ", and the source still mirrors it from here";
-        if (!promotedAt.matches("\\d{1,9}:\\d{1,9}")) {
+        if (TopicMirror.firstOwnEpoch(promotedAt) < 0) {
             return exists + ", and the source's copy was undeleted instead of promoted. Delete it to copy it again.";
         }
         if (!mirror.isFailback()) {
             return exists + ". To continue it, run: moldau mirror alter " + mirror.name() + " --failback";
         }
-        boolean hasChanged = here.highestEpoch() >= firstOwnEpoch(promotedAt)
+        boolean hasChanged = here.highestEpoch() >= TopicMirror.firstOwnEpoch(promotedAt)
                 || here.partitions() > Integer.parseInt(promotedAt.split(":")[1]);
         return hasChanged ? exists + ", and has changed too much since the failover. Delete it to copy it again." : "";
-    }
-
-    /// Returns the first leader epoch of the records that were written after a promotion.
-    ///
-    /// @param promotedAt the value of [TopicMirror#PROMOTED_AT]
-    public static int firstOwnEpoch(String promotedAt) {
-        return Integer.parseInt(promotedAt.split(":")[0]);
     }
 }

@@ -153,7 +153,7 @@ final class TopicCopier {
             MirrorDefinition mirror, SourceCluster.Topic topic, Map<String, String> theirs) {
         String obstacle = new TopicChoice(mirror, target).whyNotContinued(topic.name(), theirs);
         if (!obstacle.isEmpty()) throw new MirrorFailure(obstacle);
-        int epoch = TopicChoice.firstOwnEpoch(theirs.get(TopicMirror.PROMOTED_AT));
+        int epoch = TopicMirror.firstOwnEpoch(theirs.get(TopicMirror.PROMOTED_AT));
         return target.alter(ConfigResource.topic(topic.name()), failbackChanges(mirror.name(), topic.id(), epoch));
     }
 

@@ -62,12 +62,13 @@ final class Followed extends FetchSession.Member implements Copy {
         int bytesMax = !isThrottled ? unthrottledMax
                 : Math.min(unthrottledMax, partition.shard().throttles().following().pacedBytes(roundTripMs));
         Log log = partition.log();
+        int epoch = following.lastFetchedEpoch(this, log.latestEpoch());
         isAsked = true;
         boolean same = fetchOffset == log.endOffset() && startOffset == partition.confirmedStart()
-                && latestEpoch == log.latestEpoch() && bytes == bytesMax;
+                && latestEpoch == epoch && bytes == bytesMax;
         fetchOffset = log.endOffset();
         startOffset = partition.confirmedStart();
-        latestEpoch = log.latestEpoch();
+        latestEpoch = epoch;
         bytes = bytesMax;
         return !same;
     }

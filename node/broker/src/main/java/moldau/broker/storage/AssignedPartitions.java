@@ -319,7 +319,9 @@ public final class AssignedPartitions {
                 && (someone ? before != null && before.leader() == now.leader() : before == null);
         if (same) return;
         boolean isMoldau = image.broker(now.leader()) instanceof BrokerImage leader && leader.isMoldau();
-        Following next = someone ? new Following(now.leader(), now.leaderEpoch(), isMoldau) : null;
+        int promotedEpoch = TopicMirror.firstOwnEpoch(
+                image.config(ConfigResource.topic(partition.name().topic())).get(TopicMirror.PROMOTED_AT));
+        Following next = someone ? new Following(now.leader(), now.leaderEpoch(), isMoldau, promotedEpoch) : null;
         partition.follow(next, now.leaderEpoch());
         listener.follows(partition);
     }

@@ -25,17 +25,21 @@ public final class Following {
     private boolean isFenced;
     private long pausedUntilMs = Long.MIN_VALUE;
     private int failures;
+    /// The epoch before the topic's promotion, until the leader has said whether this log goes beyond it; else -1.
+    private int lastMirroredEpoch;
 
     public Following(int leader, int epoch) {
-        this(leader, epoch, true);
+        this(leader, epoch, true, -1);
     }
 
-    public Following(int leader, int epoch, boolean isLeaderMoldau) {
+    /// @param promotedEpoch the first epoch after the topic's promotion from a mirror; -1 if there was none
+    public Following(int leader, int epoch, boolean isLeaderMoldau, int promotedEpoch) {
         assert leader >= 0 : leader;
         assert epoch >= 0 : epoch;
         this.leader = leader;
         this.epoch = epoch;
         this.isLeaderMoldau = isLeaderMoldau;
+        this.lastMirroredEpoch = Math.max(-1, promotedEpoch - 1);
     }
 
     public int leader() {
@@ -50,6 +54,16 @@ public final class Following {
     /// Told with each fetch, so that a leader of another epoch refuses it.
     public int epoch() {
         return epoch;
+    }
+
+    /// Returns the epoch that a fetch names for the last batch.
+    ///
+    /// Mirrored messages in the formats before Kafka 0.11 have none, and this log may have more of them than the leader
+    /// had at the promotion. So it names the epoch before the promotion once, and the leader says where that ended.
+    ///
+    /// @param latestEpoch of `copy`; -1 if it has none
+    public int lastFetchedEpoch(Copy copy, int latestEpoch) {
+        return latestEpoch < 0 && copy.endOffset() > copy.startOffset() ? lastMirroredEpoch : latestEpoch;
     }
 
     public boolean mayFetch(long nowMs) {
@@ -71,7 +85,10 @@ public final class Following {
         long end = ours.epoch() == leaders.epoch()
                 ? Math.min(ours.endOffset(), leaders.endOffset())
                 : ours.endOffset();
-        if (ours.epoch() < 0) end = leaders.endOffset();
+        if (ours.epoch() < 0) {
+            end = leaders.endOffset();
+            lastMirroredEpoch = -1;
+        }
         isCutting = true;
         failures = 0;
         return new Cut.To(Math.max(copy.startOffset(), Math.min(end, copy.endOffset())));
@@ -115,6 +132,7 @@ public final class Following {
     /// The fetch went well.
     public void fetched() {
         failures = 0;
+        lastMirroredEpoch = -1;
     }
 
     /// The leader cannot serve us now, or cannot be reached: waits a little, longer each time.

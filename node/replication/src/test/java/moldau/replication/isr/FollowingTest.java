@@ -36,6 +36,19 @@ class FollowingTest {
     }
 
     @Test
+    void aMirroredLogWithoutEpochsAsksOnceWhereThePromotionWas() {
+        var promoted = new Following(2, 1_007, true, 1_000);
+        MemoryCopy copy = MemoryCopy.of(0, 20);
+        assertEquals(-1, following.lastFetchedEpoch(copy, -1));
+        assertEquals(3, promoted.lastFetchedEpoch(copy, 3));
+        assertEquals(999, promoted.lastFetchedEpoch(copy, -1));
+
+        assertEquals(new Cut.To(20), promoted.diverged(copy, new EpochEnd(3, 25)));
+
+        assertEquals(-1, promoted.lastFetchedEpoch(copy, -1));
+    }
+
+    @Test
     void aFollowerBehindTheLeadersStartBeginsAnewThere() {
         MemoryCopy copy = MemoryCopy.of(0, 20, 1, 0);
 

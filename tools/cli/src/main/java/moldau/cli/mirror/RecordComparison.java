@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.base.fault.Malformed;
-import moldau.broker.mirror.TopicChoice;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.TopicPartition;
@@ -105,7 +104,7 @@ final class RecordComparison {
         String promotedAt = local.setting(partition.topic(), TopicMirror.PROMOTED_AT);
         var copy = new Copy(local.outline(partition.topic()).id(), partition.partition());
         long ourEnd = promotedAt == null ? offset(target, partition, Admin.LATEST)
-                : copiedEnd(partition, TopicChoice.firstOwnEpoch(promotedAt));
+                : copiedEnd(partition, TopicMirror.firstOwnEpoch(promotedAt));
         long theirEnd = offset(source, partition, Admin.LATEST);
         long end = Math.min(ourEnd, theirEnd);
         long start = Math.max(offset(target, partition, Admin.EARLIEST), offset(source, partition, Admin.EARLIEST));
