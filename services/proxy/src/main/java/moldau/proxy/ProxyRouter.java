@@ -91,7 +91,8 @@ final class ProxyRouter {
         boolean passes = error.status() == 429 || error.status() == 500 || error.status() == 503;
         if (passes && String.valueOf(call.header("Accept")).contains(ReadRoutes.EVENT_STREAM)) {
             // A browser asks again after a stream that has ended, but never after a status other than 200.
-            ProxyCall.send(call, 200, ReadRoutes.EVENT_STREAM, ReadRoutes.failureEvent(error));
+            ProxyCall.send(call, 200, ReadRoutes.EVENT_STREAM,
+                    ReadRoutes.failureEvent(error, ReadRoutes.lastEventId(call)));
             return;
         }
         // The listener drops only so much of a refused body, so the connection may not carry another request.

@@ -125,8 +125,8 @@ final class ReadRoutes {
     void events(ProxyCall call) throws IOException {
         Call http = call.http();
         var query = Query.of(call);
-        String resumed = http.header("Last-Event-ID");
-        String from = resumed == null || resumed.isEmpty() ? http.query("offset", "latest") : resumed;
+        String resumed = lastEventId(http);
+        String from = resumed == null ? http.query("offset", "latest") : resumed;
         try (var _ = slots.take(call.caller().user());
                 var reading = new TopicReading(call, query.partitions, from)) {
             // This header keeps nginx from holding events back.
@@ -137,15 +137,24 @@ final class ReadRoutes {
             } catch (RuntimeException e) {
                 ProxyError error = ProxyError.of(e);
                 if (error == null) throw e;
-                out.write(failureEvent(error));
+                out.write(failureEvent(error, reading.cursor()));
             }
             out.close();
         }
     }
 
-    static byte[] failureEvent(ProxyError error) {
+    /// Returns null unless the client resumes a stream.
+    static String lastEventId(Call http) {
+        String id = http.header("Last-Event-ID");
+        return id == null || id.isEmpty() ? null : id;
+    }
+
+    /// By the HTML standard, a client forgets its place if the first event of a response has no id.
+    ///
+    /// @param cursor null if the client has no place yet
+    static byte[] failureEvent(ProxyError error, String cursor) {
         String data = PlainJson.write(PlainJson.object("error_code", error.code(), "message", error.getMessage()));
-        return bytes("event: failure\ndata: " + data + "\n\n");
+        return bytes("event: failure\ndata: " + data + (cursor == null ? "" : "\nid: " + cursor) + "\n\n");
     }
 
     private void stream(Call http, TopicReading reading, Function<Read, byte[]> writer, OutputStream out)
@@ -169,9 +178,10 @@ final class ReadRoutes {
             byte[] data = writer.apply(read);
             reading.pass(read.record());
             if (data == null) continue;
-            out.write(bytes("id: " + reading.cursor() + "\ndata: "));
+            out.write(bytes("data: "));
             out.write(data);
-            out.write(bytes("\n\n"));
+            // The id comes last, because some clients resume from it even if the rest of its event has not arrived.
+            out.write(bytes("\nid: " + reading.cursor() + "\n\n"));
             hasUnsent = true;
         }
     }

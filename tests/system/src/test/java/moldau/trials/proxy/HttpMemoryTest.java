@@ -272,6 +272,9 @@ class HttpMemoryTest {
             // A browser gives a stream up for good at any other status.
             assertTrue(program.get("/topics/busy/events", "Accept: text/event-stream").expect(200).body()
                     .startsWith("event: failure\ndata: {\"error_code\":503"));
+            String resumed = program.get("/topics/busy/events", "Accept: text/event-stream", "Last-Event-ID: 0:1")
+                    .expect(200).body();
+            assertTrue(resumed.startsWith("event: failure\n") && resumed.endsWith("\nid: 0:1\n\n"), resumed);
             program.post("/topics/busy?schema=none", "3").expect(200);
         }
     }

@@ -148,6 +148,7 @@ class RestProxyTest {
             assertEquals("0:1", stream.next("id: "));
             user.post(topic, "{'n':1}\n{'n':2}\n{\n'n':3}").expect(200);
             assertTrue(stream.next("data: ").endsWith("'value':{'n':1}}"));
+            assertEquals("id: 0:2", stream.next(""), "an event that is cut off must not move the client's place");
         }
         try (Exchange stream = user.begin(line, "Last-Event-ID: 0:2")) {
             assertEquals("0:2", stream.next("id: "));
