@@ -58,7 +58,13 @@ final class AvroBreaks {
         }
     }
 
+    /// Avro's comparison is content with any branch of the same short name, but its readers go by the full name.
     private void union(Schema reader, Schema writer, String path) {
+        Integer named = reader.getIndexNamed(writer.getFullName());
+        if (named != null && reader.getTypes().get(named).getType() == writer.getType()) {
+            compare(reader.getTypes().get(named), writer, path);
+            return;
+        }
         if (!Set.of(Schema.Type.RECORD, Schema.Type.ARRAY, Schema.Type.MAP).contains(writer.getType())) {
             askAvro(reader, writer, path);
             return;

@@ -1,5 +1,6 @@
 package moldau.registry.format;
 
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,7 +64,19 @@ final class AvroSchema implements ParsedSchema {
 
     @Override
     public String identity(boolean normalize) {
-        return normalize ? normal(whole) : whole;
+        return normalize ? PlainJson.write(comparable(PlainJson.read(normal(whole)))) : whole;
+    }
+
+    /// When Confluent's registry normalizes, it stores the default `0` of a double as `0.0`, and drops an empty `doc`.
+    /// Serializers go on sending what their code has.
+    private static Object comparable(Object value) {
+        if (value instanceof BigDecimal number) return number.stripTrailingZeros();
+        if (value instanceof List<?> list) return list.stream().map(AvroSchema::comparable).toList();
+        if (!(value instanceof Map<?, ?> map)) return value;
+        var rest = new LinkedHashMap<Object, Object>(map);
+        if (rest.containsKey("type")) rest.remove("doc", "");
+        rest.replaceAll((_, each) -> comparable(each));
+        return rest;
     }
 
     /// Avro's compiler for Java notes in the schema of a class which class its strings have.

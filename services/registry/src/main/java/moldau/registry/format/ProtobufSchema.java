@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import moldau.registry.format.ProtoNormalForm.EnumOrder;
 import moldau.registry.json.MemoryMeter;
 
 /// A `.proto` file. What it refers to are its imports.
@@ -67,7 +68,11 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public String identity(boolean normalize) {
-        return normalize && resolved.isWhole() ? text(true) : ProtoNormalForm.withoutLayout(parsed);
+        if (!normalize || !resolved.isWhole()) return ProtoNormalForm.withoutLayout(parsed);
+        // In proto3, the default of an enum is zero wherever that value stands.
+        boolean isProto3 = resolved.described().getSyntax().equals("proto3");
+        return ProtoNormalForm.of(resolved, ProtoSource.Entries.HIDDEN_IF_LAST,
+                isProto3 ? EnumOrder.SORTED : EnumOrder.KEEPS_MEANING);
     }
 
     /// Confluent's serializers all declare the entry types of maps, but not all count them in a record's indexes. That
@@ -85,8 +90,8 @@ final class ProtobufSchema implements ParsedSchema {
     public boolean isSpellingOf(ParsedSchema stored) {
         ProtoFile other = ((ProtobufSchema) stored).resolved;
         return isDescriptor ? ProtoNormalForm.ofTypes(resolved).equals(ProtoNormalForm.ofTypes(other))
-                : ProtoNormalForm.of(resolved, ProtoSource.Entries.HIDDEN)
-                        .equals(ProtoNormalForm.of(other, ProtoSource.Entries.HIDDEN));
+                : ProtoNormalForm.of(resolved, ProtoSource.Entries.HIDDEN, EnumOrder.SORTED)
+                        .equals(ProtoNormalForm.of(other, ProtoSource.Entries.HIDDEN, EnumOrder.SORTED));
     }
 
     @Override

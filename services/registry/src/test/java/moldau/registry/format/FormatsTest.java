@@ -407,6 +407,17 @@ class FormatsTest {
         return parse(SchemaType.AVRO, "{'type':'record','name':'R','fields':[" + fields + "]}");
     }
 
+    @TestFactory
+    Stream<DynamicTest> aUnionOfAvroIsReadByTheBranchOfTheSameFullName() {
+        String table = """
+                forward  | [ORDER1[]},ORDER2[]}] | [ORDER1[{'name':'a','type':'int'}]},ORDER2[]}]
+                both     | [ORDER1[]},ORDER2[]}] | [ORDER1[{'name':'a','type':'int','default':0}]},ORDER2[]}]
+                backward | [SIZE1['S']},SIZE2['S','L']}] | [SIZE1['S','L']},SIZE2['S','L']}]
+                """.replaceAll("ORDER(\\d)", "{'type':'record','name':'v$1.Order','fields':")
+                .replaceAll("SIZE(\\d)", "{'type':'enum','name':'v$1.Size','symbols':");
+        return cases(table, SchemaType.AVRO, it -> it);
+    }
+
     @Test
     void aDefaultOfAvroIsWrittenAsItsSchemaSpellsIt() {
         ParsedSchema all = avroRecord("""

@@ -86,6 +86,49 @@ class SpellingsTest {
         assertNull(lookUp("a", WRITTEN.withText(WRITTEN.text().replace("debit = 1", "debit = 2"))));
     }
 
+    /// Stores a version as another registry has written it.
+    private SubjectVersion takeOver(String subject, SchemaDefinition written) {
+        var version = new SubjectVersion(subject, 1, 7, written, false);
+        subjects = subjects.with(List.of(SchemaRecord.of(version)));
+        return version;
+    }
+
+    @Test
+    void aSerializerFindsTheAvroSchemaThatConfluentsRegistryHasNormalized() {
+        String order = "{'type':'record','name':'Order',%s'fields':[{'name':'tip','type':'double','default':%s}]}";
+        SubjectVersion stored = takeOver("a", schema("AVRO", order.formatted("", "10.0")));
+
+        for (String each : List.of(order.formatted("", "10"), order.formatted("'doc':'',", "10.0"))) {
+            assertEquals(stored, lookUp("a", schema("AVRO", each)), each);
+            assertEquals(stored, register("a", schema("AVRO", each), true), each);
+        }
+        assertNull(lookUp("a", schema("AVRO", order.formatted("", "10.5"))));
+        assertNull(lookUp("a", schema("AVRO", order.formatted("'doc':'An order.',", "10.0"))));
+    }
+
+    @Test
+    void aSerializerFindsTheProtobufEnumThatConfluentsRegistryHasSorted() {
+        String job = "syntax = 'proto3'; message Job { State state = 1; enum State { option allow_alias = true; %s } }";
+        SubjectVersion stored = takeOver("a",
+                schema("PROTOBUF", job.formatted("LOST = -1; NEW = 0; RUNNING = 1; STARTED = 1;")));
+        SchemaDefinition sent = schema("PROTOBUF", job.formatted("NEW = 0; STARTED = 1; RUNNING = 1; LOST = -1;"));
+
+        assertEquals(stored, lookUp("a", sent));
+        assertEquals(stored, lookUp("a", sent.withText(parsed(sent).formatted("serialized"))));
+        assertEquals(stored, register("a", sent, true));
+        assertEquals("{\"state\":\"STARTED\"}", PlainJson.write(parsed(register("b", sent, true).definition())
+                .decode(ByteBuffer.wrap(new byte[] {0, 8, 1}))), "the first of two names is the one that is shown");
+    }
+
+    @Test
+    void anotherDefaultOfAProto2EnumIsFoundButRegisteredAnew() {
+        SubjectVersion stored = takeOver("a", schema("PROTOBUF", "enum Size { SMALL = 1; LARGE = 2; }"));
+        SchemaDefinition sent = schema("PROTOBUF", "enum Size { LARGE = 2; SMALL = 1; }");
+
+        assertEquals(stored, lookUp("a", sent));
+        assertEquals(2, register("a", sent, true).version());
+    }
+
     @Test
     void aGeneratedAvroClassFindsItsSchema() {
         String customer = "{'type':'record','name':'Customer','fields':[{'name':'name','type':'string'}]}";
