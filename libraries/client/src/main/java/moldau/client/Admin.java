@@ -57,6 +57,9 @@ public final class Admin implements AutoCloseable {
     public static final byte BROKER_LOGGER = 8;
     public static final byte CLIENT_METRICS = 16;
     public static final byte GROUP = 32;
+    /// The replica ids of an offset lookup. Only a consumer's stops at the high watermark.
+    private static final int AS_CONSUMER = -1;
+    private static final int AS_DEBUGGER = -2;
 
     private static final int PAGE = 2_000;
 
@@ -360,12 +363,26 @@ public final class Admin implements AutoCloseable {
     ///
     /// @param isolation 1 for `read_committed`, where a partition ends at its last stable offset
     public Map<TopicPartition, Position> offsets(Map<TopicPartition, Long> wanted, byte isolation) {
+        return offsets(wanted, isolation, AS_CONSUMER);
+    }
+
+    /// Returns where each leader's log ends. Unlike [#LATEST], this counts the records that are not yet replicated,
+    /// which no consumer can read and a change of leader may remove.
+    public SortedMap<TopicPartition, Long> logEnds(Collection<TopicPartition> partitions) {
+        var wanted = new TreeMap<TopicPartition, Long>();
+        for (TopicPartition each : partitions) wanted.put(each, LATEST);
+        var found = new TreeMap<TopicPartition, Long>();
+        offsets(wanted, (byte) 0, AS_DEBUGGER).forEach((partition, at) -> found.put(partition, at.offset()));
+        return found;
+    }
+
+    private Map<TopicPartition, Position> offsets(Map<TopicPartition, Long> wanted, byte isolation, int replicaId) {
         var found = new TreeMap<TopicPartition, Position>();
         var left = new TreeMap<>(wanted);
         long beganMs = links.nowMs();
         long deadlineMs = beganMs + links.timeoutMs();
         while (!left.isEmpty()) {
-            RuntimeException why = ask(left, isolation, found);
+            RuntimeException why = ask(left, isolation, replicaId, found);
             left.keySet().removeAll(found.keySet());
             if (!left.isEmpty() && (links.nowMs() >= deadlineMs || !links.pauseForNews(beganMs))) throw why;
         }
@@ -375,12 +392,12 @@ public final class Admin implements AutoCloseable {
     /// Looks up offsets without retries, and leaves out the partitions for which that fails.
     public Map<TopicPartition, Position> offsetsAtOnce(Map<TopicPartition, Long> wanted, byte isolation) {
         var found = new TreeMap<TopicPartition, Position>();
-        ask(wanted, isolation, found);
+        ask(wanted, isolation, AS_CONSUMER, found);
         return found;
     }
 
     /// @return why some were not found, or null
-    private RuntimeException ask(Map<TopicPartition, Long> wanted, byte isolation,
+    private RuntimeException ask(Map<TopicPartition, Long> wanted, byte isolation, int replicaId,
             Map<TopicPartition, Position> found) {
         var answers = new ArrayList<CompletableFuture<Response>>();
         Map<Integer, List<TopicPartition>> byLeader;
@@ -397,7 +414,7 @@ public final class Admin implements AutoCloseable {
                         new ListOffsetsRequest.Partition(each.partition(), -1, wanted.get(each)))));
             }
             answers.add(askLeader(leader, partitions, ListOffsetsRequest.DEFAULT
-                    .withReplicaId(-1).withIsolationLevel(isolation).withTopics(topics)
+                    .withReplicaId(replicaId).withIsolationLevel(isolation).withTopics(topics)
                     .withTimeoutMs((int) links.timeoutMs())));
         });
         RuntimeException why = null;

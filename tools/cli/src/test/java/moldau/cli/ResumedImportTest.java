@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /// Imports that brokers stop midway, and that are run again.
 class ResumedImportTest extends CommandsOnNode {
     /// Too large for a topic with `max.message.bytes=1000`, also when it is compressed.
-    private static final String NOISE =
+    static final String NOISE =
             new Random(1).ints(9_000, 'a', 'z').mapToObj(Character::toString).collect(Collectors.joining());
 
     private static Said importLines(String topic, String lines) throws IOException {

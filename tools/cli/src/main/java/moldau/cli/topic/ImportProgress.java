@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.cli.session.ClusterClients;
+import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.terminal.Waiting;
@@ -32,6 +33,8 @@ final class ImportProgress {
     /// The hashes of so many records are kept, which are more than a spreadsheet has.
     private static final int HASHES_MAX = 1 << 21;
     private static final Duration POLL = Duration.ofMillis(200);
+    /// The followers of a busy topic are always a little behind.
+    private static final long REPLICATION_WAIT_MS = 3_000;
 
     private final Terminal terminal;
     private final ClusterClients cluster;
@@ -111,7 +114,7 @@ final class ImportProgress {
         var planned = new HashMap<Long, Integer>();
         for (long each : earlier.next()) planned.merge(each, 1, Integer::sum);
         List<TopicPartition> partitions = cluster.admin().partitions(topic);
-        Map<TopicPartition, Long> ends = cluster.admin().offsets(partitions, Admin.LATEST);
+        Map<TopicPartition, Long> ends = replicatedEnds(partitions);
         try (Consumer consumer = cluster.consumer(Map.of("auto.offset.reset", "earliest",
                         "isolation.level", "read_uncommitted", "enable.auto.commit", "false"));
                 Waiting _ = Waiting.tell(terminal, consumer::waitingFor)) {
@@ -132,6 +135,28 @@ final class ImportProgress {
             }
         } catch (Refused e) {
             throw journal.obstacle("the topic cannot be read: " + e.getMessage());
+        }
+    }
+
+    /// The ends of the partitions, once all that their leaders have is readable. Below `min.insync.replicas`, rows of
+    /// the earlier import can lie behind the high watermark, where they would not be found and yet appear later.
+    private Map<TopicPartition, Long> replicatedEnds(List<TopicPartition> partitions) {
+        Admin admin = cluster.admin();
+        Map<TopicPartition, Long> written = admin.logEnds(partitions);
+        long deadlineMs = admin.links().nowMs() + REPLICATION_WAIT_MS;
+        while (true) {
+            boolean isLastLook = admin.links().nowMs() >= deadlineMs;
+            Map<TopicPartition, Long> ends = admin.offsets(partitions, Admin.LATEST);
+            TopicPartition behind =
+                    partitions.stream().filter(each -> ends.get(each) < written.get(each)).findFirst().orElse(null);
+            if (behind == null) return ends;
+            if (isLastLook || !admin.links().sleep(POLL.toMillis())) {
+                throw Failure.of(Exit.FAILED, "M-1020 NOT_ENOUGH_REPLICAS_AFTER_APPEND", behind + ": offsets "
+                                + ends.get(behind) + " to " + (written.get(behind) - 1) + " are written and not yet"
+                                + " replicated, and may be rows of the import that stopped")
+                        .hint("to resume", "run the import again when enough replicas are in sync")
+                        .hint("to see the replicas", "moldau topic describe " + topic);
+            }
         }
     }
 
