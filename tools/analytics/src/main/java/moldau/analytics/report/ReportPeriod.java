@@ -43,9 +43,15 @@ public final class ReportPeriod {
         this.length = length;
         this.step = step;
         this.now = now;
-        ZonedDateTime end = start.plus(length);
+        ZonedDateTime end = aligned(start.plus(length));
         startsMs = Stream.iterate(start, at -> at.isBefore(end), this::next).mapToLong(ReportPeriod::ms).toArray();
         toMs = endsNow ? Math.min(ms(end), ms(now)) : ms(end);
+    }
+
+    /// A period of days or months begins and ends with a day. Where clocks change at midnight, not all days begin at
+    /// the same time.
+    private ZonedDateTime aligned(ZonedDateTime at) {
+        return length instanceof Period ? at.toLocalDate().atStartOfDay(at.getZone()) : at;
     }
 
     private ZonedDateTime next(ZonedDateTime at) {
@@ -110,7 +116,7 @@ public final class ReportPeriod {
     /// The period of the same length before this one. If this one is not over yet, the previous one is cut at the same
     /// point, so that this morning is compared with yesterday morning.
     public ReportPeriod previous() {
-        return new ReportPeriod(start.minus(length), length, step, now.minus(length), true);
+        return new ReportPeriod(aligned(start.minus(length)), length, step, now.minus(length), true);
     }
 
     public long fromMs() {
