@@ -16,6 +16,8 @@ import moldau.registry.json.PlainJson;
 /// that a search without results can say why. For one thread.
 final class FieldComparison implements Predicate<RecordFields> {
     private static final Pattern AGO = Pattern.compile("(?i)now(?:\\s*-\\s*(\\d{1,6})\\s*([smhd]))?");
+    private static final Pattern DIGIT = Pattern.compile("\\d");
+    private static final int YEAR_DIGITS = 4;
     private static final int INCOMPARABLE = Integer.MIN_VALUE;
 
     private final FieldPath path;
@@ -61,7 +63,7 @@ final class FieldComparison implements Predicate<RecordFields> {
         if (found == null) return wanted == null && sign.equals("=");
         if (sign.equals("contains")) {
             wasCompared = true;
-            return found.toString().toLowerCase(Locale.ROOT).contains(String.valueOf(wanted).toLowerCase(Locale.ROOT));
+            return new WordSearch(String.valueOf(wanted)).isIn(found.toString());
         }
         int order = order(found);
         if (order == INCOMPARABLE) return isEqualOrNot(found);
@@ -99,10 +101,19 @@ final class FieldComparison implements Predicate<RecordFields> {
         if (timeOfDay != null) return timeOfDay.compareTo(wantedTimeOfDay);
         // Ordering a time and a text by their letters would give an answer that means nothing.
         boolean isOrdering = !sign.equals("=") && !sign.equals("!=");
-        if (isOrdering && (wantedTime != null || TimeText.parse(text) != null && !other.matches("\\d{4}.*"))) {
+        if (isOrdering && (wantedTime != null || TimeText.parse(text) != null && !isBeginningOf(text, other))) {
             return INCOMPARABLE;
         }
         return text.compareTo(other);
+    }
+
+    /// Whether a text is spelled as this time is, as far as it goes, such as `2026-03`.
+    private static boolean isBeginningOf(String time, String text) {
+        return text.length() >= YEAR_DIGITS && shape(time).startsWith(shape(text));
+    }
+
+    private static String shape(String time) {
+        return DIGIT.matcher(time).replaceAll("0");
     }
 
     private static Instant time(Object found) {

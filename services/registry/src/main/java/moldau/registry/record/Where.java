@@ -2,7 +2,6 @@ package moldau.registry.record;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -98,8 +97,9 @@ public final class Where implements Predicate<Received> {
         if (LONE_NAME.matcher(part).matches()) {
             throw new IllegalArgumentException("“" + part + "” needs a comparison, such as = or contains");
         }
-        String word = unquoted(part).toLowerCase(Locale.ROOT);
-        return fields -> contains(fields.record().key(), word) || contains(fields.record().value(), word);
+        var word = new WordSearch(unquoted(part));
+        return fields -> word.isIn(RecordFields.text(fields.record().key()))
+                || word.isIn(RecordFields.text(fields.record().value()));
     }
 
     private static String unquoted(String part) {
@@ -108,10 +108,6 @@ public final class Where implements Predicate<Received> {
         } catch (IllegalArgumentException e) {
             return part;
         }
-    }
-
-    private static boolean contains(byte[] bytes, String word) {
-        return bytes != null && RecordFields.text(bytes).toLowerCase(Locale.ROOT).contains(word);
     }
 
     @Override

@@ -69,6 +69,23 @@ class WhereTest {
         assertThrows(IllegalArgumentException.class, () -> Where.parse(condition));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ñuñoa", "value contains 'Ñuñoa'", "a/b", "u00f1"})
+    void wordsAreFoundHoweverJsonSpellsThem(String condition) {
+        assertTrue(Where.of(condition).test(record("{\"town\":\"\\u00d1u\\u00f1oa\",\"path\":\"a\\/b\"}")));
+    }
+
+    @Test
+    void aTimeIsComparedByItsLettersOnlyWithTheBeginningOfATime() {
+        assertTrue(Where.of("at > '2026-03' and at < '2026-03-01T13'").test(ORDER));
+        for (String time : List.of("2026-03-01 9:00", "2026-3-1", "2026/03/01")) {
+            Where where = Where.parse("at < '" + time + "'");
+
+            assertFalse(where.test(ORDER), time);
+            assertTrue(where.remarks().contains("cannot be compared"), time);
+        }
+    }
+
     @Test
     void aComparisonThatNoRecordAllowsIsExplained() {
         Where where = Where.parse("contry = 'DE' and total = '120' and at > '1 March'");
