@@ -295,17 +295,20 @@ public final class Consume {
         private void print(Consumer consumer, List<Received> records, Map<TopicPartition, Long> to) {
             // What was read and not printed is the next reader's.
             Map<TopicPartition, Long> unprinted = new TreeMap<>();
-            for (Received each : records) {
-                var at = new TopicPartition(each.topic(), each.partition());
-                if (each.offset() < from.getOrDefault(at, 0L)) continue;
-                boolean isWanted = to == null || each.offset() < to.getOrDefault(at, 0L);
-                if (isWanted && left > 0) {
-                    if (print(consumer, each, records)) left--;
-                } else {
-                    unprinted.putIfAbsent(at, each.offset());
+            try {
+                for (Received each : records) {
+                    var at = new TopicPartition(each.topic(), each.partition());
+                    if (each.offset() < from.getOrDefault(at, 0L)) continue;
+                    boolean isWanted = to == null || each.offset() < to.getOrDefault(at, 0L);
+                    if (isWanted && left > 0) {
+                        if (print(consumer, each, records)) left--;
+                    } else {
+                        unprinted.putIfAbsent(at, each.offset());
+                    }
                 }
+            } finally {
+                unprinted.forEach(consumer::seek);
             }
-            unprinted.forEach(consumer::seek);
             consumer.pause(unprinted.keySet());
             if (records.isEmpty()) printer.pause();
             else printer.flush();
