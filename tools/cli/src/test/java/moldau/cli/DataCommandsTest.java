@@ -482,6 +482,37 @@ class DataCommandsTest extends CommandsOnNode {
     }
 
     @Test
+    void protobufsLongNumbersAreNumbersInEachMessageAndInWrappers() throws IOException {
+        register("bills-value", "bill.proto", """
+                syntax = "proto3";
+                import "google/protobuf/wrappers.proto";
+                message Address { int64 zip = 1; }
+                message Bill { string zip = 1; int64 pesos = 2; google.protobuf.Int64Value tip = 3; }""");
+        fill("bills", """
+                {"zip":"7","pesos":900,"tip":9}
+                {"zip":"8","pesos":10000,"tip":10}
+                """, "--encode", "--message", "Bill");
+
+        assertEquals("z,p,t\n\"8\",10000,10\n", sql("select max(zip) z, max(pesos) p, max(tip) t from bills"));
+    }
+
+    @Test
+    void theDecodedKeysOfAnExportDoNotComeBackAsText() throws IOException {
+        register("tickets-key", "ticket-key.avsc", "\"string\"");
+        register("tickets-value", "ticket.avsc", """
+                {"type":"record","name":"Ticket","fields":[{"name":"note","type":"string"}]}""");
+        fill("tickets", "{\"note\":\"a\"}\n", "--encode", "--key-schema", "tickets-key", "-k", "t1");
+        String export = read("tickets", "-o", "csv");
+
+        Said refused = say(export, "produce", "tickets", "--csv", "--encode");
+        ok(export, "produce", "tickets", "--csv", "--encode", "--key-schema", "tickets-key");
+
+        List<String> keys = read("tickets", "-f", "%k{hex}\\n").lines().toList();
+        assertEquals(List.of(keys.getFirst(), keys.getFirst()), keys);
+        assertTrue(refused.err().contains("--key-schema tickets-key"), refused.err());
+    }
+
+    @Test
     void sqlReachesNoFileAndChangesNothing() throws IOException {
         Path secret = Files.writeString(directory.resolve("secret.csv"), "word\nswordfish\n");
         Path copy = directory.resolve("copy.csv");

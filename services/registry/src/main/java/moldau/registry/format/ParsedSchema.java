@@ -70,6 +70,13 @@ public interface ParsedSchema {
         return Map.of();
     }
 
+    /// The message of Protobuf that a payload says it is, for [#fields]; null in other formats.
+    ///
+    /// @param payload as for [#decode], but its position stays
+    default String messageOf(ByteBuffer payload) {
+        return null;
+    }
+
     /// The outermost fields that hold exact decimals.
     default Set<String> decimalFields() {
         return Set.of();

@@ -132,24 +132,45 @@ final class ProtobufSchema implements ParsedSchema {
         return switch (field.getJavaType()) {
             case INT, LONG, FLOAT, DOUBLE -> FieldType.Kind.NUMBER;
             case BOOLEAN -> FieldType.Kind.BOOLEAN;
-            // Google's own messages, such as Timestamp, are single values in JSON.
-            case MESSAGE -> field.getMessageType().getFullName().startsWith("google.protobuf.")
-                    ? FieldType.Kind.ANY : FieldType.Kind.STRUCTURE;
+            case MESSAGE -> kind(field.getMessageType().getFullName());
             default -> FieldType.Kind.TEXT;
         };
+    }
+
+    /// Google's own messages, such as Timestamp, are single values in JSON. Only those of 64-bit numbers do not show
+    /// their type there, because they have quotes.
+    private static FieldType.Kind kind(String message) {
+        return switch (message) {
+            case "google.protobuf.Int64Value", "google.protobuf.UInt64Value" -> FieldType.Kind.NUMBER;
+            default -> message.startsWith("google.protobuf.") ? FieldType.Kind.ANY : FieldType.Kind.STRUCTURE;
+        };
+    }
+
+    @Override
+    public String messageOf(ByteBuffer payload) {
+        try {
+            return type(payload.duplicate()).getFullName();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 
     @Override
     public Object decode(ByteBuffer payload, JsonSpelling spelling, MemoryMeter meter) {
         meter.need(ProtoJson.messageBytes(payload));
         try {
-            Descriptor named = named(payload);
-            Descriptor type = named == null ? indexed(payload) : named;
+            Descriptor type = type(payload);
             DynamicMessage message = DynamicMessage.parseFrom(type, CodedInputStream.newInstance(payload));
             return ProtoJson.read(message, types, spelling, meter);
         } catch (IOException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
+    }
+
+    /// Moves the payload behind what names its message.
+    private Descriptor type(ByteBuffer payload) throws IOException {
+        Descriptor named = named(payload);
+        return named == null ? indexed(payload) : named;
     }
 
     /// Apicurio's serializer begins with a small message instead, whose one field is the name.

@@ -43,6 +43,11 @@ public final class ExportedCell {
         return NUMBER.matcher(cell).matches();
     }
 
+    /// Whether the cell is an object or a list.
+    public static boolean isStructure(String cell) {
+        return structure(cell) != null;
+    }
+
     /// The text of a cell, without the apostrophe that [#of] has added.
     public static String text(String cell) {
         return cell.startsWith("'") && holdsStructure(cell) ? cell.substring(1) : cell;
@@ -63,7 +68,7 @@ public final class ExportedCell {
     private static boolean holdsStructure(String text) {
         int start = 0;
         while (text.startsWith("'", start)) start++;
-        return structure(text.substring(start)) != null;
+        return isStructure(text.substring(start));
     }
 
     private static Object structure(String text) {

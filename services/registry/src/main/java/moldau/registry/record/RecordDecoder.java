@@ -61,6 +61,7 @@ public final class RecordDecoder {
     private Found silence;
     private ParsedSchema lastSchema;
     private ParsedSchema lastReaderSchema;
+    private String lastMessage;
     private ReadAs keyAs = ReadAs.AUTO;
     private ReadAs valueAs = ReadAs.AUTO;
 
@@ -117,6 +118,11 @@ public final class RecordDecoder {
         return lastReaderSchema;
     }
 
+    /// The Protobuf message of the value that [#valueBy] has just decoded; null for another format.
+    public String lastMessage() {
+        return lastMessage;
+    }
+
     /// The record with text in the place of what was decoded.
     public static Received readable(Received record, Decoded key, Decoded value) {
         return with(record, key, value, Decoded.Text::text);
@@ -141,6 +147,7 @@ public final class RecordDecoder {
     private Decoded decode(Received record, byte[] bytes, SchemaMark part, ReadAs choice, LatestSchemas latest) {
         lastSchema = null;
         lastReaderSchema = null;
+        lastMessage = null;
         if (bytes == null) return null;
         if (!choice.followsSchemas()) return choice.read(bytes, meter);
         ByteBuffer payload = ByteBuffer.wrap(bytes);
@@ -161,6 +168,7 @@ public final class RecordDecoder {
             if (evolution == null) return silence.failure;
         }
         try {
+            if (latest != null) lastMessage = lastSchema.messageOf(payload);
             Object value = lastSchema.decode(payload, spelling, meter);
             Decoded.Text written = text(value, found.type, id);
             if (evolution == null || evolution.ofValue == null || !written.isStructure()) return written;

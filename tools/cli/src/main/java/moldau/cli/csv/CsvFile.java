@@ -169,17 +169,24 @@ public final class CsvFile {
         return isExport && row.quoted().get(index) && !row.quoted().get(offsetIndex);
     }
 
-    /// An export that a spreadsheet has saved with another separator may have decimal commas, and is read by columns.
-    /// Where a schema names the type, only the cells count that a column would read otherwise.
+    /// An export that a spreadsheet has saved with another separator may have decimal commas, and is read by columns,
+    /// apart from lists and objects, which may need no quotes there. Where a schema names the type, only the cells
+    /// count that a column would read otherwise.
     private boolean showsItsType(CsvRow row, int index) {
-        if (!isExport || texts.contains(index) || layout.separator() != ',' && !row.quoted().get(index)) return false;
+        if (!isExport || texts.contains(index)) return false;
         String cell = text(row, index);
+        if (layout.separator() != ',' && !row.quoted().get(index) && !ExportedCell.isStructure(cell)) return false;
         return switch (columns.get(index).declaredKind()) {
             case ANY -> true;
             case TEXT -> cell.isEmpty() && isQuotedAsText(row, index);
             case NUMBER -> ExportedCell.isNumber(cell) && !isQuotedAsText(row, index) || NOT_FINITE.contains(cell);
             case BOOLEAN, STRUCTURE -> false;
         };
+    }
+
+    /// Whether the keys come from the column `_key` of an export.
+    public boolean hasExportedKeys() {
+        return isExport && keyIndex >= 0 && names.get(keyIndex).equals(CsvColumns.KEY);
     }
 
     /// How the file is read: its separator, its encoding, and the types of its columns.

@@ -12,10 +12,11 @@ import moldau.registry.format.ParsedSchema;
 record DeclaredNumbers(Set<String> all, Set<String> decimals) {
     static final DeclaredNumbers NONE = new DeclaredNumbers(Set.of(), Set.of());
 
-    static DeclaredNumbers of(List<ParsedSchema> schemas) {
+    /// @param message of Protobuf; null for other formats
+    static DeclaredNumbers of(List<ParsedSchema> schemas, String message) {
         var declared = new DeclaredNumbers(new HashSet<>(), new HashSet<>());
         for (ParsedSchema each : schemas) {
-            each.fields(null).forEach((name, type) -> {
+            each.fields(message).forEach((name, type) -> {
                 if (type.kind() == FieldType.Kind.NUMBER) declared.all.add(name);
             });
             declared.decimals.addAll(each.decimalFields());

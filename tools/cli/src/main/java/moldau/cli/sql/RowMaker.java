@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.cli.sql.TopicColumns.Own;
 import moldau.client.Received;
@@ -35,6 +36,7 @@ final class RowMaker {
     private long misfits;
     private boolean isDeniedSchemas;
     private ParsedSchema lastSchema;
+    private String lastMessage;
     private DeclaredNumbers numbersOfLastSchema;
 
     RowMaker(List<Column> wanted, FieldReader fields, ScanBounds.Range timesMs, RecordDecoder decoder,
@@ -133,11 +135,12 @@ final class RowMaker {
 
     private boolean readDecoded(Decoded.Text decoded, Object[] cells) {
         boolean hasSchema = decoder.lastSchema() != null;
-        if (hasSchema && decoder.lastSchema() != lastSchema) {
+        if (hasSchema && (decoder.lastSchema() != lastSchema || !Objects.equals(decoder.lastMessage(), lastMessage))) {
             ParsedSchema reader = decoder.lastReaderSchema();
             lastSchema = decoder.lastSchema();
+            lastMessage = decoder.lastMessage();
             numbersOfLastSchema =
-                    DeclaredNumbers.of(reader == null ? List.of(lastSchema) : List.of(lastSchema, reader));
+                    DeclaredNumbers.of(reader == null ? List.of(lastSchema) : List.of(lastSchema, reader), lastMessage);
         }
         byte[] json = utf8(decoded.forFields().searched());
         return fields.read(json, 0, json.length, hasSchema ? numbersOfLastSchema : DeclaredNumbers.NONE, cells);

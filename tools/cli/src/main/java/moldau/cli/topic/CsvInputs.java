@@ -17,6 +17,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
+import moldau.wire.batch.SchemaMark;
 
 /// The inputs of `moldau produce --csv`, and the temporary files that they need.
 final class CsvInputs implements AutoCloseable {
@@ -44,12 +45,21 @@ final class CsvInputs implements AutoCloseable {
             CsvFile file = CsvFile.open(rereadable(name), options,
                     encodings.value() == null ? Map.of() : encodings.value().fields(),
                     notice -> terminal.err().println("% " + (name == null ? "" : name + ": ") + notice));
+            if (file != null && file.hasExportedKeys() && encodings.skipsKeySchema().getAsBoolean()) throw plainKeys();
             return Optional.ofNullable(file).map(it -> new Rows(name, it));
         } catch (IOException e) {
             throw RecordImport.unwritten(unreadable(name, e), null);
         } catch (Failure bad) {
             throw RecordImport.unwritten(bad, name);
         }
+    }
+
+    /// As text, a key would go to another partition, replace nothing in a compacted topic, and fail its deserializer.
+    private Failure plainKeys() {
+        return Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT",
+                        "an export has its keys decoded, and the topic has a schema for keys")
+                .hint("to serialize them again", "--key-schema " + SchemaMark.KEY.subject(topic))
+                .hint("to send them as text", "--schema " + SchemaMark.VALUE.subject(topic) + " in place of --encode");
     }
 
     /// A pipe can be read only once, so it is copied to a temporary file that only this user can read.

@@ -3,6 +3,7 @@ package moldau.cli.topic;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BooleanSupplier;
 import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
@@ -14,13 +15,21 @@ import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
 import moldau.registry.record.PackedJson;
 import moldau.registry.record.RecordEncoder;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rule.RegistryError;
 import moldau.wire.batch.Header;
 import moldau.wire.batch.SchemaMark;
 
 /// How `moldau produce` makes keys and values of the JSON that it is given.
 ///
 /// @param key null to leave it as it is; so is `value`
-record Encodings(RecordEncoder key, RecordEncoder value) {
+/// @param skipsKeySchema asks the registry whether `--encode` leaves keys as text although the topic has a schema for
+///     them
+record Encodings(RecordEncoder key, RecordEncoder value, BooleanSupplier skipsKeySchema) {
+    Encodings(RecordEncoder key, RecordEncoder value) {
+        this(key, value, () -> false);
+    }
+
     static Grammar addTo(Grammar grammar) {
         return RegistryOption.addTo(grammar
                 .flag("--encode", "read values as JSON, and serialize them with the latest schema of TOPIC-value")
@@ -45,7 +54,18 @@ record Encodings(RecordEncoder key, RecordEncoder value) {
         }
         var registry = RegistryOption.open(terminal, given, cluster);
         return new Encodings(key == null ? null : RecordEncoder.of(registry, key, null),
-                value == null ? packed : RecordEncoder.of(registry, value, given.get("--message", null)));
+                value == null ? packed : RecordEncoder.of(registry, value, given.get("--message", null)),
+                () -> key == null && given.has("--encode") && exists(registry, SchemaMark.KEY.subject(topic)));
+    }
+
+    /// A subject that the user may not read counts as none, because plain keys need no permission.
+    private static boolean exists(RegistryClient registry, String subject) {
+        try {
+            return !registry.versions(subject, false).isEmpty();
+        } catch (RegistryError e) {
+            if (e.status() >= 500) throw e;
+            return false;
+        }
     }
 
     /// What is null stays null.

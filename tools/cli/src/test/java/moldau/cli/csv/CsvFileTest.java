@@ -212,6 +212,13 @@ class CsvFileTest {
     }
 
     @Test
+    void anExportThatIsSavedWithSemicolonsKeepsTheListsThatNeedNoQuotes() throws IOException {
+        assertEquals(List.of("{\"a\":[1,2],\"n\":1.5}", "{\"a\":[],\"n\":2}", "{\"a\":{},\"n\":3}",
+                        "{\"a\":\"[1]\",\"n\":4}", "{\"a\":\"[draft]\",\"n\":5}"),
+                read("_offset;a;n\n0;[1,2];1,5\n1;[];2\n2;{};3\n3;'[1];4\n4;[draft];5\n"));
+    }
+
+    @Test
     void aTimeThatItsZoneRepeatsIsReported() throws IOException {
         read("at\n2026-10-25 01:30\n2026-10-25 02:30\n", "--time-column", "at", "--time-zone", "Europe/Prague");
 
