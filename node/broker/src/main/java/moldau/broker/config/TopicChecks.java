@@ -42,11 +42,11 @@ final class TopicChecks {
         return "";
     }
 
-    /// A change of the brokers' defaults can bring a topic's own values into conflict. That must not block changes of
-    /// its other settings, such as the throttles of a reassignment.
+    /// A change of the brokers' defaults can bring a topic's own values into conflict, and a node's file can contradict
+    /// the cluster's defaults. That must block neither new topics nor other changes, such as a move's throttles.
     private static String newConflict(ConfigLayers layers, Map<String, String> before, Map<String, String> after) {
         List<String> conflicts = conflicts(TopicConfigs.effective(layers, after));
-        if (!before.isEmpty()) conflicts.removeAll(conflicts(TopicConfigs.effective(layers, before)));
+        conflicts.removeAll(conflicts(TopicConfigs.effective(layers, before)));
         return conflicts.isEmpty() ? "" : conflicts.getFirst();
     }
 

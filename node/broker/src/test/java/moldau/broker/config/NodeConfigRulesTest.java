@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashMap;
 import java.util.Map;
+import moldau.state.cluster.ClusterFold;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Problem;
 import moldau.wire.Errors;
+import moldau.wire.record.ConfigRecord;
 import org.junit.jupiter.api.Test;
 
 /// The error codes are those of Apache Kafka.
@@ -71,6 +73,18 @@ class NodeConfigRulesTest {
 
         after.put("min.compaction.lag.ms", "200");
         assertFalse(rules.check(ClusterImage.EMPTY, TOPIC, before, after).isNone());
+    }
+
+    @Test
+    void aConflictAmongTheBrokersDefaultsBlocksNoNewTopic() {
+        var conflicting = new NodeConfigRules(Nodes.development(Map.of("log.cleaner.min.compaction.lag.ms", "100")));
+        var fold = new ClusterFold(ClusterImage.EMPTY);
+        fold.apply(new ConfigRecord(ALL.type(), ALL.name(), "log.cleaner.max.compaction.lag.ms", "10"));
+        ClusterImage image = fold.publish().after();
+
+        assertEquals(Problem.NONE, conflicting.check(image, TOPIC, Map.of(), Map.of()));
+        assertEquals(Problem.NONE, conflicting.check(image, TOPIC, Map.of(), Map.of("cleanup.policy", "compact")));
+        assertFalse(conflicting.check(image, TOPIC, Map.of(), Map.of("max.compaction.lag.ms", "20")).isNone());
     }
 
     @Test
