@@ -383,7 +383,9 @@ final class BrokerSide {
     /// way. The mark speaks of the metadata log, too: only after that is closed. `marked` runs on the
     /// controller's loop.
     void markClean(List<LogCloser.Closed> logs, long brokerEpoch, Task marked) {
-        world.work().run(this, () -> LogCloser.mark(directories, logs, brokerEpoch),
+        // The logs of an offline directory were not closed, and its checkpoints would lose their offsets.
+        List<DataDirectory> online = directories.stream().filter(each -> !dirs.isOffline(each.disk().dir())).toList();
+        world.work().run(this, () -> LogCloser.mark(online, logs, brokerEpoch),
                 world.loops().controller(), failure -> {
                     if (failure != null) LOG.error("The shutdown was not clean", failure);
                     marked.run();

@@ -39,15 +39,18 @@ final class Home {
     private static final Logger LOG = LoggerFactory.getLogger(Home.class);
 
     private final String clusterId;
+    /// `log.dirs`, which need not include the directory of the metadata log.
+    private final List<LogDir> logDirs;
     private final List<DataDirectory> directories;
     private final DataDirectory metadata;
     private final List<MetadataRecord> bootstrap;
     private final Set<DataDirectory> failed = new LinkedHashSet<>();
 
     private Home(
-            String clusterId, List<DataDirectory> directories, DataDirectory metadata,
+            String clusterId, List<LogDir> logDirs, List<DataDirectory> directories, DataDirectory metadata,
             List<MetadataRecord> bootstrap) {
         this.clusterId = clusterId;
+        this.logDirs = logDirs;
         this.directories = directories;
         this.metadata = metadata;
         this.bootstrap = bootstrap;
@@ -77,7 +80,8 @@ final class Home {
             }
             List<MetadataRecord> bootstrap = Format.bootstrap(metadata.disk());
             if (bootstrap.isEmpty()) bootstrap = Bootstrap.atFormat(Features.METADATA_LATEST);
-            return new Home(found.clusterId(), directories, metadata, bootstrap);
+            List<LogDir> logDirs = dirs.stream().map(each -> world.disk(each).dir()).toList();
+            return new Home(found.clusterId(), logDirs, directories, metadata, bootstrap);
         } catch (RuntimeException e) {
             for (Directories.Ready ready : found.ready()) ready.disk().unlock();
             throw e;
@@ -163,19 +167,20 @@ final class Home {
     }
 
     /// The broker epoch of the former life if it ended in good order everywhere; -1 if not (KIP-966).
+    /// A disk with another epoch has missed that life, or was restored from a snapshot.
     long previousEpoch() {
-        long epoch = -1;
+        long epoch = metadata.inventory().cleanBrokerEpoch().orElse(-1);
         for (DataDirectory each : directories) {
-            if (!each.inventory().isClean()) return -1;
-            epoch = each.inventory().cleanBrokerEpoch().getAsLong();
+            if (each.inventory().cleanBrokerEpoch().orElse(-1) != epoch) return -1;
         }
         return epoch;
     }
 
-    /// @return whether no directory is left, or the one with the metadata failed
+    /// @return whether no directory for partitions is left, or the one with the metadata failed
     synchronized boolean failed(DataDirectory directory) {
         failed.add(directory);
-        return directory == metadata || failed.size() == directories.size();
+        return directory == metadata || directories.stream()
+                .noneMatch(each -> logDirs.contains(each.disk().dir()) && !failed.contains(each));
     }
 
     synchronized List<Uuid> failedIds() {

@@ -220,11 +220,13 @@ public final class Membership {
         if (timer != null) timer.cancel();
         timer = null;
         asking = true;
+        // A controller that unfences a broker elects it also in the directories that the same heartbeat calls failed.
+        boolean staysFenced = state == State.FENCED && !toldOffline.containsAll(offlineDirectories);
         var question = BrokerHeartbeatRequest.DEFAULT
                 .withBrokerId(registration.brokerId())
                 .withBrokerEpoch(epoch)
                 .withCurrentMetadataOffset(known.metadataOffset() - 1)
-                .withWantFence(false)
+                .withWantFence(staysFenced)
                 .withWantShutDown(state == State.LEAVING)
                 .withOfflineLogDirs(offlineDirectories)
                 .withCordonedLogDirs(known.cordoned());

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.Path;
@@ -14,8 +15,8 @@ import moldau.wire.Uuid;
 /// The log directories of a node at its start: locked, read, and proven to be its own.
 ///
 /// All must agree on cluster and node, and each has an id of its own (KIP-858). An empty directory
-/// beside formatted ones is taken in, as a new disk is; one that cannot be read is left out, unless
-/// the metadata log lies there. With nothing formatted at all it is [Format]'s turn.
+/// beside formatted ones is taken in as a new disk, unless it was in use before. One that cannot be read is left
+/// out, unless the metadata log lies there. With nothing formatted at all it is [Format]'s turn.
 public final class Directories {
     /// One directory that can be used.
     public record Ready(Disk disk, MetaProperties properties) {
@@ -109,9 +110,11 @@ public final class Directories {
                     + ", but this node's node.id is " + nodeId + ".\n  to do: set node.id="
                     + first.nodeId() + ", or point log.dirs at this node's own directories");
         }
+        var used = new UsedDirectories(world.disk(metadataDir));
         Map<Uuid, LogDir> ids = new TreeMap<>();
         for (LogDir dir : dirs) {
             if (found.containsKey(dir)) agree(dir, first, found.get(dir), ids);
+            else if (used.has(dir) && !offline.containsKey(dir)) throw emptied(dir, first);
         }
         List<Ready> ready = new ArrayList<>();
         Ready metadata = null;
@@ -121,7 +124,18 @@ public final class Directories {
             ready.add(each);
             if (dir.equals(metadataDir)) metadata = each;
         }
+        var others = new TreeSet<>(dirs);
+        others.removeIf(each -> each.equals(metadataDir) || offline.containsKey(each) && !used.has(each));
+        used.replaceWith(others);
         return new Found(first.clusterId(), List.copyOf(ready), offline, metadata);
+    }
+
+    /// Empty logs would take the place of those on a volume that is only not mounted, and reuse their offsets.
+    private DirectoryRefused emptied(LogDir dir, MetaProperties first) {
+        return new DirectoryRefused("The log directory " + dir + " was in use, and now has no `meta.properties`."
+                + "\n  to do: mount its volume. If you have replaced the disk, delete " + metadataDir + "/"
+                + UsedDirectories.FILE + " or run:\n    bin/kafka-storage.sh format --ignore-formatted"
+                + " --no-initial-controllers -t " + first.clusterId() + " -c server.properties");
     }
 
     private DirectoryRefused unformatted() {

@@ -52,9 +52,9 @@ class MembershipTest {
                     registrations.add(it);
                     yield BrokerRegistrationResponse.DEFAULT.withBrokerEpoch(EPOCH);
                 }
-                case BrokerHeartbeatRequest _ -> {
+                case BrokerHeartbeatRequest it -> {
                     beats++;
-                    yield BrokerHeartbeatResponse.DEFAULT.withIsFenced(false).withIsCaughtUp(true);
+                    yield BrokerHeartbeatResponse.DEFAULT.withIsFenced(it.wantFence()).withIsCaughtUp(true);
                 }
                 default -> throw new AssertionError(question);
             }));
@@ -133,6 +133,18 @@ class MembershipTest {
         universe.run(2 * SECOND);
 
         assertEquals(List.of(ONE, TWO), untold);
+    }
+
+    @Test
+    void itIsNotUnfencedByTheHeartbeatThatReportsAFailedDirectory() {
+        world.loops().controller().insist(() -> {
+            membership.join(() -> isActive = true, (_, _) -> { });
+            membership.offline(List.of(ONE), 2_000, () -> { });
+        });
+
+        assertTrue(universe.runUntil(() -> isActive, SECOND));
+
+        assertEquals(2, beats);
     }
 
     private void fails(List<Uuid> directories, List<Uuid> untold) {

@@ -250,7 +250,7 @@ final class Machine implements Resident {
     private void format(SimWorld world) {
         var directories = new Directories(world, dirs, DIR);
         if (directories.isUnformatted()) reached.saw("a node was formatted");
-        else if (disk().exists(new Path("meta.properties"))) return;
+        else if (look(() -> disks().stream().allMatch(each -> each.exists(MetaProperties.FILE)))) return;
         // Without a checkpoint a controller begins with the newest features, which the seeds of other shapes rely on.
         Profile.Shape shape = stage.profile().shape();
         boolean hasCheckpoint = shape.isVoting() || (shape.isEverything() || shape.hasFocus()) && isController();

@@ -1,11 +1,13 @@
 package moldau.trials.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.Witness;
@@ -13,8 +15,10 @@ import moldau.base.sim.SimDisk;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.log.LogName;
+import moldau.log.Logs;
 import moldau.wire.Uuid;
 import moldau.wire.message.CreateTopicsRequest;
+import moldau.wire.message.DeleteRecordsRequest;
 import moldau.wire.message.DeleteTopicsRequest;
 import org.junit.jupiter.api.Test;
 
@@ -70,6 +74,41 @@ class BrokerRestartTest extends OneBrokerFixture {
         assertTrue(led.getLast() > led.getFirst(), led.toString());
     }
 
+    /// The controller ignores the failure of a broker's last log directory, so only the broker's end moves its leaders.
+    @Test
+    void aBrokerWhoseOnlyDataDiskFailsEndsAlthoughItsMetadataDiskWorks() {
+        failDataDisk();
+
+        await(broker.broken()::isDone);
+    }
+
+    @Test
+    void aDiskThatFailedAndWorksAgainIsRecoveredAndKeepsItsStartOffsets() {
+        failDataDisk();
+        host.disk(DATA).ills().heal();
+
+        var stopped = new CompletableFuture<Void>();
+        broker.retire(() -> stopped.complete(null));
+        await(stopped::isDone);
+
+        Logs.Inventory found = new Logs(host.disk(DATA)).takeInventory();
+        assertEquals(List.of(1L), List.copyOf(found.startOffsets().values()));
+        assertFalse(found.isClean());
+    }
+
+    private void failDataDisk() {
+        startController();
+        startBroker();
+        openLinks();
+        create();
+        send();
+        ask(new DeleteRecordsRequest(List.of(new DeleteRecordsRequest.Topic(TOPIC,
+                List.of(new DeleteRecordsRequest.Partition(0, 1)))), 10_000));
+        host.disk(DATA).ills().failsWrites(true);
+        beginSend();
+        universe.run(SECOND);
+    }
+
     private void create() {
         ask(CreateTopicsRequest.DEFAULT
                 .withTopics(List.of(CreateTopicsRequest.Topic.DEFAULT.withName(TOPIC)
@@ -78,12 +117,16 @@ class BrokerRestartTest extends OneBrokerFixture {
     }
 
     private void send() {
+        var sent = beginSend();
+        await(sent::isDone);
+        sent.join();
+    }
+
+    private CompletableFuture<?> beginSend() {
         Producer producer = Producer.open(clients, Map.of("bootstrap.servers", "broker:9092"));
         producer.learn(TOPIC);
         await(() -> producer.knows(TOPIC));
-        var sent = producer.send(new Event(TOPIC, 0, Event.NOW, null, new byte[10], List.of()));
-        await(sent::isDone);
-        sent.join();
+        return producer.send(new Event(TOPIC, 0, Event.NOW, null, new byte[10], List.of()));
     }
 
     /// Of the logs that are there, deleted ones aside.

@@ -35,7 +35,7 @@ abstract class OneBrokerFixture {
 
     final Universe universe = new Universe(17, Weather.CALM);
     final SimHost host = universe.host("broker");
-    private Node broker;
+    Node broker;
     SimWorld clients;
     private Links links;
 
