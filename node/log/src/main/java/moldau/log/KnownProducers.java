@@ -9,6 +9,7 @@ final class KnownProducers {
     /// Null while there are none, or they are still in the snapshot.
     private Producers producers;
     private boolean inSnapshot;
+    private long expiredMs = Long.MIN_VALUE;
 
     KnownProducers(Log log) {
         this.log = log;
@@ -81,7 +82,13 @@ final class KnownProducers {
         else producers.revert(end);
     }
 
+    /// The timestamp up to which producers had expired when [#expire] was last called.
+    long expiredMs() {
+        return expiredMs;
+    }
+
     void expire(long nowMs, long expirationMs) {
+        expiredMs = nowMs - expirationMs;
         if (producers != null) producers.expire(nowMs, expirationMs);
     }
 

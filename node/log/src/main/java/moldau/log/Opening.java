@@ -86,6 +86,7 @@ final class Opening {
         if (!disk.isDirectory(directory)) {
             throw new DiskFault(DiskFault.Kind.MISSING, "no log at " + directory, null);
         }
+        log.knownProducers().expire(hints.nowMs(), settings.producerExpirationMs());
         clearLeftovers();
         findSegments();
         snapshots.dropBefore(disk, segments.first().baseOffset);
@@ -349,7 +350,7 @@ final class Opening {
         segment.note(bench, batch, settings.indexIntervalBytes());
         // Control batches are small: they fit the window that isIntact left them in.
         AbortedTransaction aborted = producers.take(batch);
-        producers.keep();
+        producers.replayed(batch, log.knownProducers().expiredMs());
         if (aborted != null) segment.noteAborted(bench, aborted);
         noteEpoch(batch);
         lastEpoch = Math.max(lastEpoch, batch.leaderEpoch());
@@ -504,7 +505,7 @@ final class Opening {
                 if (!scan.batch().hasProducerId() && !ProducerReset.is(scan.batch())) continue;
                 if (scan.batch().isControl()) scan.load();
                 producers.take(scan.batch());
-                producers.keep();
+                producers.replayed(scan.batch(), log.knownProducers().expiredMs());
             }
         }
     }

@@ -17,6 +17,10 @@ import moldau.wire.batch.Sequence;
 /// the savings, [#revert] restores them. Neither allocates once warm.
 public final class Producers {
     private static final int SLOTS_MIN = 8;
+    /// A replay does not look for expired producers among fewer than these.
+    private static final int REPLAYED_FEW = 256;
+    /// The producers of a replay's latest batches may be about to retry them, however old their timestamps are.
+    private static final int REPLAYED_RECENT_BATCHES = 128;
 
     /// Open addressing, linear probing; a power of two, at most half full.
     private Producer[] slots = new Producer[SLOTS_MIN];
@@ -32,6 +36,8 @@ public final class Producers {
     private Producer[] changed = new Producer[0];
     private int changes;
     private boolean isResetGathered;
+    /// With so many producers, a replay forgets the expired ones.
+    private int replayedMax = REPLAYED_FEW;
 
     Producers() {}
 
@@ -53,6 +59,25 @@ public final class Producers {
             boolean idle = nowMs - producer.lastTimestampMs >= expirationMs;
             if (idle && producer.transactionStart < 0) remove(producer.id);
         }
+    }
+
+    /// As [#keep], after a batch that was read from the log. A segment can be much older than the expiration, and
+    /// the heap may not hold all producers that ever wrote to it.
+    ///
+    /// Nobody is forgotten after the first batch that has not expired: whoever follows it has written lately, even
+    /// with old timestamps.
+    ///
+    /// @param expiredMs producers expire whose last timestamp is not after this
+    void replayed(Batch batch, long expiredMs) {
+        keep();
+        if (batch.maxTimestamp() > expiredMs) replayedMax = Integer.MAX_VALUE;
+        if (count < replayedMax) return;
+        for (Producer producer : sorted()) {
+            boolean idle = producer.lastTimestampMs <= expiredMs
+                && gather - producer.changedIn > REPLAYED_RECENT_BATCHES;
+            if (idle && producer.transactionStart < 0) remove(producer.id);
+        }
+        replayedMax = Math.max(REPLAYED_FEW, count + count / 4);
     }
 
     /// Whether `producerId` has a transaction open here at `epoch`.

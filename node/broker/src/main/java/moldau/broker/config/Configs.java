@@ -70,7 +70,8 @@ public final class Configs implements TopicTuning.Source {
 
     private static TopicTuning tuning(ConfigLayers layers, Map<String, String> overrides) {
         Settings topic = TopicConfigs.effective(layers, overrides);
-        LogSettings log = TopicConfigs.log(topic);
+        LogSettings log = TopicConfigs.log(topic)
+                .withProducerExpirationMs(layers.effective().get(BrokerLogSettings.PRODUCER_ID_EXPIRATION_MS));
         // Without a tier no segment would ever be copied, and so none would expire.
         if (log.tiering().isOn() && TierStoreSettings.place(layers.effective()) == TierStoreSettings.Place.NOWHERE) {
             log = log.withTiering(log.tiering().withoutCopies());
