@@ -149,6 +149,15 @@ class NodeColdReadsTest {
     }
 
     @Test
+    void aFetchThatWaitsForMoreDoesNotCountItsRecordsTwice() {
+        int bytes = ColdReads.BYTES_MIN * 3 / 2;
+        var fetched = fetch(4_000, bytes, bytes, 0);
+        universe.run(3 * SECOND + SECOND / 2);
+        produce(0, 10);
+        assertEquals(List.of(0), await(fetched));
+    }
+
+    @Test
     void noMoreIsLoadedThanAResponseCanHold() {
         var fetched = fetch(LONG_WAIT_MS, 1, ColdReads.BYTES_MIN, 0, 1);
         universe.run(SECOND / 10);

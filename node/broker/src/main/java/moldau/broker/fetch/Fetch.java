@@ -123,7 +123,7 @@ public final class Fetch {
             Collection<Asked> asked, Answer answer) {
         if (uses.isOn()) audit(request, home, follower, asked);
         long waitNanos = Math.max(0, body.maxWaitMs()) * 1_000_000L;
-        int allowed = request.readBytesMax();
+        int allowed = Math.min(request.readBytesMax(), choice.bytesMax());
         boolean wantsToWait = waitNanos > 0 && body.minBytes() > 0 && allowed > 0;
         // Without a session that is charged for them, its partitions are charged for as long as it may wait.
         boolean needsMemory = wantsToWait && answer.sessionId() == 0 && follower < 0 && asked.size() > PARTITIONS_FEW;
@@ -132,7 +132,7 @@ public final class Fetch {
         boolean lacksMemory = needsMemory && !isCharged;
         var terms = new Reading.Terms(
                 Math.min(body.minBytes(), allowed),
-                Math.min(Math.min(Math.max(0, body.maxBytes()), choice.bytesMax()), allowed),
+                Math.min(Math.max(0, body.maxBytes()), allowed),
                 request.withinSession(home.clock().nowNanos() + waitNanos),
                 body.isolationLevel() == READ_COMMITTED,
                 reader(request, body, follower),

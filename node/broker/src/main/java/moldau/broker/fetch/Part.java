@@ -63,11 +63,11 @@ final class Part {
         ArrayList<Asked> now = changed == null ? asked : changed;
         changed = null;
         int left = reading.terms().maxBytes();
+        for (Asked each : now) each.forgetFindings();
         if (now != asked) for (Asked each : asked) left -= each.recordBytes();
         boolean first = left == reading.terms().maxBytes();
         int abortedCount = 0;
         for (Asked each : now) {
-            each.forgetFindings();
             lookUp(each, Math.max(0, left), first);
             if (each.abortedCount() > 0) limitAborted(each, abortedCount, first);
             abortedCount += each.abortedCount();
