@@ -46,6 +46,11 @@ public record MemoryBudget(long heapBytes, long directBytes) {
         return (int) Math.min(heapBytes >> 14, 50_000);
     }
 
+    /// The values that are kept of all clients' telemetry. Each costs about a kilobyte while metrics are scraped.
+    public int telemetryValuesMax() {
+        return (int) Math.min(heapBytes >> 13, Integer.MAX_VALUE);
+    }
+
     /// What other nodes answer, which is mostly records for followers. Clients cannot use this share up.
     public long replicationBytes() {
         return directBytes / 16 * 3;

@@ -96,7 +96,7 @@ final class BrokerSide {
     private final LogOpener opener;
     private final ShareSessions shareSessions;
     private final List<BrokerLoop> loops = new ArrayList<>();
-    private final ClientFigures clients = new ClientFigures();
+    private final ClientFigures clients;
     private final SchemaIds schemaIds = new SchemaIds();
     private final Admission admission;
     private final QueueRoom queueRoom;
@@ -140,6 +140,7 @@ final class BrokerSide {
         dirs.cordon(node.settings().get(BrokerSettings.CORDONED_LOG_DIRS));
         this.failures = failures;
         Settings settings = node.settings();
+        this.clients = new ClientFigures(world.memory().telemetryValuesMax());
         this.firstBatches = new FirstBatches(world.clock());
         this.throttles = Throttles.of(world.clock(),
                 settings.get(ReplicationSettings.REPLICATION_QUOTA_WINDOW_NUM),

@@ -29,6 +29,12 @@ public final class ClientFigures {
     private record Figure(Metric metric, double value, String[] tags) {}
 
     private final Map<Uuid, Told> clients = new LinkedHashMap<>();
+    private final int valuesMax;
+
+    /// @param valuesMax of all clients together; beyond it, those that have been silent longest are forgotten
+    public ClientFigures(int valuesMax) {
+        this.valuesMax = valuesMax;
+    }
 
     /// @param message OpenTelemetry's `MetricsData`
     /// @param everyMs how often this client tells
@@ -51,7 +57,10 @@ public final class ClientFigures {
         }
         synchronized (clients) {
             clients.remove(instance);
-            if (clients.size() >= CLIENTS_MAX) clients.remove(clients.keySet().iterator().next());
+            int values = figures.size() + clients.values().stream().mapToInt(each -> each.figures.size()).sum();
+            while (clients.size() >= CLIENTS_MAX || values > valuesMax && !clients.isEmpty()) {
+                values -= clients.remove(clients.keySet().iterator().next()).figures.size();
+            }
             clients.put(instance, new Told(nowNanos + everyMs * 1_000_000L * SILENT_TIMES, figures));
         }
     }
