@@ -48,9 +48,9 @@ public final class Allowance {
         return left;
     }
 
-    /// Cancels the part of a debt that is larger than one burst.
-    public void forgive() {
-        left = Math.max(left, -burst());
+    /// Cancels the part of a debt that is larger than one burst, and that takes more than `seconds` to pay.
+    public void forgive(double seconds) {
+        left = Math.max(left, -perSecond * Math.max(seconds, burstSeconds));
     }
 
     /// What may still be used; less than 0 is a debt.

@@ -433,7 +433,7 @@ public final class ClientConnection implements Connection.Events, Guard {
         if (holdsHalfFrame && (silentNanos > limits.halfFrameNanosMax() || stallsOthers && !starved)) {
             return "the client sent only part of a request before the timeout";
         }
-        if (owed.isEmpty() && !mute.isOn() && silentNanos > limits.idleNanosMax()) return "idle";
+        if (owed.isEmpty() && limits.isIdle(silentNanos, mute.isOn())) return "idle";
         if (login != null && !isIn && silentNanos > Limits.OUTSIDE_NANOS_MAX) {
             return "the client did not authenticate in time";
         }

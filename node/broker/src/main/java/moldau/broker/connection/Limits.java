@@ -25,6 +25,8 @@ public record Limits(
 
     /// How long a client may hold memory without reading or sending, while the node is short of it.
     static final long STALLED_NANOS_MAX = 15 * SECOND;
+    /// For so long a throttled connection does not count as idle. It may not be read, so its end could go unnoticed.
+    private static final long THROTTLED_NANOS_MAX = 600 * SECOND;
 
     public static final Limits DEFAULT =
             new Limits(100 << 20, MemoryBudget.DEFAULT.requestElementsMax(), 600 * SECOND, 120 * SECOND, 330 * SECOND);
@@ -32,6 +34,10 @@ public record Limits(
     public Limits {
         assert frameBytesMax > 0 : frameBytesMax;
         assert idleNanosMax >= 0 : idleNanosMax;
+    }
+
+    boolean isIdle(long silentNanos, boolean isThrottled) {
+        return silentNanos > idleNanosMax && (!isThrottled || silentNanos > THROTTLED_NANOS_MAX);
     }
 
     /// As the settings say: a negative time means that idle connections stay.

@@ -7,6 +7,10 @@ import moldau.base.metrics.RecentSum;
 /// What those who share one quota have left of it. It is an [Allowance] that loops share, with the figures
 /// that metrics show.
 public final class QuotaBucket {
+    /// Clients that write once and go never wait, so their debt could grow for ever. Those who share their quota must
+    /// still be served within the default of `delivery.timeout.ms`.
+    private static final int EARLIER_DEBT_SECONDS_MAX = 60;
+
     private final Allowance allowance;
     private final RecentSum used;
     private final RecentSum throttledMs;
@@ -46,7 +50,14 @@ public final class QuotaBucket {
     /// As [#take], but a debt does not grow beyond one burst: for what cannot be held up for as long as it takes.
     synchronized void takeForgivingly(double amount, long nowNanos) {
         take(amount, nowNanos);
-        allowance.forgive();
+        allowance.forgive(0);
+    }
+
+    /// As [#take], for the bytes of a request or a response. These count in full, but not all of an earlier debt does.
+    synchronized double takeBytes(double amount, long nowNanos) {
+        allowance.left(nowNanos);
+        allowance.forgive(EARLIER_DEBT_SECONDS_MAX);
+        return take(amount, nowNanos);
     }
 
     /// Takes one unless that would make a debt.

@@ -29,7 +29,7 @@ final class RequestBill implements Bill {
         if (request.api() != Api.PRODUCE) return;
         lookUp();
         long now = quotas.clock().nowNanos();
-        isOverdrawn = bytes != null && bytes.take(requestBytes, now) < 0 || time != null && time.left(now) < 0;
+        isOverdrawn = bytes != null && bytes.takeBytes(requestBytes, now) < 0 || time != null && time.left(now) < 0;
     }
 
     /// Not before it is needed: whether a fetch is a follower's is known only when it has been read.
@@ -80,7 +80,7 @@ final class RequestBill implements Bill {
     public int settle(long answerBytes, int saidMs) {
         lookUp();
         long now = quotas.clock().nowNanos();
-        if (reads && bytes != null) bytes.take(answerBytes, now);
+        if (reads && bytes != null) bytes.takeBytes(answerBytes, now);
         int bytesMs = bytes == null ? 0 : bytes.debtMs(now);
         // Heartbeats and commits pay with time, too: a longer wait would cost their clients their groups.
         int timeMs = time == null ? 0 : Math.min(time.debtMs(now), quotas.windowMs());

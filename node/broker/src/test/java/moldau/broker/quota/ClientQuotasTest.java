@@ -128,6 +128,7 @@ class ClientQuotasTest {
         private final Api api;
         private final String id;
         private Connection connection;
+        private boolean isClosed;
 
         Client(Api api, String id) {
             this.api = api;
@@ -147,7 +148,9 @@ class ClientQuotasTest {
         }
 
         @Override
-        public void onClosed(Connection it, Connection.Reason reason) {}
+        public void onClosed(Connection it, Connection.Reason reason) {
+            isClosed = true;
+        }
 
         Client send(int times, int frameBytes) {
             var out = new WireWriter().begin();
@@ -192,6 +195,32 @@ class ClientQuotasTest {
         assertEquals(1, web.throttles().size());
         universe.run(SECOND);
         assertEquals(20_000, web.throttles().get(1), 5);
+    }
+
+    /// Each function writes once and never waits, and together they write ten times the quota for an hour.
+    @Test
+    void producersThatDoNotWaitLeaveOthersAtMostAMinuteOfDebt() {
+        set("user=ANONYMOUS", QuotaKind.PRODUCE.key, 100.0);
+        for (int i = 0; i < 360; i++) {
+            Client function = new Client(Api.PRODUCE, "function").send(1, 10_000);
+            clients.loops().data(0).post(function.connection::close);
+            universe.run(10 * SECOND);
+        }
+
+        assertEquals(List.of(61_000), new Client(Api.PRODUCE, "web").send(1, 100).throttles());
+    }
+
+    /// A connection with a waiting request is not read, so nobody would notice that its client has gone.
+    @Test
+    void aConnectionThatIsThrottledForHoursIsClosedAsIdle() {
+        set("client-id=web", QuotaKind.PRODUCE.key, 1.0);
+        Client web = new Client(Api.PRODUCE, "web").send(2, 20_000);
+
+        universe.run(590 * SECOND);
+        assertFalse(web.isClosed);
+        universe.run(20 * SECOND);
+        assertTrue(web.isClosed);
+        assertEquals(1, handled.size());
     }
 
     @Test
