@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /// A port of loopback whose bytes go to another port, as long as it pleases: a network that can be cut,
 /// hung or slowed down.
-final class Proxy implements AutoCloseable {
+public final class Proxy implements AutoCloseable {
     private static final int CONNECT_MS = 5_000;
     /// Of a trickle: less than a frame's header, so that frames come in pieces.
     private static final int TRICKLE_BYTES = 7;
@@ -24,7 +24,7 @@ final class Proxy implements AutoCloseable {
     private volatile Weather weather = Weather.CALM;
 
     /// What becomes of bytes.
-    enum Weather {
+    public enum Weather {
         CALM,
         /// Connections are closed, new ones too.
         CUT,
@@ -35,7 +35,7 @@ final class Proxy implements AutoCloseable {
     }
 
     /// @param target where `127.0.0.1:port` of ours leads to
-    Proxy(int target) {
+    public Proxy(int target) {
         this.target = target;
         try {
             server = new ServerSocket(0, 500, InetAddress.getLoopbackAddress());
@@ -45,11 +45,11 @@ final class Proxy implements AutoCloseable {
         Thread.ofVirtual().name("proxy").start(this::accept);
     }
 
-    int port() {
+    public int port() {
         return server.getLocalPort();
     }
 
-    void weather(Weather next) {
+    public void weather(Weather next) {
         weather = next;
         if (next == Weather.CUT) sockets.forEach(Proxy::close);
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import moldau.client.Consumer;
 import moldau.client.Received;
 import moldau.client.TopicPartition;
@@ -30,6 +31,7 @@ final class Changes {
     private final Response response;
     private final Consumer reader;
     private final Map<TopicPartition, Long> next = new TreeMap<>();
+    private final boolean isResumed;
 
     /// @param changelog partitions to read
     /// @param lastId of the event that the listener had last; null for a new one
@@ -38,12 +40,29 @@ final class Changes {
         this.reader = reader;
         reader.assign(changelog);
         List<Long> known = offsets(lastId);
-        if (known.size() == changelog.size()) {
-            for (int i = 0; i < known.size(); i++) next.put(changelog.get(i), known.get(i));
-        } else {
-            next.putAll(reader.endOffsets(changelog));
-        }
+        next.putAll(reader.endOffsets(changelog));
+        List<TopicPartition> inOrder = List.copyOf(next.keySet());
+        isResumed = known.size() == inOrder.size()
+                && IntStream.range(0, known.size()).allMatch(i -> known.get(i) <= next.get(inOrder.get(i)));
+        if (isResumed) for (int i = 0; i < known.size(); i++) next.put(inOrder.get(i), known.get(i));
         next.forEach(reader::seek);
+    }
+
+    /// False for a new listener, and for one whose id does not fit the changelog, as after a reset of the application
+    /// or with more partitions. Either needs the current rows.
+    boolean isResumed() {
+        return isResumed;
+    }
+
+    /// The last event of a stream that cannot be served just now.
+    static byte[] failure(byte[] json) {
+        return event("event: failure\ndata: ", json);
+    }
+
+    /// A line break would end the event's data. In JSON it can stand only where a space can.
+    private static byte[] event(String before, byte[] json) {
+        String line = new String(json, StandardCharsets.UTF_8).replace('\n', ' ').replace('\r', ' ');
+        return (before + line + "\n\n").getBytes(StandardCharsets.UTF_8);
     }
 
     private static List<Long> offsets(String id) {
@@ -65,6 +84,8 @@ final class Changes {
         while (!isEnding.getAsBoolean()) {
             for (Received each : reader.poll(POLL)) {
                 next.put(new TopicPartition(each.topic(), each.partition()), each.offset() + 1);
+                // An input may have records without keys, which its table has passed over.
+                if (each.key() == null) continue;
                 StoreRow row = new StoreRow(meaning.loggedKey(each.key()), meaning.loggedValue(each.value()),
                         each.timestampMs());
                 if (key != null && !Arrays.equals(key, meaning.keyBytes(RowJson.plain(row.key())))) continue;
@@ -80,8 +101,7 @@ final class Changes {
     private void send(String before, byte[] json) throws IOException {
         StringBuilder id = new StringBuilder("id: ");
         for (long each : next.values()) id.append(id.length() > 4 ? "-" : "").append(each);
-        write((id + "\n" + before + new String(json, StandardCharsets.UTF_8) + "\n\n")
-                .getBytes(StandardCharsets.UTF_8));
+        write(event(id + "\n" + before, json));
     }
 
     private void write(byte[] bytes) throws IOException {

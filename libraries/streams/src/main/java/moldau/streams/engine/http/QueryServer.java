@@ -14,6 +14,9 @@ import java.util.concurrent.Semaphore;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
 import moldau.streams.engine.store.CommittedReads;
+import moldau.streams.engine.store.Meaning;
+import moldau.streams.errors.InvalidStateStoreException;
+import moldau.streams.errors.UnknownStateStoreException;
 import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
@@ -43,6 +46,7 @@ import org.slf4j.LoggerFactory;
 public final class QueryServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QueryServer.class);
     private static final String THREAD_NAME = "queries";
+    private static final String EVENT_STREAM = "text/event-stream";
     private static final int CALLS_AT_ONCE = 1_000;
     private static final int LISTENERS_MAX = 100;
 
@@ -130,9 +134,13 @@ public final class QueryServer implements AutoCloseable {
                 answer(request, response);
                 callback.succeeded();
             } catch (QueryRefusal refusal) {
-                refuse(response, refusal.status, refusal.getMessage(), callback);
+                refuse(request, response, refusal.status, refusal.getMessage(), callback);
             } catch (StorePages.PeersRefusal refusal) {
-                send(response, refusal.answer.status(), refusal.answer.body(), callback);
+                send(request, response, refusal.answer.status(), refusal.answer.body(), callback);
+            } catch (UnknownStateStoreException unknown) {
+                refuse(request, response, 404, unknown.getMessage(), callback);
+            } catch (InvalidStateStoreException moved) {
+                refuse(request, response, 503, moved.getMessage() + ": try again", callback);
             } catch (Exception failure) {
                 if (response.isCommitted()) {
                     // Who listened has gone.
@@ -140,28 +148,39 @@ public final class QueryServer implements AutoCloseable {
                     return true;
                 }
                 LOG.warn("{} could not be answered", Request.getPathInContext(request), failure);
-                refuse(response, 500, "the store could not be read: " + failure.getMessage(), callback);
+                refuse(request, response, 500, "the store could not be read: " + failure.getMessage(), callback);
             }
             return true;
         }
     }
 
-    private static void refuse(Response response, int status, String message, Callback callback) {
-        send(response, status, RowJson.written(json -> {
+    private static void refuse(Request request, Response response, int status, String message, Callback callback) {
+        send(request, response, status, RowJson.written(json -> {
             json.writeStartObject();
             json.writeStringProperty("error", message);
             json.writeEndObject();
         }), callback);
     }
 
-    private static void send(Response response, int status, byte[] json, Callback callback) {
+    private static void send(Request request, Response response, int status, byte[] json, Callback callback) {
         if (response.isCommitted()) {
             callback.failed(new IOException("the response was interrupted"));
+            return;
+        }
+        // A browser reconnects when an event stream ends, but never after another status than 200.
+        if (wantsEvents(request) && (status == 500 || status == 503)) {
+            response.getHeaders().put("Content-Type", EVENT_STREAM);
+            response.write(true, ByteBuffer.wrap(Changes.failure(json)), callback);
             return;
         }
         response.setStatus(status);
         response.getHeaders().put("Content-Type", "application/json");
         response.write(true, ByteBuffer.wrap(json), callback);
+    }
+
+    private static boolean wantsEvents(Request request) {
+        String accept = request.getHeaders().get("Accept");
+        return accept != null && accept.contains(EVENT_STREAM);
     }
 
     private void answer(Request request, Response response) throws Exception {
@@ -179,8 +198,7 @@ public final class QueryServer implements AutoCloseable {
         }
         String key = path.length == 4 ? path[3] : null;
         StoreRequest asked = StoreRequest.of(query(request));
-        String accept = request.getHeaders().get("Accept");
-        if (path.length > 2 && accept != null && accept.contains("text/event-stream")) {
+        if (path.length > 2 && wantsEvents(request)) {
             push(request, response, path[2], key, asked);
             return;
         }
@@ -199,21 +217,21 @@ public final class QueryServer implements AutoCloseable {
 
     private void push(Request request, Response response, String store, String text,
             StoreRequest asked) throws Exception {
-        RowReader here = pages.here(store, true);
-        if (here == null) throw StorePages.nowhere(store);
-        byte[] key = text == null ? null : here.meaning().keyBytes(here.key(text));
-        List<TopicPartition> changelog = shown.changelog(store, key);
-        if (changelog.isEmpty()) {
+        if (!shown.isLogged(store)) {
             throw new QueryRefusal(409, "store " + store + " has no changelog to follow: it is withLoggingDisabled");
         }
+        Meaning<?, ?> meaning = shown.meaning(store);
+        if (meaning == null) throw RowReader.custom(store);
+        byte[] key = text == null ? null : meaning.keyBytes(RowReader.key(meaning, text));
+        List<TopicPartition> changelog = shown.changelog(store, key);
         if (!listeners.tryAcquire()) throw new QueryRefusal(503, LISTENERS_MAX + " are listening already");
         try (Consumer reader = shown.reader()) {
             String lastId = request.getHeaders().get("Last-Event-ID");
             Changes changes = new Changes(response, reader, changelog, lastId);
-            byte[] now = lastId == null ? now(request, store, text, asked) : null;
-            response.getHeaders().put("Content-Type", "text/event-stream");
+            byte[] now = changes.isResumed() ? null : now(request, store, text, asked);
+            response.getHeaders().put("Content-Type", EVENT_STREAM);
             if (now != null) changes.tell(now);
-            changes.follow(here.meaning(), key, () -> isEnding);
+            changes.follow(meaning, key, () -> isEnding);
         } finally {
             listeners.release();
         }

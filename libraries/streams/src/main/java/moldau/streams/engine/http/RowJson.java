@@ -48,11 +48,23 @@ final class RowJson {
         try (JsonParser in = FACTORY.createParser(ObjectReadContext.empty(), list)) {
             in.nextToken();
             while (in.nextToken() != null && in.currentToken().isStructStart()) {
-                if (count++ < limit) json.copyCurrentStructure(in);
+                if (count++ < limit) copyRow(json, in);
                 else in.skipChildren();
             }
         }
         return count;
+    }
+
+    /// Numbers are copied as text, because a `double` would round them.
+    private static void copyRow(JsonGenerator json, JsonParser in) {
+        int depth = 0;
+        do {
+            if (depth > 0) in.nextToken();
+            if (in.currentToken().isNumeric()) json.writeNumber(in.getString());
+            else json.copyCurrentEvent(in);
+            if (in.currentToken().isStructStart()) depth++;
+            if (in.currentToken().isStructEnd()) depth--;
+        } while (depth > 0);
     }
 
     static void write(JsonGenerator json, StoreRow row, Meaning<?, ?> meaning) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.streams.KeyValue;
 import moldau.streams.engine.store.Meaning;
+import moldau.streams.errors.StateStoreMigratedException;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.KeyValueStore;
@@ -20,10 +21,12 @@ final class RowReader {
     RowReader(List<StateStore> partitions) {
         this.partitions = partitions;
         this.meaning = Meaning.of(partitions.getFirst());
-        if (meaning == null) {
-            throw new QueryRefusal(501, "store " + partitions.getFirst().name()
-                    + " is a custom store; only the library's stores can be queried over HTTP");
-        }
+        if (meaning == null) throw custom(partitions.getFirst().name());
+    }
+
+    static QueryRefusal custom(String store) {
+        return new QueryRefusal(501,
+                "store " + store + " is a custom store; only the library's stores can be queried over HTTP");
     }
 
     Meaning<?, ?> meaning() {
@@ -34,8 +37,12 @@ final class RowReader {
         return partitions.getFirst() instanceof WindowStore || partitions.getFirst() instanceof SessionStore;
     }
 
-    /// @throws Refusal if the text is no key of this store
     Object key(String text) {
+        return key(meaning, text);
+    }
+
+    /// @throws QueryRefusal if the text is no key of the store
+    static Object key(Meaning<?, ?> meaning, String text) {
         try {
             return meaning.key(text);
         } catch (Exception unreadable) {
@@ -58,7 +65,7 @@ final class RowReader {
                 default -> add(rows, range(each, key, key, asked), asked.limit());
             }
         }
-        return rows;
+        return whole(rows);
     }
 
     /// All there is, or what lies between two keys.
@@ -67,6 +74,14 @@ final class RowReader {
         Object to = asked.to() == null ? null : key(asked.to());
         List<StoreRow> rows = new ArrayList<>();
         for (StateStore each : partitions) add(rows, range(each, from, to, asked), asked.limit());
+        return whole(rows);
+    }
+
+    /// A partition that was closed meanwhile may have read as an empty one.
+    private List<StoreRow> whole(List<StoreRow> rows) {
+        for (StateStore each : partitions) {
+            if (!each.isOpen()) throw new StateStoreMigratedException("a partition of " + each.name() + " was closed");
+        }
         return rows;
     }
 

@@ -5,6 +5,7 @@ import java.util.Set;
 import moldau.client.Consumer;
 import moldau.client.TopicPartition;
 import moldau.client.common.IsolationLevel;
+import moldau.streams.engine.store.Meaning;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.HostInfo;
 
@@ -48,8 +49,18 @@ public interface ShownInstance {
     /// The topic that has all changes of a store, or only the partition of one key.
     ///
     /// @param key its bytes; null for all
-    /// @return empty if changes are not logged
     List<TopicPartition> changelog(String store, byte[] key);
+
+    /// How to read a store's changelog, also if no partition of the store is here.
+    ///
+    /// @param store that has a changelog
+    /// @return null if it is a custom store
+    Meaning<?, ?> meaning(String store);
+
+    /// Whether a store's changes are written to a topic.
+    ///
+    /// @throws moldau.streams.errors.UnknownStateStoreException if there is no such store
+    boolean isLogged(String store);
 
     /// A new consumer without a group.
     Consumer reader();

@@ -33,7 +33,7 @@ final class StorePages {
     }
 
     /// The partitions of a store that are here; null if they cannot be read.
-    RowReader here(String store, boolean withCopies) {
+    private RowReader here(String store, boolean withCopies) {
         return reader(() -> shown.here(store, withCopies));
     }
 

@@ -159,8 +159,8 @@ final class InstanceQueries {
         }
         Map<HostInfo, Set<TopicPartition>> active = hosts.active();
         List<StateStore> share = new ArrayList<>();
-        // Before the first assignment no count is known, and nobody has partition 0.
-        int count = Math.max(1, count(topics));
+        int count = count(topics);
+        if (count == 0) throw new StreamsRebalancingException("The tasks of store " + store + " are not assigned yet");
         for (int partition = 0; partition < count; partition++) {
             Set<HostInfo> holders = having(active, topics, partition);
             if (holders.isEmpty()) {

@@ -2,8 +2,10 @@ package moldau.streams.engine.run;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import moldau.base.settings.Settings;
 import moldau.client.Consumer;
@@ -16,11 +18,13 @@ import moldau.streams.StreamsMetadata;
 import moldau.streams.StreamsSettings;
 import moldau.streams.engine.http.QueryServer;
 import moldau.streams.engine.http.ShownInstance;
+import moldau.streams.engine.store.Meaning;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.HostInfo;
+import moldau.streams.state.StoreBuilder;
 
 /// Shows the stores of this instance over HTTP, if the program wants it: `moldau.query.port`.
 final class QueryEndpoint implements ShownInstance, AutoCloseable {
@@ -28,6 +32,7 @@ final class QueryEndpoint implements ShownInstance, AutoCloseable {
 
     private final QueryServer server;
     private final String endpoint;
+    private final Map<String, Meaning<?, ?>> meanings = new ConcurrentHashMap<>();
     private Application application;
     private InstanceQueries queries;
 
@@ -122,10 +127,30 @@ final class QueryEndpoint implements ShownInstance, AutoCloseable {
 
     @Override
     public List<TopicPartition> changelog(String store, byte[] key) {
-        String topic = changelogTopic(application.lastPlan(), store);
-        if (topic == null) return List.of();
-        List<TopicPartition> all = application.admin().partitions(topic);
-        return key == null ? all : List.of(all.get(Murmur2.partition(key, all.size())));
+        List<TopicPartition> all = application.admin().partitions(changelogTopic(application.lastPlan(), store));
+        // The topic of a global store may be partitioned in any way.
+        return key == null || isEverywhere(store) ? all : List.of(all.get(Murmur2.partition(key, all.size())));
+    }
+
+    @Override
+    public boolean isLogged(String store) {
+        InstanceQueries.mustBeKnown(application.lastPlan(), store);
+        return changelogTopic(application.lastPlan(), store) != null;
+    }
+
+    @Override
+    public Meaning<?, ?> meaning(String store) {
+        TopologyPlan plan = application.lastPlan();
+        return meanings.computeIfAbsent(store,
+                _ -> Meaning.of(builder(plan, store), application.config(), changelogTopic(plan, store)));
+    }
+
+    private static StoreBuilder<?> builder(TopologyPlan plan, String store) {
+        for (TopologyPlan.GlobalTable each : plan.globalTables()) {
+            if (each.parts().store().name().equals(store)) return each.parts().store();
+        }
+        return plan.subTopologies().stream().filter(each -> each.stores().containsKey(store)).findFirst().orElseThrow()
+                .stores().get(store);
     }
 
     private static String changelogTopic(TopologyPlan plan, String store) {

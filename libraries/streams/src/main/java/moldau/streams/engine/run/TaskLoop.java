@@ -71,6 +71,8 @@ final class TaskLoop implements Runnable {
     private volatile boolean isPaused;
     private boolean isClosed;
     private boolean isAssigned;
+    /// Whether a failure has cut the last assignment short, so that only another rebalance makes it whole.
+    private boolean isHalfObeyed;
     /// Whether the open transaction is to be given up before anything else is sent.
     private boolean mustAbort = true;
     /// What went wrong in a call from the consumer, to be thrown when it has returned.
@@ -222,6 +224,7 @@ final class TaskLoop implements Runnable {
     }
 
     private void obey() {
+        isHalfObeyed = true;
         ThreadAssignment assignment = member.assignment();
         switch (assignment.error()) {
             case ThreadAssignment.NONE -> { }
@@ -239,6 +242,7 @@ final class TaskLoop implements Runnable {
         watch.isMember(this, consumer.membership().memberId());
         isAssigned = true;
         application.learnCounts();
+        isHalfObeyed = false;
     }
 
     /// Closes all tasks without a commit. Whoever gets them does again what they did since the last one.
@@ -267,6 +271,8 @@ final class TaskLoop implements Runnable {
             LOG.warn("{} tries again: {}", name, silent.getMessage());
             // It may have kept tasks that the group has taken away.
             if (tasks.isUpsetBy(member.active())) beginAnew();
+            else if (isHalfObeyed) consumer.rejoin();
+            isHalfObeyed = false;
         } catch (RuntimeException failure) {
             if (!tasks.hasCorruptStore()) throw failure;
             LOG.debug("{} failed because of a corrupt store", name, failure);

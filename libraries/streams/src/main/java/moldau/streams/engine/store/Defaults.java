@@ -4,20 +4,25 @@ import moldau.client.common.config.ConfigException;
 import moldau.client.common.serialization.Serde;
 
 /// Finds the serde of a store that may have been given none.
-final class Defaults {
-    private Defaults() {}
+///
+/// @param keySerde the application's; null if it has none
+/// @param valueSerde the application's; null if it has none
+record Defaults(Serde<?> keySerde, Serde<?> valueSerde, String applicationId) {
+    static Defaults of(StoreContext context) {
+        return new Defaults(context.keySerde(), context.valueSerde(), context.applicationId());
+    }
 
     /// @param given null for the application's
-    static <T> Serde<T> serde(Serde<T> given, StoreContext context, String store, boolean isKey) {
-        Serde<?> serde = given != null ? given : isKey ? context.keySerde() : context.valueSerde();
+    <T> Serde<T> serde(Serde<T> given, String store, boolean isKey) {
+        Serde<?> serde = given != null ? given : isKey ? keySerde : valueSerde;
         if (serde == null) {
             String kind = isKey ? "key" : "value";
             throw new ConfigException("Store " + store + " needs a serde for its " + kind + "s:"
                     + " give it one, or set default." + kind + ".serde.");
         }
         if (serde instanceof TakesDefaults wrapping) {
-            wrapping.defaults(context.keySerde(), context.valueSerde());
-            wrapping.application(context.applicationId());
+            wrapping.defaults(keySerde, valueSerde);
+            wrapping.application(applicationId);
         }
         @SuppressWarnings("unchecked")
         Serde<T> typed = (Serde<T>) serde;

@@ -27,10 +27,14 @@ abstract sealed class ElementFormat<E, V> {
 
     /// The serde is the application's if none was given.
     void init(StoreContext context, String store) {
-        serde = Defaults.serde(given, context, store, false);
+        chooseSerde(Defaults.of(context), store, context.changelog(store));
+    }
+
+    void chooseSerde(Defaults defaults, String store, String changelog) {
+        serde = defaults.serde(given, store, false);
         serializer = serde.serializer();
         deserializer = serde.deserializer();
-        topic = context.changelog(store);
+        topic = changelog;
     }
 
     /// @param element null stays null

@@ -27,10 +27,14 @@ final class Keys<K> {
 
     void init(StoreContext context, String store) {
         this.context = context;
-        Serde<K> serde = Defaults.serde(given, context, store, true);
+        chooseSerde(Defaults.of(context), store, context.changelog(store));
+    }
+
+    void chooseSerde(Defaults defaults, String store, String changelog) {
+        Serde<K> serde = defaults.serde(given, store, true);
         serializer = serde.serializer();
         deserializer = serde.deserializer();
-        topic = context.changelog(store);
+        topic = changelog;
     }
 
     Bytes write(K key) {

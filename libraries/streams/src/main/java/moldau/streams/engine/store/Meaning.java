@@ -10,7 +10,9 @@ import moldau.client.common.serialization.LongSerializer;
 import moldau.client.common.serialization.ShortSerializer;
 import moldau.client.common.serialization.UUIDSerializer;
 import moldau.client.common.utils.Bytes;
+import moldau.streams.StreamsConfig;
 import moldau.streams.processor.StateStore;
+import moldau.streams.state.StoreBuilder;
 
 /// What the keys and values of a store mean to those who only have text, or the store's changelog.
 ///
@@ -32,6 +34,18 @@ public final class Meaning<K, V> {
     /// @return null if the library did not make it
     public static Meaning<?, ?> of(StateStore store) {
         return store instanceof TypedLifecycle.Store typed ? typed.lifecycle().meaning() : null;
+    }
+
+    /// For an instance that may have no partition of the store.
+    ///
+    /// @return null if the library did not make it
+    public static Meaning<?, ?> of(StoreBuilder<?> store, StreamsConfig config, String changelog) {
+        if (!(store.build() instanceof TypedLifecycle.Store typed)) return null;
+        return typed.lifecycle().meaning(new Defaults(
+                config.getClass(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG) == null ? null : config.defaultKeySerde(),
+                config.getClass(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG) == null
+                        ? null : config.defaultValueSerde(),
+                config.getString(StreamsConfig.APPLICATION_ID_CONFIG)), changelog);
     }
 
     /// The key that stands for a text: a number for stores of numbers, and for all others what the text

@@ -43,8 +43,9 @@ final class MemoryLifecycle implements StateStore {
 
     @Override
     public void close() {
-        clear.run();
+        // A query that has missed entries must find the store closed afterwards.
         isOpen = false;
+        clear.run();
     }
 
     @Override

@@ -1,9 +1,12 @@
 package moldau.streams.engine.store;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import moldau.streams.errors.StateStoreMigratedException;
+import moldau.streams.processor.StateStore;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.QueryableStoreType;
 import moldau.streams.state.internals.StateStoreProvider;
@@ -21,6 +24,7 @@ record Partitions<S>(StateStoreProvider provider, String name, QueryableStoreTyp
     <R> R first(Function<S, R> ask) {
         for (S store : all()) {
             R answer = ask.apply(store);
+            mustBeOpen(store);
             if (answer != null) return answer;
         }
         return null;
@@ -32,8 +36,20 @@ record Partitions<S>(StateStoreProvider provider, String name, QueryableStoreTyp
         List<Supplier<KeyValueIterator<K, V>>> parts = new ArrayList<>();
         for (S store : all()) {
             parts.add(() -> mapped(ask.apply(store), elements));
+            parts.add(() -> {
+                mustBeOpen(store);
+                return new StoreEntries<>(Collections.emptyIterator());
+            });
         }
         return new Chained<>(parts);
+    }
+
+    /// Called after a partition has been read. A closed store in memory or with segments reads as an empty one.
+    void mustBeOpen(S partition) {
+        if (partition instanceof StateStore store && !store.isOpen()) {
+            throw new StateStoreMigratedException(
+                    "A partition of store " + name + " was closed while it was being read. Try again.");
+        }
     }
 
     private static <K, E, V> KeyValueIterator<K, V> mapped(

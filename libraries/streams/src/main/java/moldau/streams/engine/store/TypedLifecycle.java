@@ -81,6 +81,13 @@ final class TypedLifecycle<S extends StateStore> implements Layer {
         return new Meaning<>(keys, format, key -> readKey.apply(key, null));
     }
 
+    /// As [#meaning()], of a store that is never opened.
+    Meaning<?, ?> meaning(Defaults defaults, String changelog) {
+        keys.chooseSerde(defaults, name(), changelog);
+        format.chooseSerde(defaults, name(), changelog);
+        return meaning();
+    }
+
     @Override
     public void init(StateStoreContext context, StateStore root) {
         this.context = (StoreContext) context;

@@ -36,6 +36,7 @@ public final class WindowsView<K, V> implements ReadOnlyWindowStore<K, V> {
             WindowStoreIterator<?> found = ask.apply(store);
             if (found.hasNext()) return new Starts<>(mapped(found));
             found.close();
+            partitions.mustBeOpen(store);
         }
         return new Starts<>(new StoreEntries<>(Collections.emptyIterator()));
     }
