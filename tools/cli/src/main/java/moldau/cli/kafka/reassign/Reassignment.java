@@ -164,7 +164,7 @@ final class Reassignment {
         if (between >= 0 || directories >= 0) {
             out.println("Warning: You must run --verify periodically, until the reassignment completes, to ensure "
                     + "the throttle is removed.");
-            new ReplicaThrottles(cluster.admin(), out).set(held, plan, between, directories);
+            new ReplicaThrottles(cluster.admin(), out).set(held, plan, moving, between, directories);
         }
         var outcomes = replicas().move(plan, !given.has("--disallow-replication-factor-change"));
         var failed = failures(outcomes);

@@ -5,6 +5,7 @@ import static moldau.balance.ThrottleSettings.FOLLOWER_RATE;
 import static moldau.balance.ThrottleSettings.FOLLOWER_REPLICAS;
 import static moldau.balance.ThrottleSettings.LEADER_RATE;
 import static moldau.balance.ThrottleSettings.LEADER_REPLICAS;
+import static moldau.balance.ThrottleSettings.entries;
 import static moldau.balance.ThrottleSettings.entry;
 import static moldau.balance.ThrottleSettings.list;
 
@@ -18,6 +19,7 @@ import java.util.TreeSet;
 import moldau.client.Admin;
 import moldau.client.Admin.ConfigOp;
 import moldau.client.TopicPartition;
+import moldau.wire.message.ListPartitionReassignmentsResponse.Partition;
 
 /// The configs that hold a reassignment back (KIP-73): which replicas, by topic, and how fast, by broker.
 final class ReplicaThrottles {
@@ -31,15 +33,17 @@ final class ReplicaThrottles {
 
     /// Those who have a partition are throttled as leaders, those who get it as followers.
     ///
+    /// @param moving the running reassignments. Those that the plan does not replace keep their throttles.
     /// @param between bytes a second; less than 0 changes nothing
     void set(
-            Map<TopicPartition, List<Integer>> held, Map<TopicPartition, List<Integer>> plan, long between,
-            long directories) {
+            Map<TopicPartition, List<Integer>> held, Map<TopicPartition, List<Integer>> plan,
+            Map<TopicPartition, Partition> moving, long between, long directories) {
         var sources = new TreeMap<String, Set<String>>();
         var targets = new TreeMap<String, Set<String>>();
         var brokers = new TreeSet<Integer>();
         plan.forEach((at, wanted) -> {
-            List<Integer> now = held.get(at);
+            var now = new ArrayList<>(held.get(at));
+            if (moving.get(at) instanceof Partition it) now.removeAll(it.addingReplicas());
             for (int each : now) {
                 sources.computeIfAbsent(at.topic(), _ -> new TreeSet<>()).add(entry(at.partition(), each));
             }
@@ -53,9 +57,12 @@ final class ReplicaThrottles {
         if (between >= 0) {
             sources.forEach((topic, pairs) -> {
                 var ops = new ArrayList<ConfigOp>();
-                ops.add(new ConfigOp(LEADER_REPLICAS, ConfigOp.SET, list(pairs)));
+                List<String> others = moving.keySet().stream()
+                        .filter(each -> each.topic().equals(topic) && !plan.containsKey(each))
+                        .map(each -> each.partition() + ":").toList();
+                ops.add(listing(topic, LEADER_REPLICAS, pairs, others));
                 Set<String> to = targets.get(topic);
-                if (to != null) ops.add(new ConfigOp(FOLLOWER_REPLICAS, ConfigOp.SET, list(to)));
+                if (to != null) ops.add(listing(topic, FOLLOWER_REPLICAS, to, others));
                 admin.alterConfigs(Admin.TOPIC, topic, ops);
             });
             rate(brokers, between, LEADER_RATE, FOLLOWER_RATE);
@@ -65,6 +72,15 @@ final class ReplicaThrottles {
             rate(brokers, directories, DIRECTORIES_RATE);
             out.println("The replica-alter-dir throttle limit was set to " + directories + " B/s");
         }
+    }
+
+    /// Sets a list of throttled replicas to `pairs`, and to those present entries that begin with one of `kept`.
+    private ConfigOp listing(String topic, String key, Set<String> pairs, List<String> kept) {
+        List<String> present = kept.isEmpty() ? List.of() : admin.configs(Admin.TOPIC, topic, List.of(key)).stream()
+                .flatMap(each -> entries(each.value()).stream()).toList();
+        var all = new TreeSet<>(pairs);
+        for (String each : present) if (kept.contains(each.substring(0, each.indexOf(':') + 1))) all.add(each);
+        return new ConfigOp(key, ConfigOp.SET, present.contains("*") ? "*" : list(all));
     }
 
     private void rate(Set<Integer> brokers, long perSecond, String... keys) {

@@ -1,0 +1,83 @@
+package moldau.trials.nodes;
+
+import static moldau.balance.ThrottleSettings.FOLLOWER_REPLICAS;
+import static moldau.balance.ThrottleSettings.LEADER_REPLICAS;
+import static moldau.trials.nodes.GrowingCluster.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import moldau.balance.ThrottleSettings;
+import moldau.cli.Main;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
+import moldau.client.Admin.ConfigOp;
+import moldau.client.TopicPartition;
+import moldau.state.cluster.BrokerImage;
+import moldau.state.cluster.ConfigResource;
+import org.apache.kafka.clients.admin.AdminClient;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `kafka-reassign-partitions.sh --execute --additional --throttle` while another partition of the topic moves.
+@Tag("services")
+class AdditionalReassignmentTest {
+    @TempDir
+    Path dir;
+
+    private RunningNode broker(int id, int controllerPort) {
+        return RunningNode.of(Map.of("node.id", "" + id, "process.roles", "broker",
+                "listeners", "PLAINTEXT://127.0.0.1:0", "controller.listener.names", "CONTROLLER",
+                "controller.quorum.voters", "100@127.0.0.1:" + controllerPort, "broker.heartbeat.interval.ms", "100",
+                "log.dirs", dir.resolve("broker" + id).toString()));
+    }
+
+    private static Set<String> throttled(RunningNode node, String key) {
+        return Set.copyOf(ThrottleSettings.entries(node.vitals().image().config(ConfigResource.topic("t")).get(key)));
+    }
+
+    @Test
+    void aRunningMoveKeepsItsThrottle() throws Exception {
+        int port = FreePort.next();
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+                var first = broker(1, port); var second = broker(2, port); var third = broker(3, port);
+                var apache = AdminClient.create(Map.of("bootstrap.servers", first.bootstrap()));
+                var admin = Admin.open(Map.of("bootstrap.servers", first.bootstrap()))) {
+            List<RunningNode> running = List.of(first, second);
+            apache.createTopics(List.of(new NewTopic("t", Map.of(0, List.of(1), 1, List.of(1), 2, List.of(1)))))
+                    .all().get();
+            // A move to a broker that has stopped never ends.
+            third.stop();
+            await(() -> running.stream().allMatch(each -> each.vitals().image().isActive(2)
+                    && each.vitals().image().broker(3) instanceof BrokerImage it && it.fenced()));
+            admin.alterConfigs(Admin.TOPIC, "t", List.of(new ConfigOp(LEADER_REPLICAS, ConfigOp.SET, "0:1,2:1"),
+                    new ConfigOp(FOLLOWER_REPLICAS, ConfigOp.SET, "0:3,2:3")));
+            admin.replicas().move(Map.of(new TopicPartition("t", 0), List.of(3)));
+            await(() -> running.stream().allMatch(each -> throttled(each, FOLLOWER_REPLICAS).contains("0:3")));
+            Path plan = Files.writeString(dir.resolve("plan.json"), """
+                    {"version": 1, "partitions": [{"topic": "t", "partition": 1, "replicas": [2]}]}""");
+
+            var said = new ByteArrayOutputStream();
+            var out = new PrintStream(said, true, StandardCharsets.UTF_8);
+            int exit = Main.run(new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false, false, false),
+                    List.of("kafka-reassign-partitions", "--bootstrap-server", first.bootstrap(), "--execute",
+                            "--additional", "--throttle", "1000000", "--reassignment-json-file", plan.toString()));
+
+            assertEquals(Exit.OK, exit, said.toString(StandardCharsets.UTF_8));
+            await(() -> throttled(first, FOLLOWER_REPLICAS).contains("1:2")
+                    && throttled(first, LEADER_REPLICAS).contains("1:1"));
+            assertEquals(Set.of("0:1", "1:1"), throttled(first, LEADER_REPLICAS));
+            assertEquals(Set.of("0:3", "1:2"), throttled(first, FOLLOWER_REPLICAS));
+        }
+    }
+}
