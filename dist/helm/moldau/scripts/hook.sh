@@ -46,6 +46,11 @@ if ! is_any_ready || ! surplus=$(surplus_brokers); then
     echo "the cluster does not respond, so broker $REPLICAS cannot be drained: repair it before you scale it down" >&2
     exit 1
   fi
+  # The Service's name resolves without any pod. If it does not, a pod that is about to go would not be found either.
+  if [ "$1" = before ] && ! getent hosts "$SET_NAME.${POD_DOMAIN#*.}" > /dev/null; then
+    echo "DNS does not find the Service $SET_NAME, so brokers could go without a drain: let this Job reach DNS" >&2
+    exit 1
+  fi
   exit 0
 fi
 

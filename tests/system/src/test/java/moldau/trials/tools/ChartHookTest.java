@@ -33,7 +33,11 @@ class ChartHookTest {
 
     /// @param whileDraining what happens during the drain of the broker `$3`
     private void runHook(int exit, String whileDraining) throws Exception {
-        String script = CLUSTER + Files.readString(SCRIPT).replace("/tmp/", "./");
+        runHook(exit, CLUSTER, whileDraining);
+    }
+
+    private void runHook(int exit, String cluster, String whileDraining) throws Exception {
+        String script = cluster + Files.readString(SCRIPT).replace("/tmp/", "./");
         var builder = new ProcessBuilder("bash", "-c", script, "hook", "before").directory(dir.toFile());
         builder.environment().putAll(Map.of("SET_NAME", "moldau", "POD_DOMAIN", "pods", "REPLICAS", "4",
                 "ADMIN_PROPERTIES", "bootstrap.servers=127.0.0.1:9091", "WHILE_DRAINING", whileDraining,
@@ -53,5 +57,14 @@ class ChartHookTest {
     @Test
     void aRemovalThatIsRefusedStopsTheUpgrade() throws Exception {
         runHook(1, "return 1");
+    }
+
+    @Test
+    void aClusterThatIsDownTakesAnUpgradeOnlyIfDnsShowsThatNoPodGoes() throws Exception {
+        String down = "timeout() { return 1; }\n";
+
+        runHook(0, down + "getent() { [[ $2 != moldau-[4-9].* ]]; }\n", "");
+        runHook(1, down + "getent() { :; }\n", "");
+        runHook(1, down + "getent() { return 2; }\n", "");
     }
 }
