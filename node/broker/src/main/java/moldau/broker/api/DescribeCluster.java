@@ -2,11 +2,13 @@ package moldau.broker.api;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.broker.config.BalanceSettings;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.partition.Shards;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.KeptHolders;
 import moldau.state.cluster.KeptTopics;
 import moldau.wire.Errors;
@@ -45,8 +47,11 @@ public final class DescribeCluster implements Handler {
     }
 
     private static List<DescribeClusterResponse.DeletedTopic> deletedTopics(ClusterImage image) {
+        String text = image.config(ConfigResource.ALL_BROKERS)
+                .get(BalanceSettings.MOLDAU_BALANCE_REMOVED_BROKERS.key());
+        List<String> removed = text == null ? List.of() : List.of(text.strip().split("\\s*,\\s*"));
         return KeptTopics.all(image).stream().map(each -> {
-            KeptHolders holders = KeptHolders.of(image, each);
+            KeptHolders holders = KeptHolders.of(image, each, id -> removed.contains(Integer.toString(id)));
             return new DescribeClusterResponse.DeletedTopic(each.name(), each.id(), each.partitionCount(),
                     each.deletedWallMs(), each.untilWallMs(), holders.all(), holders.sole());
         }).toList();

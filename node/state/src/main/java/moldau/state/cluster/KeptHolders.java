@@ -3,6 +3,7 @@ package moldau.state.cluster;
 import java.util.HashMap;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 
 /// The registered brokers on which the undelete of a topic depends.
 ///
@@ -10,6 +11,12 @@ import java.util.TreeSet;
 /// @param sole the brokers that have the only complete replica of a partition
 public record KeptHolders(List<Integer> all, List<Integer> sole) {
     public static KeptHolders of(ClusterImage image, KeptTopic topic) {
+        return of(image, topic, _ -> false);
+    }
+
+    /// @param isRemoved whether a broker is being removed. Its replica counts only if no broker that stays has one, or
+    ///     two removals would each rely on the other broker.
+    public static KeptHolders of(ClusterImage image, KeptTopic topic, IntPredicate isRemoved) {
         var isPresent = new HashMap<Integer, Boolean>();
         var sole = new TreeSet<Integer>();
         for (PartitionImage each : KeptTopics.partitions(image, topic)) {
@@ -19,7 +26,8 @@ public record KeptHolders(List<Integer> all, List<Integer> sole) {
             }
             Ids complete = (each.complete().isEmpty() ? each.lastKnownElr() : each.complete())
                     .where(broker -> isPresent.getOrDefault(broker, false));
-            if (complete.size() == 1) sole.add(complete.get(0));
+            Ids staying = complete.where(isRemoved.negate());
+            if (staying.size() <= 1) sole.addAll((staying.isEmpty() ? complete : staying).toList());
         }
         return new KeptHolders(isPresent.keySet().stream().filter(isPresent::get).sorted().toList(), List.copyOf(sole));
     }

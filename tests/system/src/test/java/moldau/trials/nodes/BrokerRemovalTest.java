@@ -24,6 +24,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Terminal;
 import moldau.client.TopicTrash;
 import moldau.state.cluster.BrokerImage;
+import moldau.state.cluster.KeptTopics;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -162,6 +163,34 @@ class BrokerRemovalTest {
             assertTrue(text.contains("replicas of the deleted topic both") && text.contains("late-0"), text);
             await(() -> admin.describeLogDirs(List.of(2)).allDescriptions().get().get(2).entrySet().stream()
                     .allMatch(each -> each.getValue().isCordoned() == each.getKey().equals(cordoned)));
+        }
+    }
+
+    /// The Helm chart empties all brokers of a scale-down before it stops any of them.
+    @Test
+    void aReplicaOnABrokerThatIsBeingRemovedDoesNotSaveADeletedTopic() throws Exception {
+        int port = FreePort.next();
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+                var first = broker(1, "a", port); var second = broker(2, "a", port); var third = broker(3, "a", port);
+                var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()))) {
+            String at = first.bootstrap();
+            List<RunningNode> all = List.of(first, second, third);
+            set(admin, "", "moldau.topic.undelete.hours", "1");
+            admin.createTopics(List.of(new NewTopic("t", Map.of(0, List.of(2, 3))))).all().get();
+            NewLeaders.await(admin, "t", 1);
+            try (var producer = new KafkaProducer<>(Map.of("bootstrap.servers", at), new StringSerializer(),
+                    new StringSerializer())) {
+                producer.send(new ProducerRecord<>("t", "on both brokers")).get();
+            }
+            admin.deleteTopics(List.of("t")).all().get();
+            await(() -> all.stream().allMatch(each -> KeptTopics.all(each.vitals().image()).size() == 1));
+
+            assertTrue(moldau(Exit.OK, at, "broker", "remove", "3", "--yes").contains("of the deleted topic t;"));
+            await(() -> all.stream().allMatch(each -> each.vitals().image()
+                    .config(moldau.state.cluster.ConfigResource.ALL_BROKERS).has(BalancePolicy.REMOVED)));
+
+            assertTrue(moldau(Exit.FAILED, at, "broker", "remove", "2", "--yes").contains("deleted topic t,"));
+            moldau(Exit.OK, at, "broker", "remove", "3", "--yes");
         }
     }
 
