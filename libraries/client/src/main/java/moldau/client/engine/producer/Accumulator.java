@@ -155,8 +155,8 @@ final class Accumulator {
     /// @param turn of its transaction
     Added add(Event event, Leaders.Topic topic, long timestampMs, int size, Receipt receipt, long turn) {
         assert !isClosed : "a record after the close";
-        BatchQueue lane = lane(event, topic, size);
         int recordSize = size - Batch.HEADER_SIZE;
+        BatchQueue lane = lane(event, topic, recordSize);
         boolean isFull = lane.filling != null && lane.filling.plainSize() + recordSize > lane.batchBytes(limits);
         if (isFull) lane.seal();
         boolean opens = lane.filling == null;
@@ -171,7 +171,9 @@ final class Accumulator {
         ProducerBatch batch = lane.filling;
         assert batch.turn == turn : "records of two transactions in a batch of " + lane;
         batch.recordBytesMax = Math.max(batch.recordBytesMax, size);
+        int sizeBefore = batch.plainSize();
         batch.append(event, timestampMs, receipt);
+        partitioning.took(batch.plainSize() - sizeBefore);
         batch.bytesHeld += size;
         bytesHeld += size;
         lane.sealIfFull(limits);

@@ -12,6 +12,7 @@ import moldau.client.Event;
 import moldau.client.Murmur2;
 import moldau.client.config.ProducerSettings;
 import moldau.client.net.Leaders;
+import moldau.wire.batch.Batch;
 
 /// Which partition a record goes to that names none: its key decides, as with every Kafka client.
 /// Records without a key fill a batch of one partition and then go on to another (KIP-480), rather to
@@ -31,11 +32,13 @@ final class Partitioning {
     private final Random random;
     private final LongSupplier nowNanos;
     private final Map<String, Sticky> sticky = new HashMap<>();
+    /// What has placed the latest record; null if its key or its sender did.
+    private Sticky latest;
 
     /// Where records without a key go for now, and how many bytes went there.
     private static final class Sticky {
         int partition = -1;
-        int bytes = Integer.MAX_VALUE;
+        long bytes = Integer.MAX_VALUE;
     }
 
     /// @param racks of brokers
@@ -64,8 +67,9 @@ final class Partitioning {
     }
 
     /// @param lanes to partitions of the topic that were written to
-    /// @param size of the record
+    /// @param size of the record, at most
     int of(Event event, Leaders.Topic topic, Map<Integer, BatchQueue> lanes, int size) {
+        latest = null;
         if (event.partition() >= 0) return event.partition();
         if (event.key() != null && !ignoresKeys && !inTurns) {
             return Murmur2.partition(event.key(), topic.partitions());
@@ -73,12 +77,18 @@ final class Partitioning {
         Sticky here = sticky.computeIfAbsent(event.topic(), _ -> new Sticky());
         if (inTurns) {
             here.partition = withLeader(topic, (here.partition + 1) % topic.partitions());
-        } else if (here.bytes >= batchBytes || here.partition >= topic.partitions()) {
+        } else if (here.bytes + size > batchBytes || here.partition >= topic.partitions()) {
             here.partition = another(topic, lanes);
-            here.bytes = 0;
+            here.bytes = Batch.HEADER_SIZE;
         }
-        here.bytes += size;
+        latest = here;
         return here.partition;
+    }
+
+    /// The latest record has taken so many bytes of its batch. Its estimate would leave batches of small records half
+    /// empty.
+    void took(int bytes) {
+        if (latest != null) latest.bytes += bytes;
     }
 
     /// One of two at random, the one for which fewer batches wait: so none is flooded, and nobody has to

@@ -30,6 +30,24 @@ class PartitioningTest {
     }
 
     @Test
+    void smallRecordsWithoutAKeyFillTheirBatchBeforeTheyMoveOn() {
+        var settings = Settings.parse(ProducerSettings.TABLE, Map.of("bootstrap.servers", "broker:1")).orThrow();
+        var random = new Universe(5, Weather.CALM).host("producer").boot(1).random();
+        var partitioning = new Partitioning(settings, _ -> null, random, () -> 0);
+        var firstBatch = new TreeSet<Integer>();
+        var all = new TreeSet<Integer>();
+        for (int i = 0; i < 20_000; i++) {
+            int partition = partitioning.of(Event.of("t", null, null), TOPIC, Map.of(), 50);
+            partitioning.took(20);
+            if (i < 800) firstBatch.add(partition);
+            all.add(partition);
+        }
+
+        assertEquals(1, firstBatch.size());
+        assertEquals(Set.of(0, 1, 2, 3), all);
+    }
+
+    @Test
     void recordsWithoutAKeyStayInTheRackIfAnythingIsLedThere() {
         assertEquals(Set.of(1, 3), chosenIn("rack-2"));
         assertEquals(Set.of(0, 1, 2, 3), chosenIn("rack-9"));
