@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.ServerSocketChannel;
@@ -52,6 +53,10 @@ final class FloorBenchmark {
     private static final int CLUSTER_PARTITIONS = 100;
     /// The batches of a request, when `moldau race --only cluster` writes at the highest rate.
     private static final int CLUSTER_BATCHES = 32;
+    /// These are the defaults. Moldau's followers and consumers leave their receive buffer to the system.
+    private static final SocketBuffers TO_BROKER = new SocketBuffers(128 << 10, 100 << 10);
+    private static final SocketBuffers TO_APACHE_CONSUMER = new SocketBuffers(100 << 10, 64 << 10);
+    private static final SocketBuffers TO_READER = new SocketBuffers(100 << 10, 0);
     private static final SecretKeySpec KEY = new SecretKeySpec(new byte[32], "AES");
 
     /// Records escape to here, as they do to the list that a poll returns.
@@ -75,6 +80,9 @@ final class FloorBenchmark {
     private record Work(int stepBytes, List<Step> measured, List<Step> peers) {}
 
     private record Connection(SocketChannel from, SocketChannel to) {}
+
+    /// The sizes of the sender's and the receiver's socket buffer, which decide how often both have to wake up.
+    private record SocketBuffers(int sendBytes, int receiveBytes) {}
 
     /// The logs of one replica, which take batches in turn.
     private final class Logs {
@@ -133,7 +141,7 @@ final class FloorBenchmark {
     }
 
     private Work produce(int batchBytes) throws IOException {
-        Connection producer = connect();
+        Connection producer = connect(TO_BROKER);
         var logs = new Logs(NODE_PARTITIONS);
         ByteBuffer request = ByteBuffer.allocateDirect(batchBytes);
         return new Work(batchBytes, List.of(() -> logs.append(read(producer.to, request), batchBytes)),
@@ -141,7 +149,7 @@ final class FloorBenchmark {
     }
 
     private Work produceWithTls() throws Exception {
-        Connection producer = connect();
+        Connection producer = connect(TO_BROKER);
         var logs = new Logs(NODE_PARTITIONS);
         ByteBuffer sealed = ByteBuffer.allocateDirect(BATCH_BYTES + TAG_BYTES);
         initCipher(Cipher.ENCRYPT_MODE, 0).doFinal(ByteBuffer.allocate(BATCH_BYTES), sealed);
@@ -155,7 +163,7 @@ final class FloorBenchmark {
 
     /// The log is half as long as a round, so that it is in the page cache but not in the CPU's caches.
     private Work fetch(boolean hasTls) throws IOException {
-        Connection consumer = connect();
+        Connection consumer = connect(TO_APACHE_CONSUMER);
         var logs = new Logs(1);
         ByteBuffer plain = ByteBuffer.allocate(FETCH_BYTES);
         while (logs.appended * FETCH_BYTES < roundBytes / 2) logs.append(plain, FETCH_BYTES);
@@ -184,8 +192,8 @@ final class FloorBenchmark {
     /// consumer. The CPU of the three replicas counts.
     private Work replicate() throws IOException {
         int requestBytes = CLUSTER_BATCHES * BATCH_BYTES;
-        Connection producer = connect();
-        List<Connection> readers = List.of(connect(), connect(), connect());
+        Connection producer = connect(TO_BROKER);
+        List<Connection> readers = List.of(connect(TO_READER), connect(TO_READER), connect(TO_READER));
         var replicas = new ArrayList<Step>();
         var leader = new Logs(CLUSTER_PARTITIONS);
         ByteBuffer request = ByteBuffer.allocateDirect(requestBytes);
@@ -204,7 +212,7 @@ final class FloorBenchmark {
 
     /// A deserializer takes an array, so each key and value is copied out before it becomes a string.
     private Work consume(int keyBytes, int valueBytes) throws IOException {
-        Connection broker = connect();
+        Connection broker = connect(TO_READER);
         ByteBuffer bytes = ByteBuffer.allocateDirect(FETCH_BYTES);
         var checksum = new CRC32C();
         int recordBytes = RECORD_OVERHEAD + keyBytes + valueBytes;
@@ -229,10 +237,13 @@ final class FloorBenchmark {
         return cipher;
     }
 
-    private Connection connect() throws IOException {
+    private Connection connect(SocketBuffers buffers) throws IOException {
         try (var listener = ServerSocketChannel.open()) {
+            if (buffers.receiveBytes > 0) listener.setOption(StandardSocketOptions.SO_RCVBUF, buffers.receiveBytes);
             listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
             var connection = new Connection(SocketChannel.open(listener.getLocalAddress()), listener.accept());
+            connection.from.setOption(StandardSocketOptions.SO_SNDBUF, buffers.sendBytes);
+            connection.from.setOption(StandardSocketOptions.TCP_NODELAY, true);
             opened.addAll(List.of(connection.from, connection.to));
             return connection;
         }
