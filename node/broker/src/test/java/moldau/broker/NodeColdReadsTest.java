@@ -59,8 +59,8 @@ class NodeColdReadsTest {
         await(ask(producer, CreateTopicsRequest.DEFAULT.withTimeoutMs(10_000).withTopics(List.of(CreateTopicsRequest
                 .Topic.DEFAULT.withName("t").withNumPartitions(3).withReplicationFactor((short) 1))), each -> each));
         topic = node.image().topic("t").id();
-        produce(0, ColdReads.BYTES_MIN);
-        produce(1, ColdReads.BYTES_MIN);
+        produce(0, ColdReads.NEWEST_BYTES);
+        produce(1, ColdReads.NEWEST_BYTES);
         produce(2, 10);
         universe.run(SECOND);
         disk.ills().uncached(true);
@@ -150,7 +150,7 @@ class NodeColdReadsTest {
 
     @Test
     void aFetchThatWaitsForMoreDoesNotCountItsRecordsTwice() {
-        int bytes = ColdReads.BYTES_MIN * 3 / 2;
+        int bytes = ColdReads.NEWEST_BYTES * 3 / 2;
         var fetched = fetch(4_000, bytes, bytes, 0);
         universe.run(3 * SECOND + SECOND / 2);
         produce(0, 10);
@@ -159,7 +159,7 @@ class NodeColdReadsTest {
 
     @Test
     void noMoreIsLoadedThanAResponseCanHold() {
-        var fetched = fetch(LONG_WAIT_MS, 1, ColdReads.BYTES_MIN, 0, 1);
+        var fetched = fetch(LONG_WAIT_MS, 1, ColdReads.NEWEST_BYTES, 0, 1);
         universe.run(SECOND / 10);
         assertEquals(1, disk.slicesLent());
         assertEquals(List.of(0), await(fetched));

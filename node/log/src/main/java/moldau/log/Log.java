@@ -56,8 +56,7 @@ public final class Log {
     private final Health health = new Health(this);
     private final LogTier tier = new LogTier(this);
 
-    Log(Disk disk, TopicPartition partition, Path directory, LogSettings settings, Epochs epochs,
-        Snapshots snapshots) {
+    Log(Disk disk, TopicPartition partition, Path directory, LogSettings settings, Epochs epochs, Snapshots snapshots) {
         this.disk = disk;
         this.partition = partition;
         this.directory = directory;
@@ -75,8 +74,7 @@ public final class Log {
     /// that. A crash before leaves a directory that [#open] accepts or finds empty.
     ///
     /// @throws moldau.base.fault.DiskFault if the directory cannot be made
-    public static Log create(Disk disk, TopicPartition partition, Uuid topicId,
-        LogSettings settings, long nowMs) {
+    public static Log create(Disk disk, TopicPartition partition, Uuid topicId, LogSettings settings, long nowMs) {
         return Creation.create(disk, partition, topicId, settings, nowMs);
     }
 
@@ -88,8 +86,7 @@ public final class Log {
     /// Opens what is there, recovering as `hints` demand. Blocks, perhaps for long.
     ///
     /// @throws moldau.base.fault.DiskFault if the directory is missing or cannot be read
-    public static Log open(Disk disk, TopicPartition partition, LogSettings settings,
-        OpeningHints hints) {
+    public static Log open(Disk disk, TopicPartition partition, LogSettings settings, OpeningHints hints) {
         Workbench bench = new Workbench(disk, Opening.FILES_MAX);
         try {
             return new Opening(bench, partition, settings, hints).run();
@@ -262,8 +259,7 @@ public final class Log {
         tip.throwIfFailed();
         if (tip.isLost()) return Appended.Refused.DISK_FULL;
         try {
-            Appended refused = Admission.check(bench.batches.over(batches), settings, origin,
-                nowMs);
+            Appended refused = Admission.check(bench.batches.over(batches), settings, origin, nowMs);
             if (refused != null) return refused;
             return tip.lead(batches, leaderEpoch, origin, nowMs);
         } catch (DiskFault fault) {
@@ -314,6 +310,11 @@ public final class Log {
     /// @throws DiskFault of kind ROTTEN if the batch cannot be found, or is part of the [Health#damage]
     public Disk.Slice read(long offset, int maxBytes, boolean wholeFirst, long upTo) {
         return reader.read(offset, maxBytes, wholeFirst, upTo);
+    }
+
+    /// The bytes that a [#read] would touch, found without touching them; null if it would begin in the `newestBytes`.
+    public Disk.Slice vicinity(long offset, int maxBytes, int newestBytes) {
+        return reader.vicinity(offset, maxBytes, newestBytes);
     }
 
     /// Whether a [#read] for a client can be afforded now: its slice keeps a file open until it is sent.

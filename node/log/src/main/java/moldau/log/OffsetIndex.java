@@ -37,6 +37,12 @@ final class OffsetIndex {
         return i < 0 ? 0 : position(bench, i);
     }
 
+    /// Position of a batch that begins at or after the one of `offset`; `otherwise` if none is known.
+    int positionAtOrAfter(Workbench bench, long offset, int otherwise) {
+        int i = lastAtOrBefore(bench, offset - 1) + 1;
+        return i == entries.count(bench) ? otherwise : position(bench, i);
+    }
+
     /// An offset behind all batches that begin before `position`, and not far behind them; `otherwise` if no
     /// later batch is known.
     long offsetBehind(Workbench bench, int position, long otherwise) {

@@ -8,6 +8,8 @@ import moldau.base.fault.DiskFault;
 /// Finds bytes of a log by offset: the segment, the position through index and scan, the limits.
 final class Reader {
     private static final int MANY = 100;
+    /// An index that lacks entries must not make a whole segment the vicinity of an offset.
+    private static final int INDEX_GAP_BYTES_MAX = 4 << 20;
 
     private final Log log;
     private final Segments segments;
@@ -46,6 +48,23 @@ final class Reader {
             bytes = Math.max(bytes, first);
         }
         return log.bench().reading(segments.get(i).log).slice(position, bytes);
+    }
+
+    /// As [Log#vicinity].
+    Disk.Slice vicinity(long offset, int maxBytes, int newestBytes) {
+        int i = segments.floor(offset);
+        Segment segment = segments.get(i);
+        int end = bytes(i);
+        boolean isActive = i == segments.count() - 1;
+        int recent = isActive ? end - newestBytes : end;
+        int known = isActive ? log.tip.position(offset) : -1;
+        if (Math.max(0, known) >= recent) return null;
+        // The index is only a hint, so what it says is kept within the file.
+        int from = known >= 0 ? known : Math.clamp(segment.index.positionAtOrBefore(log.bench(), offset), 0, end);
+        if (from >= recent) return null;
+        long batch = known >= 0 ? known : segment.index.positionAtOrAfter(log.bench(), offset, end);
+        long bytes = Math.clamp(batch - from, 0, INDEX_GAP_BYTES_MAX) + Math.max(maxBytes, BatchScan.LOOKUP_BYTES);
+        return log.bench().reading(segment.log).slice(from, (int) Math.min(bytes, end - from));
     }
 
     /// As [Log#bytesFrom].

@@ -16,6 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import moldau.base.Disk;
 import moldau.base.fault.DiskFault;
 import moldau.base.sim.SimDisk;
 import moldau.wire.batch.Batch;
@@ -41,6 +42,23 @@ final class LogTest {
 
         assertEquals(3, log.endOffset());
         assertEquals(List.of("a", "b", "c"), values(log));
+    }
+
+    @Test
+    void theVicinityOfAnOffsetHoldsWhatIsReadFromThere() {
+        Log large = Written.create(Written.disk(), LogSettings.DEFAULT.withSegmentBytes(400_000));
+        for (int i = 0; i < 300; i++) append(large, "x".repeat(i % 7 == 0 ? 20_000 : 100), "y");
+
+        for (long offset = 0; offset < large.endOffset(); offset++) {
+            Disk.Slice near = large.vicinity(offset, 30_000, 0);
+            Disk.Slice read = large.read(offset, 30_000, true, large.endOffset());
+            assertEquals(read.file().path(), near.file().path());
+            assertTrue(near.position() <= read.position() && near.bytes() < 80_000, near + " for " + read);
+            assertTrue(near.position() + near.bytes() >= read.position() + read.bytes(), near + " for " + read);
+            near.release();
+            read.release();
+        }
+        assertNull(large.vicinity(large.endOffset() - 2, 30_000, 1_000));
     }
 
     @Test

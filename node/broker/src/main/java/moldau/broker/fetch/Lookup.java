@@ -3,7 +3,6 @@ package moldau.broker.fetch;
 import moldau.broker.partition.Tier;
 import java.util.List;
 import moldau.base.Disk;
-import moldau.broker.partition.ColdReads;
 import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
@@ -126,18 +125,13 @@ final class Lookup {
 
     /// @return null if there are no records, or if they are still on their way from the disk
     private static Disk.Slice readCached(Partition partition, Asked asked, int bytes, boolean first, long upTo) {
-        if (asked.cachedOffset == asked.fetchOffset) return partition.read(asked.fetchOffset, bytes, first, upTo);
-        ColdReads cold = partition.shard().coldReads();
-        asked.loadingBytes = cold.loadingBytes(partition, asked.fetchOffset);
-        if (asked.loadingBytes > 0) return null;
-        Disk.Slice records = partition.read(asked.fetchOffset, bytes, first, upTo);
-        if (records == null) return null;
-        if (cold.loads(partition, asked.fetchOffset, records)) {
-            asked.loadingBytes = records.bytes();
-            return null;
+        if (bytes == 0 && !first) return null;
+        if (asked.cachedOffset != asked.fetchOffset) {
+            asked.loadingBytes = partition.shard().coldReads().load(partition, asked.fetchOffset, bytes);
+            if (asked.loadingBytes > 0) return null;
+            asked.cachedOffset = asked.fetchOffset;
         }
-        asked.cachedOffset = asked.fetchOffset;
-        return records;
+        return partition.read(asked.fetchOffset, bytes, first, upTo);
     }
 
     /// While a deletion can still be undone, a consumer gets an empty response. The error would make it reset its

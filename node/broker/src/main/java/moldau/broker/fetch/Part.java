@@ -67,15 +67,18 @@ final class Part {
         if (now != asked) for (Asked each : asked) left -= each.recordBytes();
         boolean first = left == reading.terms().maxBytes();
         int abortedCount = 0;
+        long foundBytes = 0;
         for (Asked each : now) {
             lookUp(each, Math.max(0, left), first);
             if (each.abortedCount() > 0) limitAborted(each, abortedCount, first);
             abortedCount += each.abortedCount();
+            foundBytes += each.recordBytes();
             // No more is loaded from the disk than a response can hold.
             left = Math.max(0, left - each.recordBytes() - each.loadingBytes);
             first &= !each.hasRecords() && each.loadingBytes == 0;
         }
-        if (watch && watches == null && !gone) watchAll();
+        // A fetch that has found enough is about to be answered, and needs no news.
+        if (watch && watches == null && !gone && foundBytes < reading.terms().minBytes()) watchAll();
     }
 
     /// Records are sent from their files, but the list of their aborted transactions takes memory. If that is short,

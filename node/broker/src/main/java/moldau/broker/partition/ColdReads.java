@@ -10,8 +10,10 @@ import moldau.wire.Uuid;
 /// straight from the disk would stop the loop, and with it all its producers, for as long as the disk takes. The fetch
 /// finds nothing meanwhile, and then hears [Partition#news]. On the shard's loop.
 public final class ColdReads {
-    /// Readers near the end of a log get less at a time, and do not pay for asking the system.
-    public static final int BYTES_MIN = 256 << 10;
+    /// Readers so near the end of a log do not pay for asking the system.
+    public static final int NEWEST_BYTES = 256 << 10;
+    /// A reader that takes less at a time has so much asked about and loaded, to serve its next fetches too.
+    private static final int BYTES_MIN = 256 << 10;
     /// Each range that waits keeps a file open. Further ones are sent from the disk.
     private static final int LOADING_MAX = 256;
     private static final int LOADED_MAX = 1024;
@@ -32,27 +34,27 @@ public final class ColdReads {
         this.shard = shard;
     }
 
-    /// Returns how many bytes from `offset` on are being loaded, or 0.
-    public int loadingBytes(Partition partition, long offset) {
-        return loading.isEmpty() ? 0 : loading.getOrDefault(new Place(partition, offset), 0);
-    }
-
-    /// Begins to load the records that were found at `offset`, unless they can be sent now.
+    /// Begins to load the `bytes` from `offset` on, unless that is under way or not needed.
     ///
-    /// @return whether it has taken the slice over
-    public boolean loads(Partition partition, long offset, Disk.Slice records) {
-        if (records.bytes() < BYTES_MIN) return false;
+    /// @return how many bytes the reader has to wait for; 0 if it can read now
+    public int load(Partition partition, long offset, int bytes) {
         var place = new Place(partition, offset);
-        if (loaded.remove(place) || loading.size() >= LOADING_MAX || records.isCached()) return false;
-        shard.work().run(this, records::load, shard.loop(), failure -> {
-            records.release();
+        if (!loading.isEmpty() && loading.containsKey(place)) return loading.get(place);
+        Disk.Slice range = partition.log().vicinity(offset, Math.max(bytes, BYTES_MIN), NEWEST_BYTES);
+        if (range == null) return 0;
+        if (loaded.remove(place) || loading.size() >= LOADING_MAX || range.isCached()) {
+            range.release();
+            return 0;
+        }
+        shard.work().run(this, range::load, shard.loop(), failure -> {
+            range.release();
             loading.remove(place);
             if (loaded.size() >= LOADED_MAX) loaded.remove(loaded.iterator().next());
             loaded.add(place);
             shard.reportingBugs("cold read").done(failure);
             shard.guard(partition).run(partition::news);
         });
-        loading.put(place, records.bytes());
-        return true;
+        loading.put(place, range.bytes());
+        return range.bytes();
     }
 }
