@@ -2,7 +2,9 @@ package moldau.client;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
@@ -26,6 +28,7 @@ public final class ScriptedBroker {
     private final Function<Request, Response> script;
     private final List<Heard> heard = new ArrayList<>();
     private final List<Connection> connections = new ArrayList<>();
+    private final Map<Api, Short> olderVersions = new HashMap<>();
 
     /// What it was asked, and when.
     public record Heard(long atMs, Request request) {}
@@ -52,6 +55,19 @@ public final class ScriptedBroker {
     /// Stops reading the connections that it has, as a quota makes a broker do; or goes on.
     public void mute(boolean isMuted) {
         for (Connection each : connections) each.loop().post(() -> each.pauseReading(isMuted));
+    }
+
+    /// Closes its connections.
+    public void disconnect() {
+        for (Connection each : connections) each.loop().post(each::close);
+        connections.clear();
+    }
+
+    /// Offers new connections an API only up to that version, as an older broker does.
+    ///
+    /// @param versionMax -1 to offer no version
+    public void offer(Api api, int versionMax) {
+        olderVersions.put(api, (short) versionMax);
     }
 
     /// One connection.
@@ -118,10 +134,11 @@ public final class ScriptedBroker {
             return script.apply(request);
         }
 
-        private static ApiVersionsResponse versions() {
+        private ApiVersionsResponse versions() {
             var all = new ArrayList<ApiVersionsResponse.ApiVersion>();
             for (Api each : Api.values()) {
-                all.add(new ApiVersionsResponse.ApiVersion(each.key(), each.versionMin(), each.versionMax()));
+                short max = olderVersions.getOrDefault(each, each.versionMax());
+                if (max >= 0) all.add(new ApiVersionsResponse.ApiVersion(each.key(), each.versionMin(), max));
             }
             return ApiVersionsResponse.DEFAULT.withErrorCode(Errors.NONE).withApiKeys(all);
         }

@@ -13,6 +13,7 @@ import moldau.wire.Uuid;
 import moldau.wire.message.DescribeLogDirsResponse;
 import moldau.wire.message.MetadataRequest;
 import moldau.wire.message.MetadataResponse;
+import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,25 @@ class StaleMetadataTest {
         universe.run(301 * SECOND);
 
         assertEquals("after", whoAnswers(admin));
+    }
+
+    /// All that a former leader can do about a write with `acks=0` is to close the connection.
+    @Test
+    void aProducerWithoutAcknowledgementsLooksForTheLeaderWhenItsConnectionIsClosed() {
+        var topic = new ScriptedTopic(universe);
+        Producer producer = Producer.open(world, Map.of("bootstrap.servers", "leader:9092", "acks", "0"));
+        producer.send(Event.of("t", null, new byte[1]));
+        universe.run(SECOND);
+        topic.leaderId = 2;
+        topic.leaderEpoch++;
+        topic.leader.disconnect();
+        universe.run(SECOND);
+
+        producer.send(Event.of("t", null, new byte[1]));
+        universe.run(SECOND);
+
+        assertEquals(1, ScriptedGroup.heard(topic.leader, ProduceRequest.class).size());
+        assertEquals(1, ScriptedGroup.heard(topic.near, ProduceRequest.class).size());
     }
 
     @Test

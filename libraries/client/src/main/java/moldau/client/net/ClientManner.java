@@ -63,6 +63,6 @@ record ClientManner(Patience patience, Random random, LinkTally tally, SpareArra
 
     @Override
     public void parted() {
-        tally.closed.increment();
+        tally.parted();
     }
 }

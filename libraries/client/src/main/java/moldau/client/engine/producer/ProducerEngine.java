@@ -64,6 +64,8 @@ public final class ProducerEngine {
                 : new TransactionMachine(limits.transactionalId(), face == Face.PLAIN);
         this.sender = new BatchSender(links, leaders, limits, gathered, machine, observer);
         links.failure().onFailure(this::abandon);
+        // A broker that refuses a write with acks=0 can only close the connection, when nothing waits for an answer.
+        if (limits.acks() == 0) links.tally().onClosed(inUse::doubt);
     }
 
     /// @param lent a world whose first loop is the producer's; null for one of its own

@@ -20,6 +20,7 @@ final class TopicsInUse {
     private final long idleMs;
     private final Map<String, Long> usedMs = new TreeMap<>();
     private boolean isWatching;
+    private boolean isDoubting;
     private boolean isClosed;
 
     TopicsInUse(Links links, Leaders leaders, Settings settings) {
@@ -35,6 +36,18 @@ final class TopicsInUse {
         if (isWatching || isClosed) return;
         isWatching = true;
         links.loop().insist(this::askLater);
+    }
+
+    /// Asks about all topics now, because a leader may have changed or a topic may have been replaced.
+    synchronized void doubt() {
+        if (isDoubting || isClosed || usedMs.isEmpty()) return;
+        isDoubting = true;
+        List<String> topics = List.copyOf(usedMs.keySet());
+        links.loop().insist(() -> leaders.look(topics).whenComplete((_, _) -> endDoubt()));
+    }
+
+    private synchronized void endDoubt() {
+        isDoubting = false;
     }
 
     private void askLater() {
