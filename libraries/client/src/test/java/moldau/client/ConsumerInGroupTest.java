@@ -111,6 +111,18 @@ class ConsumerInGroupTest {
                 + ScriptedGroup.heard(broker, ConsumerGroupHeartbeatRequest.class).size();
     }
 
+    /// Apache Kafka gives a static member that restarts its former partitions, whatever it subscribes to now.
+    @ParameterizedTest
+    @CsvSource({"t, range, 1", "other, range, 2", "other, cooperative-sticky, 2"})
+    void aStaticMemberThatIsGivenAFormerTopicAsksForOneRebalance(String topic, String assignor, int joins) {
+        open("classic", "group.instance.id", "i", "partition.assignment.strategy", assignor);
+        consumer.subscribe(List.of(topic));
+
+        pollFor(5);
+
+        assertEquals(joins, ScriptedGroup.heard(group.first, JoinGroupRequest.class).size());
+    }
+
     @Test
     void anIdThatNoPollHasSeenIsGivenBack() {
         group.givesIdFirst = true;

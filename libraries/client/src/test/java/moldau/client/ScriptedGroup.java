@@ -102,8 +102,8 @@ final class ScriptedGroup {
             case OffsetCommitRequest commit -> committed(commit, error(broker, commitErrors));
             case JoinGroupRequest join when givesIdFirst && join.memberId().isEmpty() ->
                 JoinGroupResponse.DEFAULT.withErrorCode(Errors.MEMBER_ID_REQUIRED).withMemberId("m");
-            case JoinGroupRequest _ -> JoinGroupResponse.DEFAULT.withGenerationId(++generation).withMemberId("m")
-                    .withLeader("another").withProtocolName("range");
+            case JoinGroupRequest join -> JoinGroupResponse.DEFAULT.withGenerationId(++generation).withMemberId("m")
+                    .withLeader("another").withProtocolName(join.protocols().getFirst().name());
             case SyncGroupRequest _ -> SyncGroupResponse.DEFAULT
                     .withAssignment(GroupBytes.assignment(new Assignor.Share(List.of(PARTITION), null)));
             case HeartbeatRequest _ -> HeartbeatResponse.DEFAULT.withErrorCode(error(broker, heartbeatErrors));

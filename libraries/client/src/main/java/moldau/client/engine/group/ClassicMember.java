@@ -426,6 +426,7 @@ public final class ClassicMember implements GroupMember {
             take(step);
             return;
         }
+        boolean isBack = instanceId != null && !lastIn.memberId().equals(current().memberId());
         lastIn = current();
         context.observer().took(Timed.REBALANCE, links.nowMs() - rebalanceBegunMs);
         if (!ticking) links.loop().insist(this::tick);
@@ -436,8 +437,11 @@ public final class ClassicMember implements GroupMember {
             chosen().assigned(share, generation());
             partitions.addAll(share.partitions());
         });
+        // A static member that restarts gets its former partitions without a rebalance, even if its topics differ.
+        boolean hasFormerTopics = isBack && hasFixedTopics
+                && partitions.removeIf(each -> !joinedFor.contains(each.topic()));
         // Whoever is to have what this member gives up gets it when the group shares out again.
-        boolean givesUp = !partitions.containsAll(held.owned());
+        boolean givesUp = hasFormerTopics || !partitions.containsAll(held.owned());
         held.take(partitions, () -> {
             if (givesUp || !Set.copyOf(topics).equals(Set.copyOf(joinedFor))) rejoin();
         });

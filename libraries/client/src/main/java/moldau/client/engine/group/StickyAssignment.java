@@ -46,9 +46,13 @@ public final class StickyAssignment implements Assignor {
     /// ```
     ///   int32 topics | each: int16 length, name, int32 count, int32 partitions... | int32 generation
     /// ```
+    ///
+    /// A cooperative member sends only the generation. Without it, a leader with Apache Kafka's client before 3.4
+    /// would give the member's partitions to others while it still reads them.
     @Override
     public byte[] userData() {
-        if (isCooperative || last == null) return null;
+        if (isCooperative) return ByteBuffer.allocate(Integer.BYTES).putInt(lastGeneration).array();
+        if (last == null) return null;
         var byTopic = new TreeMap<String, List<Integer>>();
         for (TopicPartition each : last.partitions()) {
             byTopic.computeIfAbsent(each.topic(), _ -> new ArrayList<>()).add(each.partition());

@@ -1,5 +1,6 @@
 package moldau.client.engine.group;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,6 +50,14 @@ final class StickyAssignmentTest {
                 List.of(member("a", List.of("t"), List.of(), NOBODY), told), Map.of("t", 4));
         assertEquals(partitions(1, 3), plan.shares().get("b").partitions());
         assertEquals(partitions(0, 2), plan.shares().get("a").partitions());
+    }
+
+    /// A leader with Apache Kafka's client before 3.4 reads the generation from nowhere else.
+    @Test
+    void aCooperativeMemberTellsItsGeneration() {
+        Assignor sticky = Assignor.sticky(true);
+        sticky.assigned(new Assignor.Share(partitions(1), null), 7);
+        assertArrayEquals(new byte[] {0, 0, 0, 7}, sticky.userData());
     }
 
     @Test
