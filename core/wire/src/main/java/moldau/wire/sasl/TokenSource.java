@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import moldau.base.Saturating;
 import moldau.base.World;
+import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.Secret;
 import moldau.base.settings.SecuritySettings;
@@ -22,7 +23,7 @@ public final class TokenSource implements Bearer.Supplier {
     private final Secret secret;
     private final String scope;
     private String token = "";
-    private long goodUntilMs;
+    private long expiresAtMs;
 
     private TokenSource(World world, String url, String id, Secret secret, String scope) {
         this.world = world;
@@ -60,13 +61,27 @@ public final class TokenSource implements Bearer.Supplier {
         return Bearer.message(token());
     }
 
-    /// A token that is good for a while. Blocks.
+    /// A token that is good for a while or, if the provider fails, the last one until it expires. Blocks.
     ///
     /// @throws Malformed if there is none
-    /// @throws moldau.base.fault.DiskFault if it cannot be had
+    /// @throws DiskFault if it cannot be had
     public synchronized String token() {
-        if (!token.isEmpty() && world.clock().nowMs() < goodUntilMs) return token;
+        if (lasts(SPARE_MS)) return token;
         if (url.startsWith("file:")) return ScramText.text(Urls.read(world, url, List.of(), null)).strip();
+        try {
+            renew();
+        } catch (Malformed | DiskFault none) {
+            // Programs end on a failed authentication, so a short outage of the provider must not cause one.
+            if (!lasts(0)) throw none;
+        }
+        return token;
+    }
+
+    private boolean lasts(long ms) {
+        return !token.isEmpty() && world.clock().nowMs() + ms < expiresAtMs;
+    }
+
+    private void renew() {
         String basic = Base64.getEncoder().encodeToString(ScramText.utf8(id + ":" + secret.reveal()));
         String body = "grant_type=client_credentials" + (scope.isEmpty() ? "" : "&scope=" + encoded(scope));
         Map<String, Object> answer = JsonValue.object(ScramText.text(Urls.read(world, url, List.of(
@@ -75,8 +90,7 @@ public final class TokenSource implements Bearer.Supplier {
         if (!(answer.get("access_token") instanceof String issued)) throw new Malformed(url + " issued no token");
         long lifetimeMs = answer.get("expires_in") instanceof Double seconds ? (long) (seconds * 1_000) : 0;
         token = issued;
-        goodUntilMs = Saturating.plus(world.clock().nowMs() - SPARE_MS, lifetimeMs);
-        return token;
+        expiresAtMs = Saturating.plus(world.clock().nowMs(), lifetimeMs);
     }
 
     /// As forms are written (RFC 3986).

@@ -2,13 +2,17 @@ package moldau.wire.sasl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import moldau.base.fault.DiskFault;
 import moldau.base.os.LibraryWorld;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
@@ -34,6 +38,33 @@ class TokenSourceTest {
         try (var world = new LibraryWorld("test")) {
             assertEquals("a:b:c+d", TokenSource.of(world, settings(url, false), Map.of()).token());
             assertEquals("a%3Ab:c%2Bd", TokenSource.of(world, settings(url, true), Map.of()).token());
+        } finally {
+            System.clearProperty(ALLOWED);
+            provider.stop(0);
+        }
+    }
+
+    /// A token that lasts less than a minute is due for renewal at once.
+    @Test
+    void aTokenThatCannotBeRenewedServesUntilItExpires() throws IOException {
+        var answers = new ConcurrentLinkedQueue<>(List.of("{\"access_token\":\"first\",\"expires_in\":59}", "",
+                "{\"access_token\":\"second\",\"expires_in\":0}", ""));
+        HttpServer provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        provider.createContext("/", exchange -> {
+            String answer = answers.remove();
+            exchange.sendResponseHeaders(answer.isEmpty() ? 503 : 200, 0);
+            exchange.getResponseBody().write(answer.getBytes(UTF_8));
+            exchange.close();
+        });
+        provider.start();
+        String url = "http://127.0.0.1:" + provider.getAddress().getPort() + "/token";
+        System.setProperty(ALLOWED, url);
+        try (var world = new LibraryWorld("test")) {
+            TokenSource source = TokenSource.of(world, settings(url, false), Map.of());
+            assertEquals("first", source.token());
+            assertEquals("first", source.token());
+            assertEquals("second", source.token());
+            assertThrows(DiskFault.class, source::token);
         } finally {
             System.clearProperty(ALLOWED);
             provider.stop(0);

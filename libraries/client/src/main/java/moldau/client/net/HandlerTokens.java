@@ -10,13 +10,18 @@ import moldau.client.common.security.oauthbearer.OAuthBearerLoginModule;
 import moldau.client.common.security.oauthbearer.OAuthBearerToken;
 import moldau.client.common.utils.Time;
 import moldau.wire.sasl.Bearer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Tokens from a program's login callback handler. One serves all connections for most of its life.
 final class HandlerTokens implements Bearer.Supplier {
+    private static final Logger LOG = LoggerFactory.getLogger(HandlerTokens.class);
+
     private final AuthenticateCallbackHandler handler;
     private final double usedShare;
     private byte[] message;
     private long staleAtMs;
+    private long expiresAtMs;
 
     /// @param usedShare of a token's life, after which another is asked for
     HandlerTokens(AuthenticateCallbackHandler handler, double usedShare) {
@@ -31,11 +36,17 @@ final class HandlerTokens implements Bearer.Supplier {
         try {
             logIn(nowMs);
         } catch (LoginException none) {
-            throw new Malformed(none.getMessage());
+            failed(none.getMessage());
         } catch (Throwable thrown) {
-            throw new Malformed(handler.getClass().getName() + " failed: " + thrown);
+            failed(handler.getClass().getName() + " failed: " + thrown);
         }
         return message.clone();
+    }
+
+    /// Programs end on a failed authentication, so a short outage of the identity provider must not cause one.
+    private void failed(String why) {
+        if (Time.SYSTEM.milliseconds() >= expiresAtMs) throw new Malformed(why);
+        LOG.warn("The token could not be renewed, so the current one is used until it expires: {}", why);
     }
 
     /// The token is the program's code too, and so is asked here.
@@ -48,6 +59,7 @@ final class HandlerTokens implements Bearer.Supplier {
         OAuthBearerToken token = subject.getPrivateCredentials(OAuthBearerToken.class).iterator().next();
         message = Bearer.message(token.value(),
                 subject.getPublicCredentials(SaslExtensions.class).iterator().next().map());
-        staleAtMs = nowMs + (long) ((token.lifetimeMs() - nowMs) * usedShare);
+        expiresAtMs = token.lifetimeMs();
+        staleAtMs = nowMs + (long) ((expiresAtMs - nowMs) * usedShare);
     }
 }

@@ -28,6 +28,7 @@ import moldau.client.common.security.oauthbearer.OAuthBearerToken;
 import moldau.client.common.security.oauthbearer.OAuthBearerTokenCallback;
 import moldau.client.config.PluginCalls;
 import moldau.wire.sasl.Bearer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -44,6 +45,7 @@ class ThrowingLoginTest {
     /// Throws in its first call.
     private static final class Handler implements AuthenticateCallbackHandler {
         private Throwable next;
+        private long expiresMs = Long.MAX_VALUE;
 
         Handler(Throwable first) {
             next = first;
@@ -55,7 +57,7 @@ class ThrowingLoginTest {
             next = null;
             if (now != null) throw PluginCalls.rethrow(now);
             if (callbacks[0] instanceof OAuthBearerTokenCallback asked) {
-                asked.token(new Token("secret", Set.of(), Long.MAX_VALUE, "me", null));
+                asked.token(new Token("secret", Set.of(), expiresMs, "me", null));
             }
         }
 
@@ -73,6 +75,21 @@ class ThrowingLoginTest {
         String said = assertThrows(Malformed.class, tokens::firstMessage).getMessage();
         assertTrue(said.contains(Handler.class.getName() + " failed: " + thrown), said);
         assertEquals("secret", Bearer.token(tokens.firstMessage()));
+    }
+
+    @Test
+    void aTokenThatCannotBeRenewedServesUntilItExpires() {
+        var handler = new Handler(null);
+        var tokens = new HandlerTokens(handler, 0);
+        tokens.firstMessage();
+
+        handler.next = new IOException("the identity provider is down");
+        assertEquals("secret", Bearer.token(tokens.firstMessage()));
+
+        handler.expiresMs = 1;
+        tokens.firstMessage();
+        handler.next = new IOException("the identity provider is down");
+        assertThrows(Malformed.class, tokens::firstMessage);
     }
 
     @ParameterizedTest
