@@ -32,7 +32,6 @@ import moldau.wire.message.DescribeClusterRequest;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeConfigsRequest;
 import moldau.wire.message.DescribeConfigsResponse;
-import moldau.wire.message.DescribeTopicPartitionsRequest;
 import moldau.wire.message.DescribeTopicPartitionsResponse;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
 import moldau.wire.message.IncrementalAlterConfigsResponse;
@@ -61,7 +60,6 @@ public final class Admin implements AutoCloseable {
     private static final int AS_CONSUMER = -1;
     private static final int AS_DEBUGGER = -2;
 
-    private static final int PAGE = 2_000;
 
     private final Links links;
 
@@ -186,28 +184,7 @@ public final class Admin implements AutoCloseable {
     ///
     /// @param names null for all topics
     public List<DescribeTopicPartitionsResponse.Topic> describeTopics(List<String> names) {
-        var found = new TreeMap<String, DescribeTopicPartitionsResponse.Topic>();
-        DescribeTopicPartitionsRequest.Cursor cursor = null;
-        do {
-            var request = DescribeTopicPartitionsRequest.DEFAULT
-                    .withTopics(names == null ? List.of()
-                            : names.stream().map(DescribeTopicPartitionsRequest.Topic::new).toList())
-                    .withResponsePartitionLimit(PAGE)
-                    .withCursor(cursor);
-            var page = links.askAny(request, DescribeTopicPartitionsResponse.class);
-            for (var topic : page.topics()) found.merge(topic.name(), topic, Admin::joined);
-            var next = page.nextCursor();
-            cursor = next == null ? null
-                    : new DescribeTopicPartitionsRequest.Cursor(next.topicName(), next.partitionIndex());
-        } while (cursor != null);
-        return List.copyOf(found.values());
-    }
-
-    private static DescribeTopicPartitionsResponse.Topic joined(
-            DescribeTopicPartitionsResponse.Topic one, DescribeTopicPartitionsResponse.Topic two) {
-        var partitions = new ArrayList<>(one.partitions());
-        partitions.addAll(two.partitions());
-        return one.withPartitions(partitions);
+        return TopicDetails.of(links, names);
     }
 
     public DescribeClusterResponse describeCluster() {
