@@ -64,13 +64,16 @@ final class InheritedSettings {
     /// Returns the settings for the new node's file, and warns of those that it should have and cannot copy.
     ///
     /// @param decided settings that the new node has anyway
-    /// @throws Failure if the node could not use the cluster's remote storage
+    /// @param listeners the names of its listeners for clients and brokers, unless options or variables replace them
+    /// @throws Failure if the node could not use the cluster's remote storage, or lacks one of its listeners
     static Map<String, String> of(ClusterClients cluster, Terminal terminal, Arguments given, Path folder,
-            Map<String, String> decided) {
+            Map<String, String> decided, String listeners) {
         var own = new TreeMap<>(decided);
         own.putAll(EnvironmentSettings.read(terminal.environment()));
         own.putAll(given.pairs("--set"));
         try {
+            ClusterListeners.expectIn(own.getOrDefault(BrokerSettings.LISTENERS.key(), listeners), cluster.admin(),
+                    asked(cluster.admin()));
             SortedMap<String, String> configured = configured(cluster.admin());
             // A new node keeps deleted topics by default, but not in a cluster that does not.
             configured.putIfAbsent(BrokerSettings.MOLDAU_TOPIC_UNDELETE_HOURS.key(), "0");
@@ -82,11 +85,15 @@ final class InheritedSettings {
         }
     }
 
+    private static List<Integer> asked(Admin admin) {
+        return admin.describeCluster().brokers().stream().map(each -> each.brokerId()).sorted()
+                .limit(BROKERS_ASKED_MAX).toList();
+    }
+
     /// Prefers a broker with remote storage, because an earlier one may have joined without.
     static SortedMap<String, String> configured(Admin admin) {
         SortedMap<String, String> first = null;
-        for (int id : admin.describeCluster().brokers().stream().map(each -> each.brokerId()).sorted()
-                .limit(BROKERS_ASKED_MAX).toList()) {
+        for (int id : asked(admin)) {
             SortedMap<String, String> found = configured(admin, Integer.toString(id));
             if (Boolean.parseBoolean(found.get(TIER))) return found;
             if (first == null) first = found;

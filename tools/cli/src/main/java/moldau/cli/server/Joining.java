@@ -65,7 +65,8 @@ final class Joining {
     private void join() {
         String seed = Session.withPorts(given.get("--join", ""));
         Session.run(seed, cluster -> {
-            join(seed, Place.in(cluster), InheritedSettings.of(cluster, terminal, given, folder, Map.of()));
+            join(seed, Place.in(cluster),
+                    InheritedSettings.of(cluster, terminal, given, folder, Map.of(), "PLAINTEXT"));
             return Exit.OK;
         });
     }

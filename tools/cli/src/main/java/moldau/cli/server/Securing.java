@@ -118,7 +118,8 @@ final class Securing {
                 "ssl.keystore.location", folder.resolve("node.pem").toString(), "ssl.truststore.type", "PEM",
                 "ssl.truststore.location", folder.resolve("ca.pem").toString());
         Session.run(welcome.brokers(), asNode, cluster -> {
-            make(Place.in(cluster), welcome, InheritedSettings.of(cluster, terminal, given, folder, welcome.shared()),
+            make(Place.in(cluster), welcome,
+                    InheritedSettings.of(cluster, terminal, given, folder, welcome.shared(), "SASL_SSL,BROKERS"),
                     host, port(host));
             return Exit.OK;
         });

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import moldau.cli.session.ClusterClients;
 import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.server.Server;
 import org.junit.jupiter.api.Test;
@@ -80,6 +83,29 @@ class InheritedSettingsTest {
             assertEquals("elsewhere", inherit(configured, Map.of(dir, "elsewhere")).get(dir));
             assertEquals(Map.of(), inherit(new TreeMap<>(Map.of(dir, "")), Map.of()));
         }
+    }
+
+    @Test
+    @Timeout(120)
+    void aNodeThatLacksOneOfTheClustersListenersIsRefused() {
+        try (Server server = Server.startDevelopment(Map.of("log.dirs", folder.resolve("data").toString(),
+                "listeners", "PLAINTEXT://127.0.0.1:0,EXTERNAL://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+                "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,EXTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT",
+                "moldau.http.listeners", ""));
+                var cluster = new ClusterClients(server.bootstrapServers(), Map.of())) {
+            Failure refusal = assertThrows(Failure.class, () -> join(cluster));
+
+            assertTrue(refusal.getMessage().endsWith(": EXTERNAL"), refusal.getMessage());
+            assertEquals("fsync", join(cluster, "--set", "listeners=PLAINTEXT://:1, external://:2")
+                    .get("moldau.durability"));
+        }
+    }
+
+    private Map<String, String> join(ClusterClients cluster, String... options) {
+        var said = new PrintStream(err, true, StandardCharsets.UTF_8);
+        var terminal = new Terminal(InputStream.nullInputStream(), said, said, Map.of(), false, false, false);
+        return InheritedSettings.of(cluster, terminal, ServerStart.grammar().read(List.of(options)),
+                folder.resolve("new"), Map.of(), "PLAINTEXT");
     }
 
     @Test
