@@ -113,8 +113,10 @@ find_cache() { # [COMMAND]
 }
 
 # The server starts the command it is given, with its own address behind it: so both learn at once, and
-# neither learns the other's classes.
-train() {
+# neither learns the other's classes. It may run beside a node that starts, so it must not take the port of that
+# node's agent or JMX.
+train() (
+  unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS
   local server=$LIB/moldau-server-$JDK_BUILD.aot tool=$LIB/moldau-tool-$JDK_BUILD.aot log=$LIB/training.log
   local flags="$JAVA_FLAGS -XX:+UseSerialGC -Xlog:aot=off -Xlog:cds=off"
   : > "$LIB/.training"
@@ -124,7 +126,7 @@ train() {
     -cp "$LIB/moldau-cli.jar" moldau.cli.Main tour > "$log" 2>&1 \
     && mv -f "$server.new" "$server" && mv -f "$tool.new" "$tool" && rm -f "$log"
   rm -f "$server.new" "$tool.new" "$LIB/.training"
-}
+)
 
 # Sets DUCKDB to the directory of DuckDB's jar. The jar as it is published unpacks 70 MB at every start, so the first
 # query splits it, if it may write there. The copy has the jar's time, by which a replaced jar is noticed.

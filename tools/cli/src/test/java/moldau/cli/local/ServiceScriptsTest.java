@@ -74,6 +74,16 @@ class ServiceScriptsTest {
         assertFalse(options.contains("-javaagent") || options.contains("-Xms6g") || options.contains(JMX), options);
     }
 
+    /// The first start of an archive trains beside the node, which would end if the training took its port first.
+    @Test
+    void theNodesAgentIsNotGivenToTheTrainingOfTheCache() throws Exception {
+        String options = run(". bin/launch.sh; JDK=$JAVA_HOME LIB=$MOLDAU_LIB train; cat \"$MOLDAU_LIB/training.log\"",
+                Map.of("JAVA_TOOL_OPTIONS", "-javaagent:exporter.jar=7071"));
+
+        assertTrue(options.contains("moldau.cli.Main"), options);
+        assertFalse(options.contains("-javaagent"), options);
+    }
+
     @Test
     void jmxIsOnlyForThisMachineByDefault() throws Exception {
         String options = run(START, Map.of("JMX_PORT", "9999"));
