@@ -28,7 +28,7 @@ final class KafkaServerStop {
         }
         var found = new ArrayList<ProcessHandle>();
         ProcessHandle.allProcesses().forEach(process -> {
-            String[] arguments = process.info().arguments().orElse(new String[0]);
+            String[] arguments = Launcher.arguments(process);
             if (Launcher.isNode(arguments) && isWanted(given, process, arguments)) found.add(process);
         });
         if (found.isEmpty()) {

@@ -1,5 +1,7 @@
 package moldau.cli.local;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,6 +44,17 @@ public final class Launcher {
                 + (owner.isEmpty() ? "another user's"
                 : "owned by user " + owner) + ": you have no permission to stop it")
                 .hint("as that user", "run the same command with sudo" + (owner.isEmpty() ? "" : " -u " + owner));
+    }
+
+    /// Returns the command line of a process, or nothing if it is hidden. The JDK gives nothing for one that is
+    /// longer than a page of memory, so Linux is asked directly.
+    public static String[] arguments(ProcessHandle process) {
+        try {
+            byte[] line = Files.readAllBytes(Path.of("/proc", Long.toString(process.pid()), "cmdline"));
+            return new String(line, StandardCharsets.UTF_8).split("\0");
+        } catch (IOException _) {
+            return process.info().arguments().orElse(new String[0]);
+        }
     }
 
     /// The arguments of a node's process that follow the main class.

@@ -19,8 +19,13 @@ public final class SettingsFile {
     ///
     /// @throws Failure if it cannot be read
     public static Map<String, String> read(String file) {
+        return read(file, System.getenv());
+    }
+
+    /// As [#read(String)], for a process with these variables.
+    public static Map<String, String> read(String file, Map<String, String> environment) {
         try {
-            return ConfigProviders.filled(PropertiesText.parse(Files.readAllBytes(Path.of(file))), System.getenv());
+            return ConfigProviders.filled(PropertiesText.parse(Files.readAllBytes(Path.of(file))), environment);
         } catch (NoSuchFileException e) {
             throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", file + " does not exist");
         } catch (IOException | Malformed e) {

@@ -26,10 +26,12 @@ public final class StartedSettings {
         Path proc = Path.of("/proc", Long.toString(process.pid()));
         // Without /proc, our own directory is the best guess.
         Path directory = Files.exists(proc) ? proc.resolve("cwd") : Path.of("");
+        Map<String, String> variables = variables(proc);
         String file = file(given);
         var settings = new HashMap<>(file == null ? Map.of("node.id", "1", "process.roles", "broker,controller")
-                : SettingsFile.read(directory.resolve(file).toString()));
-        if (!isScript || NodeOptions.file(given) == null) settings.putAll(EnvironmentSettings.read(variables(proc)));
+                : SettingsFile.read(directory.resolve(file).toString(),
+                        variables.isEmpty() ? System.getenv() : variables));
+        if (!isScript || NodeOptions.file(given) == null) settings.putAll(EnvironmentSettings.read(variables));
         settings.putAll(given.pairs("--set"));
         return settings;
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,25 @@ class KafkaServerStopTest {
                 node(Map.of(), "kafka-server-start", "other.properties", "--override", "node.id=" + ID),
                 node(Map.of(), "server", "start", "--join", "127.0.0.1:9092"),
                 node(Map.of("KAFKA_NODE_ID", "" + ID), "server", "start", "-c", "other.properties")));
+    }
+
+    @Test
+    void aNodeIsFoundBehindALongCommandLine() throws Exception {
+        file("server.properties", ID);
+
+        assertStops(List.of(node(Map.of(), "kafka-server-start", "server.properties",
+                "--override", "super.users=" + "User:someone;".repeat(6_000))));
+    }
+
+    @Test
+    void placeholdersInTheFileAreFilledFromTheNodesVariables() throws Exception {
+        Files.writeString(file("server.properties", ID), """
+                config.providers=env
+                config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider
+                ssl.key.password=${env:SECRET_OF_THE_SERVICE}
+                """, StandardOpenOption.APPEND);
+
+        assertStops(List.of(node(Map.of("SECRET_OF_THE_SERVICE", "x"), "kafka-server-start", "server.properties")));
     }
 
     @Test
