@@ -45,7 +45,7 @@ class JoiningTest {
         processes.add(process);
         while (true) {
             NodeFile file = NodeFile.read(home.resolve("moldau-node/data").toString());
-            if (file != null && file.pid() == process.pid()) return file.address();
+            if (file != null && !file.isStarting() && file.pid() == process.pid()) return file.address();
             assertTrue(process.isAlive(), () -> read(said.toPath()));
             Thread.sleep(20);
         }

@@ -75,7 +75,7 @@ public final class ClusterCommand {
                     .hint("delete it", "moldau cluster down --delete");
         }
         if (wasMade && given.has("--port")) expectPort(nodes.getFirst(), port);
-        cluster.start(nodes.stream().filter(each -> each.process() == null).toList());
+        cluster.start(nodes);
         screen(terminal, cluster, nodes, System.currentTimeMillis() - beganMs);
         return Exit.OK;
     }
@@ -156,7 +156,7 @@ public final class ClusterCommand {
         Arguments given = Session.read(terminal, grammar("moldau cluster start NODE"), words);
         if (given == null) return Exit.OK;
         LocalNode node = node(given);
-        if (node.process() != null) {
+        if (node.isReady()) {
             terminal.out().println("node " + node.id() + " is already running at " + node.address());
             return Exit.OK;
         }

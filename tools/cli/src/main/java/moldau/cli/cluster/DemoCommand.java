@@ -98,7 +98,7 @@ public final class DemoCommand {
         terminal.out().println("No node is running here. Starting one in " + own.folder() + " ...");
         terminal.out().flush();
         if (own.nodes().isEmpty()) own.make(1, 9092);
-        own.start(own.nodes().stream().filter(each -> each.process() == null).toList());
+        own.start(own.nodes());
         return own.addresses();
     }
 
@@ -107,7 +107,7 @@ public final class DemoCommand {
         @Override
         public List<Node> all() {
             return cluster.nodes().stream()
-                    .map(each -> new Node(each.id(), each.process() != null)).toList();
+                    .map(each -> new Node(each.id(), each.isReady())).toList();
         }
 
         @Override

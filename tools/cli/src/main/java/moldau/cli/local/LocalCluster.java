@@ -68,7 +68,7 @@ public final class LocalCluster {
         var all = new ArrayList<String>();
         for (LocalNode each : nodes()) {
             all.add(each.address());
-            if (each.process() != null) running.add(each.address());
+            if (each.isReady()) running.add(each.address());
         }
         return String.join(",", running.isEmpty() ? all : running);
     }
@@ -95,13 +95,16 @@ public final class LocalCluster {
         }
     }
 
-    /// Starts nodes together and waits until clients can use each of them.
+    /// Starts those of the nodes that do not run, together, and waits until clients can use each of the nodes.
     public void start(List<LocalNode> nodes) {
-        var started = new TreeMap<Integer, Process>();
-        for (LocalNode each : nodes) started.put(each.id(), each.start());
+        var started = new TreeMap<Integer, ProcessHandle>();
+        for (LocalNode each : nodes) {
+            ProcessHandle running = each.process();
+            started.put(each.id(), running != null ? running : each.start().toHandle());
+        }
         long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS_MAX);
         for (LocalNode each : nodes) {
-            while (each.process() == null) {
+            while (!each.isReady()) {
                 boolean isDead = !started.get(each.id()).isAlive();
                 if (isDead || System.nanoTime() > deadlineNs) throw notStarted(each, isDead);
                 pause();

@@ -45,6 +45,12 @@ public record LocalNode(int id, Path folder) {
         return file == null ? null : file.process();
     }
 
+    /// Whether it runs and has finished its start.
+    public boolean isReady() {
+        NodeFile file = NodeFile.read(data().toString());
+        return file != null && !file.isStarting() && file.process() != null;
+    }
+
     /// Returns the address of its web console; empty if it has none, or does not tell it in time.
     public String awaitConsole() {
         long deadlineNs = System.nanoTime() + CONSOLE_PATIENCE.toNanos();

@@ -22,13 +22,14 @@ import moldau.base.settings.PropertiesText;
 /// ```
 ///
 /// @param birth of the process ([#birth]), to tell it from another that got its number
+/// @param listeners those for clients, or the controller's if the node is no broker; empty while the node starts
 public record NodeFile(long pid, long startedMs, String birth, String version, String listeners) {
     private static final String NAME = "moldau.node";
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
     /// Of `/proc/<pid>/stat`, counted from the end of the command's name: when it was started.
     private static final int STARTED_FIELD = 20;
 
-    /// Of this process, which runs a node now.
+    /// Of this process, which runs or starts a node now.
     public static NodeFile ofThisProcess(String version, String listeners) {
         long pid = ProcessHandle.current().pid();
         return new NodeFile(pid, System.currentTimeMillis(), birth(pid), version, listeners);
@@ -118,6 +119,11 @@ public record NodeFile(long pid, long startedMs, String birth, String version, S
         } catch (IOException | ArrayIndexOutOfBoundsException none) {
             return "";
         }
+    }
+
+    /// Whether the node still recovers its logs or waits for its controller.
+    public boolean isStarting() {
+        return listeners.isEmpty();
     }
 
     /// Whether clients can reach the node at that port.

@@ -39,7 +39,7 @@ public final class NodeFolders {
     public static String addressHere() {
         for (String data : DATA) {
             NodeFile file = NodeFile.read(data);
-            boolean runs = file != null && !file.address().isEmpty() && file.process() != null;
+            boolean runs = file != null && !file.isStarting() && file.process() != null;
             if (runs) return file.address();
         }
         String cluster = new LocalCluster(Path.of(LocalCluster.FOLDER)).addresses();

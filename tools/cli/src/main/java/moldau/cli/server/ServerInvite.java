@@ -48,7 +48,7 @@ public final class ServerInvite {
         }
         this.node = folder.settings();
         NodeFile running = NodeFile.read(node.getOrDefault("log.dirs", ""));
-        if (running == null || running.process() == null) {
+        if (running == null || running.isStarting() || running.process() == null) {
             throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING",
                     "the node in this directory is not running, so no other node could join")
                     .hint("start it", "moldau --secure");

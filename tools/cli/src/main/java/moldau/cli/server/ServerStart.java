@@ -156,6 +156,8 @@ public final class ServerStart {
             LibraryWorld.reportFailuresTo((loop, bug) ->
                     server.node().containment().report(Containment.Part.SERVICE, "client " + loop, bug));
             ending.onSignal();
+            // A node may wait long for its controller, and `server stop` must find it meanwhile.
+            NodeFile.ofThisProcess(Version.text(), "").write(settings.metadataLogDir());
             // Commands look for the node's file as soon as its port answers, which is before the console is there.
             CompletableFuture<Long> tookMs = server.node().ready().thenApplyAsync(_ -> {
                 remember(server.node());
@@ -208,7 +210,7 @@ public final class ServerStart {
     private static void remember(Node node) {
         StringBuilder listeners = new StringBuilder();
         for (BoundListener each : node.listeners()) {
-            if (each.controller()) continue;
+            if (each.controller() && node.settings().isBroker()) continue;
             if (!listeners.isEmpty()) listeners.append(',');
             listeners.append(each.name()).append("://").append(each.bound());
         }

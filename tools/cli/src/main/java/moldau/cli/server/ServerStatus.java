@@ -32,6 +32,10 @@ public final class ServerStatus {
         NodeSettings settings = service == null ? NodeOptions.read(given, terminal.environment())
                 : NodeOptions.read(given, service, terminal.environment());
         NodeFile file = ServerStop.running(given, settings);
+        if (file.isStarting()) {
+            throw Failure.of(Exit.NOT_REACHABLE, "M-2011 NOT_REACHABLE", "process " + file.pid()
+                    + " is still starting: it recovers its logs, or waits for a controller");
+        }
         if (!answers(file.address())) {
             throw Failure.of(Exit.NOT_REACHABLE, "M-2011 NOT_REACHABLE",
                     "process " + file.pid() + " is running, but does not answer at " + file.address());

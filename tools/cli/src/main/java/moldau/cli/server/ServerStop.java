@@ -42,7 +42,7 @@ public final class ServerStop {
         } catch (InterruptedException | ExecutionException e) {
             throw new IllegalStateException("waiting for process " + process.pid(), e);
         }
-        terminal.out().println("stopped " + file.address() + " in "
+        terminal.out().println("stopped " + (file.isStarting() ? "process " + file.pid() : file.address()) + " in "
                 + (System.currentTimeMillis() - beganMs) + " ms");
         return Exit.OK;
     }
@@ -60,8 +60,8 @@ public final class ServerStop {
         if (file == null || file.process() == null) throw notRunning(settings);
         if (!given.has("--port") || file.listensAt(given.number("--port", 0))) return file;
         throw Failure.of(Exit.NOT_FOUND, "M-2010 NOT_RUNNING", "the node that uses the data in "
-                + settings.metadataLogDir() + " listens at " + file.address() + ", not at port " + given.get("--port",
-                ""))
+                + settings.metadataLogDir() + (file.isStarting() ? " is still starting, and does not listen"
+                        : " listens at " + file.address() + ", not") + " at port " + given.get("--port", ""))
                 .hint("that one", "omit --port")
                 .hint("another", "add -c server.properties, or --set log.dirs=...");
     }
