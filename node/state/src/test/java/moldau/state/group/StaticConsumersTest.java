@@ -24,6 +24,27 @@ final class StaticConsumersTest {
         assertEquals(1, new ConsumerModel(stage).describe().members().size());
     }
 
+    /// A client that has no pattern leaves the field out when it joins.
+    @Test
+    void aRestartedMemberDoesNotInheritAPattern() {
+        first.join().wantsPattern("orders|bills");
+        first.goAway();
+        second.join("orders");
+        other.join("bills");
+
+        assertEquals("orders-0 orders-1 orders-2", second.holds());
+        assertEquals("bills-0 bills-1", other.holds());
+    }
+
+    @Test
+    void aRestartedMemberDoesNotInheritTopicNames() {
+        first.join("bills");
+        first.goAway();
+        var joined = second.ask(second.joining().withSubscribedTopicNames(null).withSubscribedTopicRegex("ord.*"));
+
+        assertEquals("orders-0 orders-1 orders-2", Player.words(stage, joined.assignment()));
+    }
+
     @Test
     void whileAMemberIsAwayNobodyGetsWhatItHad() {
         first.join("orders");

@@ -132,7 +132,7 @@ public final class ConsumerHeartbeats {
         Found found = request.instanceId() == null ? dynamic(draft, beat) : fixed(draft, beat);
         if (found.refusal != null) return refuse(found.refusal);
         ConsumerMember before = found.member;
-        ConsumerMember told = before.with(profile(before.profile(), beat));
+        ConsumerMember told = before.with(profile(before, beat));
         String complaint = Following.complaint(before, told);
         if (!complaint.isEmpty()) {
             return refuse(Errors.INVALID_REGULAR_EXPRESSION,
@@ -218,9 +218,13 @@ public final class ConsumerHeartbeats {
                 owned != null && member.standing().held().containsAll(owned)));
     }
 
-    /// What the member says of itself now; null fields of a request are as before.
-    private static ConsumerMember.Profile profile(ConsumerMember.Profile before, Beat beat) {
+    /// What the member says of itself now; null fields of a request are as before. The successor of a static member
+    /// inherits no subscription, because it cannot know that there is one to take back.
+    private static ConsumerMember.Profile profile(ConsumerMember member, Beat beat) {
         ConsumerGroupHeartbeatRequest told = beat.request;
+        ConsumerMember.Profile before = member.profile();
+        boolean isNew = beat.joins() && member.epoch() == Heartbeat.JOINS;
+        ConsumerMember.Profile subscribed = isNew ? ConsumerMember.Profile.BLANK : before;
         int timeoutMs = told.rebalanceTimeoutMs();
         return new ConsumerMember.Profile(
                 told.instanceId() == null ? before.instanceId() : told.instanceId(),
@@ -228,9 +232,9 @@ public final class ConsumerHeartbeats {
                 beat.caller.clientId(),
                 beat.caller.host(),
                 told.subscribedTopicNames() == null
-                        ? before.topics()
+                        ? subscribed.topics()
                         : List.copyOf(new TreeSet<>(told.subscribedTopicNames())),
-                told.subscribedTopicRegex() == null ? before.regex() : told.subscribedTopicRegex(),
+                told.subscribedTopicRegex() == null ? subscribed.regex() : told.subscribedTopicRegex(),
                 timeoutMs == -1 ? before.rebalanceTimeoutMs() : timeoutMs,
                 told.serverAssignor() == null ? before.assignor() : told.serverAssignor(),
                 null);
