@@ -176,6 +176,22 @@ final class ConsumerOffsetsTest {
         assertEquals(7, stage.committedOffset("orders", 0));
     }
 
+    /// An application that commits only what it has processed commits nothing for a quiet partition.
+    @Test
+    void theOffsetOfAQuietPartitionOutlivesTheLastMember() {
+        m1.join("orders");
+        stage.commit(by(m1, 2, "orders", 0));
+        beating(2 * RETENTION_MS);
+        m1.leave();
+        stage.restart();
+        stage.pass(RETENTION_MS * 8 / 10);
+        assertEquals(7, stage.committedOffset("orders", 0));
+        stage.pass(RETENTION_MS * 3 / 10);
+
+        assertEquals(-1, stage.committedOffset("orders", 0));
+        assertEquals("Dead", stage.state());
+    }
+
     private void beating(long ms) {
         for (long left = ms; left > 0; left -= CHECK_MS) {
             stage.pass(CHECK_MS);

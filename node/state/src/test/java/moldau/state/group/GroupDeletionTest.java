@@ -168,6 +168,32 @@ final class GroupDeletionTest {
     }
 
     @Test
+    void anOffsetThatIsResetInAnEmptyGroupIsKeptForTheWholeRetention() {
+        var members = stage.stableGroup(1);
+        commitAsMember(members.getFirst(), "orders");
+        stage.leave(Stage.leaver(members.getFirst(), null));
+        stage.pass(RETENTION_MS - 2 * CHECK_MS);
+        assertEquals(Errors.NONE, stage.commit(committing("orders", 0, 3)));
+        stage.pass(RETENTION_MS - CHECK_MS);
+        assertEquals(3, stage.committedOffset("orders", 0));
+        stage.pass(2 * CHECK_MS);
+
+        assertEquals("Dead", stage.state());
+    }
+
+    @Test
+    void theOffsetOfAQuietPartitionOutlivesAFailedChangeOfProtocol() {
+        var members = stage.stableGroup(1);
+        commitAsMember(members.getFirst(), "orders");
+        stage.passBeating(RETENTION_MS * 2, 1, members);
+        stage.leave(Stage.leaver(members.getFirst(), null));
+        new Player(stage, "new").join("orders").leave();
+        stage.pass(RETENTION_MS / 2);
+
+        assertEquals(7, stage.committedOffset("orders", 0));
+    }
+
+    @Test
     void aGroupWithMembersLosesOffsetsOfTopicsItNoLongerReads() {
         var members = stage.stableGroup(1);
         commitAsMember(members.getFirst(), "orders");

@@ -9,6 +9,7 @@ import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.GroupState;
 import moldau.state.group.common.Groups;
+import moldau.state.group.common.Records;
 import moldau.state.group.consumer.ConsumerGroup;
 import moldau.state.group.offsets.Offsets.Partition;
 import moldau.state.group.share.ShareGroup;
@@ -18,15 +19,20 @@ import moldau.state.group.streams.StreamsGroup;
 ///
 /// - A group with members keeps the offsets of topics it reads, others for the retention after their
 ///   commit. If it cannot be known what it reads, it keeps all.
-/// - A group without members keeps its offsets for the retention after the last member left.
-/// - A consumer group (KIP-848) or streams group keeps the offsets of topics it reads, others for the
-///   retention after their commit.
+/// - A classic group without members keeps each offset for the retention after the last member left, or after a
+///   later commit.
+/// - No record says when the last member of a consumer group (KIP-848) or streams group left. So an offset that is
+///   read and seldom committed is written again now and then, or it would expire during a short restart. That includes
+///   those of classic groups, which can change their protocol at any time.
 /// - A simple group keeps each for the retention after its commit.
 /// - A time demanded by the committer (old clients) goes before the retention.
 /// - Open transactions keep what they committed for.
 ///
 /// A group without members and offsets goes too.
 public final class Expiry {
+    /// An offset that is read has lost at most a tenth of its retention when the last member leaves.
+    private static final int RENEWALS_PER_RETENTION = 10;
+
     private final GroupLimits limits;
     private final Groups groups;
     private final Offsets offsets;
@@ -38,7 +44,8 @@ public final class Expiry {
         this.offsets = offsets;
     }
 
-    /// Tombstones for all that has expired, about `GroupLimits.RECORDS_MAX` at most. The rest is left for the next call.
+    /// Tombstones for all that has expired, and the renewals that are due: about `GroupLimits.RECORDS_MAX` records at
+    /// most. The rest is left for the next call.
     public List<GroupRecord> expired(long wallMs) {
         var records = new ArrayList<GroupRecord>();
         for (Group group : groups.all()) {
@@ -57,8 +64,19 @@ public final class Expiry {
         boolean allExpired = !offsets.isPending(group.id());
         for (Map.Entry<Partition, CommittedOffset> each : offsets.of(group.id()).entrySet()) {
             if (records.size() >= GroupLimits.RECORDS_MAX) return;
-            if (isExpired(group, each.getKey(), each.getValue(), wallMs)) {
-                records.add(Deletions.tombstone(group.id(), each.getKey()));
+            Partition partition = each.getKey();
+            CommittedOffset committed = each.getValue();
+            // A record for the same key would cancel the offset that an open transaction has committed.
+            if (offsets.isPending(group.id(), partition) || KeptOffsets.isKept(partition)) {
+                allExpired = false;
+            } else if (isRead(group, partition.topic())) {
+                allExpired = false;
+                if (needsRenewal(committed, wallMs)) {
+                    records.add(Records.offset(group.id(), partition.topic(), partition.index(),
+                            committed.value().withCommitTimestamp(wallMs)));
+                }
+            } else if (isExpired(group, committed, wallMs)) {
+                records.add(Deletions.tombstone(group.id(), partition));
                 count++;
             } else {
                 allExpired = false;
@@ -70,33 +88,33 @@ public final class Expiry {
         }
     }
 
-    private boolean isExpired(
-            Group group, Partition partition, CommittedOffset committed, long wallMs) {
-        if (offsets.isPending(group.id(), partition) || KeptOffsets.isKept(partition)) return false;
-        long sinceWallMs = committed.commitWallMs();
-        switch (group) {
-            case ClassicGroup classic -> {
-                boolean simple = classic.protocolType().isEmpty();
-                if (!simple && classic.isEmpty()) {
-                    if (classic.stateSinceWallMs() >= 0) sinceWallMs = classic.stateSinceWallMs();
-                } else if (!simple && !isUnread(classic, partition.topic())) {
-                    return false;
-                }
-            }
-            case ConsumerGroup consumer -> {
-                if (consumer.subscribedTopics().contains(partition.topic())) return false;
-            }
-            case StreamsGroup streams -> {
-                if (streams.reads(partition.topic())) return false;
-            }
-            case ShareGroup _ -> {
-                if (!group.isEmpty()) return false;
-            }
+    /// Whether a member reads the topic, or may do so.
+    private static boolean isRead(Group group, String topic) {
+        return switch (group) {
+            case ClassicGroup classic -> !isSimple(classic) && !classic.isEmpty() && !isUnread(classic, topic);
+            case ConsumerGroup consumer -> consumer.subscribedTopics().contains(topic);
+            case StreamsGroup streams -> streams.reads(topic);
+            case ShareGroup _ -> !group.isEmpty();
             default -> throw new AssertionError(group.type());
+        };
+    }
+
+    private boolean needsRenewal(CommittedOffset committed, long wallMs) {
+        return committed.expireWallMs() < 0
+                && wallMs - committed.commitWallMs() > limits.retentionMs() / RENEWALS_PER_RETENTION;
+    }
+
+    private boolean isExpired(Group group, CommittedOffset committed, long wallMs) {
+        if (committed.expireWallMs() >= 0) return wallMs >= committed.expireWallMs();
+        long sinceWallMs = committed.commitWallMs();
+        if (group instanceof ClassicGroup classic && !isSimple(classic) && classic.isEmpty()) {
+            sinceWallMs = Math.max(sinceWallMs, classic.stateSinceWallMs());
         }
-        return committed.expireWallMs() >= 0
-                ? wallMs >= committed.expireWallMs()
-                : wallMs - sinceWallMs >= limits.retentionMs();
+        return wallMs - sinceWallMs >= limits.retentionMs();
+    }
+
+    private static boolean isSimple(ClassicGroup group) {
+        return group.protocolType().isEmpty();
     }
 
     private static boolean isUnread(ClassicGroup group, String topic) {
