@@ -7,6 +7,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import moldau.trials.nodes.Member;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +64,33 @@ class GroupCommandsTest {
             assertTrue(said(node, "group describe old").startsWith("old: Stable, members 1, lag 0\n"));
             assertEquals(3, OurTool.run("group", List.of("describe", "none", "-b", node.address()), "").exit());
         }
+    }
+
+    @Test
+    void aPartitionWithoutALeaderDoesNotHideTheLagOfTheOthers() throws Exception {
+        try (var node = new LoneNode(home, Map.of("broker.session.timeout.ms", "30000"));
+                Admin admin = Admin.create(Map.of("bootstrap.servers", node.address()))) {
+            said(node, "topic create t -p 1");
+            // The first commit creates the offsets topic, while the first node is the only broker.
+            said(node, "group reset g --to start -t t --yes");
+            try (var _ = node.secondBroker(home.resolve("second"))) {
+                admin.createPartitions(Map.of("t", NewPartitions.increaseTo(2, List.of(List.of(2))))).all().get();
+                while (partitions(admin).size() < 2) Member.pause();
+                said(node, "group reset g --to start -t t --yes");
+            }
+            while (partitions(admin).getLast().leader() instanceof Node it && it.id() >= 0) Member.pause();
+
+            String described = said(node, "group describe g").replaceAll(" +", " ");
+            assertTrue(described.startsWith("g: Empty, members 0, lag at least 0\n"), described);
+            assertTrue(described.contains("t 0 0 0 0 - -\nt 1 0 - - - -"), described);
+            String shown = OurTool.run("kafka-consumer-groups.sh",
+                    List.of("--bootstrap-server", node.address(), "--describe", "--group", "g"), "").out();
+            assertTrue(shown.replaceAll(" +", " ").contains("g t 0 0 0 0 - - -\ng t 1 0 - - - - -"), shown);
+        }
+    }
+
+    private static List<TopicPartitionInfo> partitions(Admin admin) throws Exception {
+        return admin.describeTopics(List.of("t")).allTopicNames().get().get("t").partitions();
     }
 
     private static String said(LoneNode node, String line) {

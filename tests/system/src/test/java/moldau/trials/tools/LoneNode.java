@@ -8,6 +8,8 @@ import moldau.base.metrics.Readings;
 import moldau.base.os.OsWorld;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.metadata.Format;
+import moldau.server.NodeStorage;
 import moldau.trials.nodes.FreePort;
 import moldau.trials.nodes.NodeLoops;
 
@@ -17,6 +19,11 @@ public final class LoneNode implements AutoCloseable {
     private final Node node;
 
     public LoneNode(Path dir, Map<String, String> more) {
+        this(dir, more, null);
+    }
+
+    /// @param cluster the node whose cluster this one joins, or null
+    private LoneNode(Path dir, Map<String, String> more, LoneNode cluster) {
         // What a controller tells of itself it knows before its listeners are open: its port cannot be 0.
         var changes = new HashMap<>(Map.of(
                 "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:" + FreePort.next(),
@@ -25,8 +32,18 @@ public final class LoneNode implements AutoCloseable {
                 "offsets.topic.num.partitions", "3"));
         changes.putAll(more);
         NodeSettings settings = ((NodeSettings.Read.Good) NodeSettings.development(changes)).node();
+        if (cluster != null) {
+            new NodeStorage(settings).format(cluster.node.clusterId(), Format.Quorum.None.ELSEWHERE, List.of(), false);
+        }
         world = NodeLoops.world(settings);
         node = Node.start(world, settings, "");
+    }
+
+    /// Starts a broker with the id 2 in this node's cluster.
+    LoneNode secondBroker(Path dir) {
+        return new LoneNode(dir, Map.of("node.id", "2", "process.roles", "broker",
+                "listeners", "PLAINTEXT://127.0.0.1:0", "broker.session.timeout.ms", "30000",
+                "controller.quorum.bootstrap.servers", controller()), this);
     }
 
     public String address() {

@@ -47,15 +47,16 @@ public final class Group {
             var share = cluster.admin().groups().shares().find(name);
             if (share != null) return ShareGroupCommands.describe(terminal, cluster, share, given.has("-o"));
             GroupDescription group = cluster.admin().groups().describe(name);
-            List<GroupRow> rows = GroupRow.of(cluster, group);
+            List<GroupRow> rows = GroupRow.withGaps(cluster, group);
             if (given.get("-o", "").equals("json")) {
                 for (GroupRow each : rows) terminal.out().println(json(name, group, each));
                 return Exit.OK;
             }
             long lag = 0;
             for (GroupRow each : rows) lag += Math.max(0, each.lag());
+            String bound = rows.stream().anyMatch(each -> each.end() < 0) ? "at least " : "";
             terminal.out().println(name + ": " + group.state() + ", members " + group.members().size()
-                    + ", lag " + lag + (group.type() == GroupDescription.Type.CONSUMER
+                    + ", lag " + bound + lag + (group.type() == GroupDescription.Type.CONSUMER
                             ? ", " + group.protocolType() + " group at epoch " + group.epoch()
                                     + (group.assignor().isEmpty() ? "" : ", " + group.assignor())
                             : ""));

@@ -3,8 +3,10 @@ package moldau.cli.group;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import moldau.cli.session.ClusterClients;
 import moldau.client.Admin;
 import moldau.client.GroupDescription;
@@ -17,7 +19,7 @@ import moldau.wire.Errors;
 ///
 /// @param current the committed offset, -1 if none
 /// @param epoch of the leader when the offset was committed, -1 if unknown
-/// @param end of the partition, -1 if it is gone
+/// @param end of the partition, -1 if it is gone or unknown
 /// @param member null if nobody
 public record GroupRow(TopicPartition partition, long current, int epoch, long end,
         GroupDescription.Member member) {
@@ -30,6 +32,29 @@ public record GroupRow(TopicPartition partition, long current, int epoch, long e
 
     /// Every partition the group has an offset of or a member for, members' first.
     public static List<GroupRow> of(ClusterClients cluster, GroupDescription group) {
+        return of(cluster, group, all -> all);
+    }
+
+    /// As [#of], but the end of a partition without a leader is unknown, so that an outage does not hide the others.
+    public static List<GroupRow> withGaps(ClusterClients cluster, GroupDescription group) {
+        return of(cluster, group, all -> led(cluster, all));
+    }
+
+    private static Set<TopicPartition> led(ClusterClients cluster, Set<TopicPartition> partitions) {
+        var led = new TreeSet<>(partitions);
+        if (led.isEmpty()) return led;
+        List<String> names = partitions.stream().map(TopicPartition::topic).distinct().toList();
+        for (var topic : cluster.admin().links().metadata(names, false).topics()) {
+            for (var each : topic.partitions()) {
+                if (each.leaderId() < 0) led.remove(new TopicPartition(topic.name(), each.partitionIndex()));
+            }
+        }
+        return led;
+    }
+
+    /// @param measured chooses the partitions whose ends are looked up
+    private static List<GroupRow> of(
+            ClusterClients cluster, GroupDescription group, UnaryOperator<Set<TopicPartition>> measured) {
         Map<TopicPartition, Groups.Committed> offsets = cluster.admin().groups().committed(group.group());
         Map<TopicPartition, GroupDescription.Member> readers = new TreeMap<>();
         for (GroupDescription.Member each : group.members()) {
@@ -37,7 +62,7 @@ public record GroupRow(TopicPartition partition, long current, int epoch, long e
         }
         var all = new TreeSet<>(offsets.keySet());
         all.addAll(readers.keySet());
-        Map<TopicPartition, Long> ends = ends(cluster, all);
+        Map<TopicPartition, Long> ends = ends(cluster, measured.apply(all));
         var rows = new ArrayList<GroupRow>();
         for (TopicPartition each : all) {
             Groups.Committed at = offsets.getOrDefault(each, NOTHING);

@@ -37,7 +37,7 @@ final class GroupTables {
         }
         if (given.has("--state")) state(group);
         else if (given.has("--members")) members(group);
-        else offsets(name, GroupRow.of(cluster, group));
+        else offsets(name, GroupRow.withGaps(cluster, group));
     }
 
     private void offsets(String name, List<GroupRow> rows) {
