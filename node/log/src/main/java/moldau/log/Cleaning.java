@@ -96,6 +96,8 @@ public final class Cleaning {
     /// Which of the sources is being read, if one is.
     private int at;
     private boolean isScanning;
+    /// The offset after the batch that was rewritten last.
+    private long rewrittenEnd;
     /// What is written, of the sources from `first` on; null between two.
     private Segment result;
     private int first;
@@ -293,14 +295,22 @@ public final class Cleaning {
 
     /// A segment joins the one before as long as the result surely stays within `segment.bytes`.
     private boolean fits(int i) {
-        long end = i + 1 < views.size() ? views.get(i + 1).baseOffset : this.end;
         return (long) result.size(bench) + views.get(i).size(bench) <= settings.segmentBytes()
-            && end - result.baseOffset <= Integer.MAX_VALUE;
+            && endOf(i) - result.baseOffset <= Integer.MAX_VALUE;
+    }
+
+    private long endOf(int i) {
+        return i + 1 < views.size() ? views.get(i + 1).baseOffset : end;
     }
 
     private void rewrite(Segment view) {
         Batch batch = scan.whole();
         used += batch.size();
+        // No checksum covers the base offset, which decides which value of a key is the last.
+        boolean isInOrder = batch.baseOffset() >= Math.max(rewrittenEnd, view.baseOffset)
+            && batch.nextOffset() <= endOf(at);
+        if (!isInOrder) throw rotten(view, scan.position());
+        rewrittenEnd = batch.nextOffset();
         // What is written anew gets a checksum that is right.
         if (!batch.isIntact()) throw rotten(view, scan.position());
         ByteBuffer bytes = batch.lastOffset() < upTo ? cleaned(batch) : untouched(batch);

@@ -37,7 +37,7 @@ final class Opening {
     static final int FILES_MAX = 16;
 
     private static final String ASIDE = ".log.cut";
-    private static final int ASIDE_BYTES_MAX = 1 << 20;
+    private static final int ASIDE_PIECE_BYTES = 1 << 20;
 
     private final Disk disk;
     private final LogSettings settings;
@@ -373,14 +373,19 @@ final class Opening {
         if (epoch > epochs.latest()) epochs.begin(epoch, batch.baseOffset());
     }
 
-    /// Keeps the first of what is cut off beside the log, for people, and makes the cut.
+    /// Keeps what is cut off beside the log, for people, and makes the cut.
     private void cut(Segment segment, int good, int size) {
         cutBytes += size - good;
         Disk.File from = bench.reading(segment.log);
-        ByteBuffer bytes = ByteBuffer.allocate(Math.min(size - good, ASIDE_BYTES_MAX));
-        from.read(good, bytes);
+        ByteBuffer piece = ByteBuffer.allocate(Math.min(size - good, ASIDE_PIECE_BYTES));
+        ByteBuffer zeros = ByteBuffer.allocate(piece.capacity());
         try (Disk.File aside = disk.open(segment.path(ASIDE), Disk.Mode.CREATE)) {
-            aside.write(0, bytes.flip());
+            for (long at = good; at < size; at += piece.capacity()) {
+                from.read(at, piece.clear());
+                // A segment that Apache Kafka has preallocated ends with up to a gigabyte of zeros.
+                if (piece.flip().equals(zeros) && at > good) break;
+                aside.write(at - good, piece);
+            }
         } catch (DiskFault fault) {
             if (fault.kind() != DiskFault.Kind.FULL) throw fault;
         }

@@ -4,7 +4,7 @@ package moldau.log;
 ///
 /// @param clean nothing had to be recovered
 /// @param scannedBytes read batch by batch
-/// @param cutBytes cut off behind the last good batch; the first of them are kept in
+/// @param cutBytes cut off behind the last good batch; they are kept in
 ///     `<base>.log.cut`
 /// @param droppedSegments behind the cut; kept as `<base>.log.cut`
 public record Recovered(boolean clean, long scannedBytes, long cutBytes, int droppedSegments) {

@@ -113,6 +113,11 @@ final class Segment {
         if (maxTimestampMs == UNKNOWN_TIME) {
             maxTimestampMs = timeIndex.lastTimestamp(bench);
             maxTimestampOffset = timeIndex.lastOffset(bench);
+            // A zeroed sector would date the segment to 1970, and retention would delete it.
+            if (timeIndex.entries.count(bench) > 0 && !timeIndex.isPlausible(bench, Long.MAX_VALUE)) {
+                maxTimestampMs = -1;
+                raiseMaxTimestamp(scan(bench, 0, size(bench)));
+            }
         }
         return maxTimestampMs;
     }
@@ -216,6 +221,12 @@ final class Segment {
         if (start >= size(bench)) start = 0;
         firstTimestampMs = size == 0 ? -1 : UNKNOWN_TIME;
         BatchScan scan = scan(bench, start, size);
+        raiseMaxTimestamp(scan);
+        bytesSinceEntry = size - start;
+        return scan.isAtEnd();
+    }
+
+    private void raiseMaxTimestamp(BatchScan scan) {
         while (scan.next()) {
             Batch batch = scan.batch();
             if (batch.maxTimestamp() > maxTimestampMs) {
@@ -223,8 +234,6 @@ final class Segment {
                 maxTimestampOffset = batch.lastOffset();
             }
         }
-        bytesSinceEntry = size - start;
-        return scan.isAtEnd();
     }
 
     /// Whether [#close] has something to do.

@@ -173,7 +173,7 @@ final class Tip {
         Batch batch = batches.batch();
         boolean isWithin = batch.baseOffset() < nextOffset;
         if (isWithin && !isEmpty()) return Appended.Refused.NOT_CONTIGUOUS;
-        if (batch.lastOffsetDelta() < 0 || !batch.isIntact()) {
+        if (batch.lastOffsetDelta() < 0 || !batch.isIntact() || isTooHigh(buffer, batches)) {
             return new Appended.Invalid(Appended.Invalid.Kind.CORRUPT,
                 "bad batch from leader: " + batch);
         }
@@ -200,6 +200,14 @@ final class Tip {
         take(batch);
         gather.follow(buffer, start, batches.position());
         return null;
+    }
+
+    /// Whether the current batch leaves a gap, and the next one begins before its end. No checksum covers a base
+    /// offset, and the batches up to a corrupt one would be passed over as if the log had them.
+    private boolean isTooHigh(ByteBuffer buffer, Batches batches) {
+        if (batches.batch().baseOffset() <= nextOffset || batches.tailBytes() < Long.BYTES) return false;
+        long following = buffer.getLong(batches.position());
+        return following > nextOffset && following < batches.batch().nextOffset();
     }
 
     /// Whether no batch is there, nor gathered. Records may have been deleted up to the middle of one: whoever

@@ -18,10 +18,9 @@ import moldau.base.fault.DiskFault;
 ///
 /// In order of the last offset. Unlike the other indexes it is not a hint: without it readers of
 /// committed data would see aborted records. So what a full disk refuses stays in memory and is
-/// tried again.
+/// tried again, and whoever needs an entry that is corrupt gets a `DiskFault` of kind ROTTEN.
 final class TxnIndex {
     static final int ENTRY_BYTES = 34;
-    private static final int AT_LAST_OFFSET = 18;
     private static final short VERSION = 0;
     /// So many entries are read at a time: about a page.
     private static final int PAGE_ENTRIES = 120;
@@ -79,12 +78,12 @@ final class TxnIndex {
     boolean collect(Workbench bench, long offset, long upTo, int countMax, List<AbortedTransaction> into) {
         if (newest >= 0 && newest < offset) return false;
         List<AbortedTransaction> page = new ArrayList<>();
-        boolean isSound = true;
-        for (int at = pageOf(bench, offset); at < stored && isSound; at += PAGE_ENTRIES) {
+        for (int at = pageOf(bench, offset); at < stored; at += PAGE_ENTRIES) {
             page.clear();
-            isSound = decode(read(bench, at, Math.min(PAGE_ENTRIES, stored - at)), page);
+            boolean isSound = decode(read(bench, at, Math.min(PAGE_ENTRIES, stored - at)), page);
             if (at + page.size() == stored && waiting.isEmpty()) newest = page.getLast().lastOffset();
             if (collect(page, offset, upTo, countMax, into)) return true;
+            if (!isSound) throw corrupt();
         }
         return collect(waiting, offset, upTo, countMax, into);
     }
@@ -104,11 +103,22 @@ final class TxnIndex {
         int high = stored;
         while (high - low > PAGE_ENTRIES) {
             int middle = (low + high) >>> 1;
-            ByteBuffer entry = read(bench, middle, 1);
-            if (entry.remaining() == ENTRY_BYTES && entry.getLong(AT_LAST_OFFSET) < offset) low = middle + 1;
+            if (entry(bench, middle) instanceof AbortedTransaction it && it.lastOffset() < offset) low = middle + 1;
             else high = middle;
         }
         return low;
+    }
+
+    /// @return null if it is corrupt
+    private AbortedTransaction entry(Workbench bench, int i) {
+        List<AbortedTransaction> one = new ArrayList<>(1);
+        decode(read(bench, i, 1), one);
+        return one.isEmpty() ? null : one.getFirst();
+    }
+
+    private DiskFault corrupt() {
+        return new DiskFault(DiskFault.Kind.ROTTEN, handle.path + " has an invalid entry. To rebuild it, stop the"
+            + " broker, delete " + CleanMarker.PATH.name() + " from the log directory, and start it again.", null);
     }
 
     private ByteBuffer read(Workbench bench, int first, int count) {
@@ -120,7 +130,7 @@ final class TxnIndex {
     List<AbortedTransaction> all(Workbench bench) {
         if (isEmpty()) return List.of();
         List<AbortedTransaction> all = new ArrayList<>(stored + waiting.size());
-        if (stored > 0) decode(read(bench, 0, stored), all);
+        if (stored > 0 && !decode(read(bench, 0, stored), all)) throw corrupt();
         all.addAll(waiting);
         return all;
     }
@@ -146,7 +156,8 @@ final class TxnIndex {
             boolean ordered = aborted.firstOffset() >= 0
                 && aborted.lastOffset() >= aborted.firstOffset()
                 && aborted.lastOffset() > lastBefore;
-            if (version != VERSION || !ordered) return false;
+            boolean isZeroed = aborted.lastOffset() == 0 && aborted.lastStableOffset() == 0;
+            if (version != VERSION || !ordered || isZeroed) return false;
             lastBefore = aborted.lastOffset();
             into.add(aborted);
         }
@@ -158,20 +169,20 @@ final class TxnIndex {
         if (!exists) return true;
         long size = bench.reading(handle).size();
         if (size % ENTRY_BYTES != 0) return false;
-        List<AbortedTransaction> all = all(bench);
+        List<AbortedTransaction> all = new ArrayList<>(stored);
+        decode(read(bench, 0, stored), all);
         if (all.size() != size / ENTRY_BYTES) return false;
         return all.isEmpty()
             || all.getFirst().lastOffset() >= baseOffset && all.getLast().lastOffset() < endOffset;
     }
 
-    /// Drops transactions whose marker is at `offset` or later.
+    /// Drops transactions whose marker is at `offset` or later. A corrupt entry stays, unless the offset is 0, because
+    /// it may stand for an earlier marker.
     void truncateTo(Workbench bench, long offset) {
         waiting.removeIf(aborted -> aborted.lastOffset() >= offset);
         newest = -1;
-        if (stored == 0) return;
-        List<AbortedTransaction> all = all(bench);
-        int keep = 0;
-        while (keep < stored && keep < all.size() && all.get(keep).lastOffset() < offset) keep++;
+        int keep = offset == 0 ? 0 : stored;
+        while (keep > 0 && entry(bench, keep - 1) instanceof AbortedTransaction it && it.lastOffset() >= offset) keep--;
         if (keep == stored) return;
         bench.writing(handle).truncate((long) keep * ENTRY_BYTES);
         stored = keep;

@@ -102,8 +102,8 @@ final class Part {
     }
 
     private short failed(Partition partition, long offset, DiskFault fault) {
-        if (fault.kind() == DiskFault.Kind.ROTTEN) return shard.scrubbing().suspect(partition, offset);
         shard.broken(partition, fault);
+        if (fault.kind() == DiskFault.Kind.ROTTEN) return shard.scrubbing().suspect(partition, offset);
         return Errors.KAFKA_STORAGE_ERROR;
     }
 

@@ -73,7 +73,7 @@ public final class Shard {
         /// @return the error that the reader of `offset` gets
         short suspect(Partition partition, long offset);
 
-        /// Something that reads all of a log could not go on.
+        /// Something that reads a log could not go on.
         void noticed(Partition partition, DiskFault fault);
     }
 

@@ -112,8 +112,8 @@ final class DeliveryReader {
     }
 
     private short failed(DiskFault fault, long offset) {
-        if (fault.kind() == DiskFault.Kind.ROTTEN) return partition.shard().scrubbing().suspect(partition, offset);
         partition.shard().broken(partition, fault);
+        if (fault.kind() == DiskFault.Kind.ROTTEN) return partition.shard().scrubbing().suspect(partition, offset);
         return Errors.KAFKA_STORAGE_ERROR;
     }
 

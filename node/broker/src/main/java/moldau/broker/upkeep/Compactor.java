@@ -100,6 +100,8 @@ public final class Compactor {
         try {
             if (dirtiest != null) cleaning = dirtiest.log().cleaning(limits, shard.wallMs());
         } catch (DiskFault fault) {
+            // It would be the dirtiest log at every look, and no other would be compacted.
+            if (fault.kind() == DiskFault.Kind.ROTTEN) giveUp(dirtiest, fault.getMessage());
             shard.broken(dirtiest, fault);
         } catch (RuntimeException | Error bug) {
             failed(dirtiest, bug);

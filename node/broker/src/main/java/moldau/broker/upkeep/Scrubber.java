@@ -14,6 +14,7 @@ import moldau.base.Task;
 import moldau.base.fault.DiskFault;
 import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerSettings;
+import moldau.broker.logging.Seldom;
 import moldau.broker.partition.Component;
 import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Partition;
@@ -52,6 +53,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
     private final Map<Partition, Long> suspectedNanos = new HashMap<>();
     private final Set<Partition> incurable = new HashSet<>();
     private final GuardedJob job;
+    private final Seldom warnings;
     /// What was begun before the latest bug does not go on.
     private int bugs;
     private List<Partition> round = List.of();
@@ -99,6 +101,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
         this.remedy = remedy;
         this.pace = pace;
         this.random = random;
+        this.warnings = new Seldom(shard.clock());
         this.job = new GuardedJob(shard, "scrubbing", this::forgetRound, () -> {
             if (pace.bytesPerSecond() > 0 && !stopped) beginRound();
         });
@@ -153,10 +156,10 @@ public final class Scrubber implements Component, Shard.Suspicions {
         return error;
     }
 
-    /// Something that reads all of a log could not go on: the next round looks into it.
+    /// Something that reads a log could not go on: the next round looks into it.
     @Override
     public void noticed(Partition partition, DiskFault fault) {
-        LOG.warn("{} is corrupt: {}", partition, fault.getMessage());
+        if (warnings.isDue(partition.toString())) LOG.warn("{} is corrupt: {}", partition, fault.getMessage());
     }
 
     /// Not always with the same one: a node that is often started anew is to come to the last one, too.
