@@ -407,6 +407,11 @@ public final class Node {
         return guards.authentications().tokens(listener);
     }
 
+    /// Returns the settings from which a listener has its present TLS keys, or null if it has none.
+    public Settings tlsSettings(String listener) {
+        return guards.networks().tlsSettings(listener);
+    }
+
     public String clusterId() {
         return home.clusterId();
     }

@@ -165,7 +165,7 @@ final class HttpEndpoints implements AutoCloseable {
                 if (isBroker && (clients.authenticates() || clients.open() != null)) {
                     SingleSignOn.Setup signOn = ConsoleSignOn.read(node.settings());
                     var place = new HttpListener.Place(address.getHost(), port(address), mayMove,
-                            isEncrypted(address) ? clients.certificate() : null, services,
+                            isEncrypted(address) ? clients.certificate(node) : null, services,
                             signOn == null ? null : signOn.url());
                     Console console = console(node, registry, callers, place, signOn, monitoring, watch, parts);
                     parts.addFirst(console);
@@ -214,7 +214,7 @@ final class HttpEndpoints implements AutoCloseable {
         parts.add(each);
         RegistryRoutes.Door door = call -> registry.as(each.clients(call));
         var place = new HttpListener.Place(address.getHost(), address.getPort() < 0 ? REGISTRY_PORT : address.getPort(),
-                false, isEncrypted(address) ? new NodeClients(node.settings()).certificate() : null, services);
+                false, isEncrypted(address) ? new NodeClients(node.settings()).certificate(node) : null, services);
         try {
             HttpListener listener = HttpListener.start(place, new RegistryRoutes(door).answerAlone());
             parts.addFirst(listener);

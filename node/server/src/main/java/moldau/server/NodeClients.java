@@ -133,6 +133,11 @@ final class NodeClients {
         return ListenerSettings.of(settings.settings(), listener.name());
     }
 
+    /// An operator may have pointed the listener at other keys since the node's file was written.
+    private Settings tls(Listener listener, Node node) {
+        return node.tlsSettings(listener.name()) instanceof Settings inUse ? inUse : of(listener);
+    }
+
     /// As this node, with its rights; null before the node is ready.
     Map<String, String> ofNode(Node node) {
         for (Listener each : clients()) {
@@ -223,11 +228,11 @@ final class NodeClients {
 
     /// The accepting end of TLS with the certificate of the listener where users log in. What is exchanged on disk
     /// is in use within a minute.
-    Supplier<SSLEngine> certificate() {
-        Settings own = of(certified());
+    Supplier<SSLEngine> certificate(Node node) {
+        Listener listener = certified();
         return new Supplier<>() {
             private TlsIdentity identity =
-                    TlsIdentity.read(own, NodeClients::bytes, TlsIdentity.ClientCertificate.NONE);
+                    TlsIdentity.read(tls(listener, node), NodeClients::bytes, TlsIdentity.ClientCertificate.NONE);
             private long readNanos = System.nanoTime();
 
             @Override
@@ -235,7 +240,7 @@ final class NodeClients {
                 if (System.nanoTime() - readNanos > READ_NANOS) {
                     readNanos = System.nanoTime();
                     try {
-                        identity = identity.renewed(own, NodeClients::bytes, Instant.now());
+                        identity = identity.renewed(tls(listener, node), NodeClients::bytes, Instant.now());
                     } catch (IllegalArgumentException | UncheckedIOException e) {
                         LOG.warn("The console could not reload its TLS certificate and keeps the previous one:"
                                 + " {}", e.getMessage());
@@ -272,7 +277,8 @@ final class NodeClients {
         boolean isEncrypted = listener.protocol() == SecurityProtocol.SSL
                 || listener.protocol() == SecurityProtocol.SASL_SSL;
         if (!isEncrypted) return connection;
-        of(listener).given().forEach((key, value) -> {
+        connection.put(Links.RELOADS_KEYS, "true");
+        tls(listener, node).given().forEach((key, value) -> {
             if (key.startsWith("ssl.") && AdminSettings.TABLE.has(key)) connection.put(key, value);
         });
         trustOwn(connection);

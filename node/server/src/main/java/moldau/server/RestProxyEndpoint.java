@@ -96,7 +96,7 @@ final class RestProxyEndpoint {
                 new CallerClients(() -> clients.ofAnybody(node, from), null));
         Settings all = settings.settings();
         var place = new HttpListener.Place(address.getHost(), port(), false,
-                HttpEndpoints.isEncrypted(address) ? clients.certificate() : null, services);
+                HttpEndpoints.isEncrypted(address) ? clients.certificate(node) : null, services);
         var access = new Logins.Access(callers, known.users(), known.tokens(), acceptsAnybody ? anybody : null);
         return new RestProxy(place, access, new RestProxy.Setup(origins,
                 ProxyDialect.valueOf(all.get(BrokerSettings.MOLDAU_REST_DIALECT).toUpperCase(Locale.ROOT)),

@@ -46,6 +46,8 @@ import moldau.wire.message.SyncGroupRequest;
 public final class Links implements AutoCloseable {
     /// The key under which a node hands its pass to the clients in its own process. It is not a setting for users.
     public static final String NODE_PASS = "moldau.internal.node.pass";
+    /// The key by which a node has those clients use [ReloadedKeys]. It is not a setting for users either.
+    public static final String RELOADS_KEYS = "moldau.internal.reloads.keys";
 
     private static final long RETRY_MS = 50;
     private static final String FETCH_WAY = " fetch";

@@ -66,7 +66,10 @@ final class Security {
 
     private Network encrypted(World world, Settings settings) {
         TlsEngines engines = plugins == null ? null : plugins.engines();
-        if (engines == null) engines = TlsIdentity.read(settings, world::file, TlsIdentity.ClientCertificate.NONE);
+        if (engines == null) {
+            engines = settings.given().containsKey(Links.RELOADS_KEYS) ? new ReloadedKeys(world, settings)
+                    : TlsIdentity.read(settings, world::file, TlsIdentity.ClientCertificate.NONE);
+        }
         return new TlsNetwork(plain(world, settings), world.clock(), world.work(), engines, (_, _) -> {});
     }
 

@@ -27,6 +27,7 @@ final class ListenerKeys implements TlsEngines {
     private final String listener;
     private final Function<String, byte[]> files;
     private volatile TlsIdentity identity;
+    private volatile Settings inUse;
     /// What the identity was made of.
     private SortedMap<String, String> texts;
     private Map<String, byte[]> bytes;
@@ -48,7 +49,9 @@ final class ListenerKeys implements TlsEngines {
     /// @param reader is given the files, so that those which it reads are known
     private void read(Settings settings, Function<Function<String, byte[]>, TlsIdentity> reader) {
         var seen = new HashMap<String, byte[]>();
-        identity = reader.apply(file -> seen.computeIfAbsent(file, files));
+        TlsIdentity next = reader.apply(file -> seen.computeIfAbsent(file, files));
+        inUse = settings;
+        identity = next;
         texts = texts(settings);
         bytes = seen;
     }
@@ -100,6 +103,11 @@ final class ListenerKeys implements TlsEngines {
             if (!Arrays.equals(each.getValue(), files.apply(each.getKey()))) return false;
         }
         return true;
+    }
+
+    /// The settings of the last keys that were usable. On any thread.
+    Settings inUse() {
+        return inUse;
     }
 
     boolean areThere() {

@@ -73,6 +73,10 @@ public final class ListenerNetworks {
         Network network = byName.getOrDefault(listener, world.network());
         if (protocol != SecurityProtocol.SASL_PLAINTEXT && protocol != SecurityProtocol.SASL_SSL) return network;
         try {
+            if (mechanism.equals(Credentials.OAUTHBEARER)) {
+                throw new IllegalArgumentException("only clients can use OAUTHBEARER. Between nodes, use PLAIN, SCRAM,"
+                        + " GSSAPI or certificates.");
+            }
             Settings own = ListenerSettings.of(settings, listener);
             return new SaslNetwork(network, world, Credentials.of(
                     world, own, mechanism, Authentications.jaas(world, own, listener, mechanism)));
@@ -147,6 +151,11 @@ public final class ListenerNetworks {
             look(listener, each, now);
             each.warn(world.clock().wallMs());
         });
+    }
+
+    /// Returns the settings from which a listener has its present keys, or null if it has none. On any thread.
+    public Settings tlsSettings(String listener) {
+        return keys.get(listener) instanceof ListenerKeys its ? its.inUse() : null;
     }
 
     /// When certificates of this node end, in seconds from now, by their listener. On any thread.
