@@ -30,6 +30,13 @@ public final class Addresses {
         return text.toString();
     }
 
+    /// Spells an IPv6 address as [#text] does, because brokers compare the host of an ACL with that text. Any other
+    /// host is returned as it is.
+    public static String forAcl(String host) {
+        byte[] address = sixteen(host.replaceFirst("^\\[(.*)]$", "$1"));
+        return address == null ? host : text(address);
+    }
+
     private static byte[] four(String text) {
         String[] parts = text.split("\\.", -1);
         var bytes = new byte[IPV4_BYTES];

@@ -1,7 +1,6 @@
 package moldau.broker.security;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import moldau.base.fault.Malformed;
@@ -19,8 +18,6 @@ import moldau.broker.connection.Principal;
 final class SuperUserNames {
     private final Set<String> guarded;
     private final boolean isSingleSignOn;
-    /// The nodes' own subject is a super user, and must not be locked out by a password of the same name.
-    private final boolean nodesUseTokens;
     private final Predicate<String> hasPassword;
 
     /// @param hasPassword whether a user of this name can log in with PLAIN or SCRAM
@@ -28,8 +25,6 @@ final class SuperUserNames {
         this.guarded = new HashSet<>(AccessSettings.superUsers(node));
         AccessSettings.principals(node.get(OidcSettings.SUPER_USERS)).forEach(guarded::remove);
         this.isSingleSignOn = OidcSettings.isOn(node);
-        this.nodesUseTokens = List.of(node.get(AccessSettings.SASL_MECHANISM_INTER_BROKER_PROTOCOL),
-                node.get(AccessSettings.SASL_MECHANISM_CONTROLLER_PROTOCOL)).contains(Authentications.OAUTHBEARER);
         this.hasPassword = hasPassword;
     }
 
@@ -41,7 +36,6 @@ final class SuperUserNames {
     }
 
     private boolean isSomebodyElses(String name) {
-        return name.equals(Principal.ANONYMOUS.name())
-                || !nodesUseTokens && (name.startsWith("CN=") || hasPassword.test(name));
+        return name.equals(Principal.ANONYMOUS.name()) || name.startsWith("CN=") || hasPassword.test(name);
     }
 }

@@ -262,8 +262,9 @@ class BearerTokensTest {
         assertEquals("robot", tokens.judge(token("sub", "robot")).user());
         for (String name : List.of("admin", "CN=node", "ANONYMOUS")) assertRefused(token("sub", name), "super user");
 
+        // Nodes never log in with tokens, so this setting is no reason to let one take their name.
         start("sasl.mechanism.inter.broker.protocol", "OAUTHBEARER");
-        assertEquals("admin", tokens.judge(token("sub", "admin")).user());
+        assertRefused(token("sub", "admin"), "super user");
     }
 
     /// Only `admin` and `alice` have a password.

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import moldau.base.Addresses;
 import moldau.base.audit.AuditEntry.Activity;
 import moldau.base.audit.Resource;
 import moldau.base.settings.Secret;
@@ -102,8 +103,9 @@ final class AccessApi {
     }
 
     private void grant(Call call) throws IOException {
+        var rules = rules(call, Activity.CREATE).stream().map(it -> it.withHost(Addresses.forAcl(it.host()))).toList();
         var answer = cluster.admin().links().askAny(
-                CreateAclsRequest.DEFAULT.withCreations(rules(call, Activity.CREATE)), CreateAclsResponse.class);
+                CreateAclsRequest.DEFAULT.withCreations(rules), CreateAclsResponse.class);
         for (var each : answer.results()) check(each.errorCode(), each.errorMessage());
         SmallAnswer.send(call, Map.of());
     }

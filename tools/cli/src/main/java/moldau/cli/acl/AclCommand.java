@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
+import moldau.base.Addresses;
 import moldau.base.Printable;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
@@ -82,10 +84,15 @@ public final class AclCommand {
     private static int grant(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, change("grant"), words);
         if (given == null) return Exit.OK;
-        List<Acl> rules = rules(given);
+        String host = Addresses.forAcl(given.get("--host", Acl.ANY));
+        List<Acl> rules = rules(given, host);
         return Session.run(terminal, given, null, cluster -> {
             Rules.add(cluster.admin().links(), rules);
             for (Acl each : rules) terminal.out().println(Rules.text(each));
+            if (!host.equals(Acl.ANY) && !host.contains("/") && Addresses.bytes(host) == null) {
+                terminal.err().println("warning '" + Printable.escape(host) + "' is not an IP address, so this ACL"
+                        + " matches no client");
+            }
             return Exit.OK;
         });
     }
@@ -93,7 +100,10 @@ public final class AclCommand {
     private static int revoke(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, change("revoke"), words);
         if (given == null) return Exit.OK;
-        List<Acl> rules = rules(given);
+        // Other tools store a host as it was typed.
+        String typed = given.get("--host", Acl.ANY);
+        List<Acl> rules = Stream.of(typed, Addresses.forAcl(typed)).distinct()
+                .flatMap(host -> rules(given, host).stream()).toList();
         return Session.run(terminal, given, null, cluster -> {
             var links = cluster.admin().links();
             int count = Rules.remove(links, rules.stream().map(Rules::only).toList());
@@ -111,8 +121,8 @@ public final class AclCommand {
                 .value("--host", "address", "the client's address (default: one that no ACL names)")
                 .value("--member-of", "group", "a group in the user's token; repeat the option for each group"), words);
         if (given == null) return Exit.OK;
-        List<Acl> asked = rules(given);
-        var whom = new Whom(asked.getFirst().principal(), given.get("--host", ""),
+        List<Acl> asked = rules(given, Acl.ANY);
+        var whom = new Whom(asked.getFirst().principal(), Addresses.forAcl(given.get("--host", "")),
                 UserGroups.of(given.all("--member-of").stream().map(AclCommand::group).toList()));
         return Session.run(terminal, given, null, cluster -> {
             var authorizer = new Authorizer(Acls.of(Rules.find(cluster.admin().links(), Rules.ALL)), Set.of(), false);
@@ -155,7 +165,7 @@ public final class AclCommand {
     }
 
     /// `alice read write topic orders*`: a rule for each operation.
-    private static List<Acl> rules(Arguments given) {
+    private static List<Acl> rules(Arguments given, String host) {
         List<String> words = given.words();
         int at = 1;
         while (at < words.size() && Rules.resourceType(words.get(at)) == ResourceType.UNKNOWN) at++;
@@ -182,7 +192,7 @@ public final class AclCommand {
         byte pattern = (isPrefix ? PatternType.PREFIXED : PatternType.LITERAL).code();
         boolean denies = given.grammar().has("--deny") && given.has("--deny");
         Function<AclOperation, Acl> rule = operation -> new Acl(type.code(), plain, pattern,
-                principal(words.getFirst()), given.get("--host", Acl.ANY), operation.code(),
+                principal(words.getFirst()), host, operation.code(),
                 (denies ? AclPermission.DENY : AclPermission.ALLOW).code());
         var rules = new ArrayList<Acl>();
         for (String word : words.subList(1, at)) {

@@ -96,7 +96,8 @@ public final class UserCommand {
                     .hint("list the users", "moldau user ls");
         }
         if (!Session.isConfirmed(terminal, given,
-                "User " + name + " will no longer be able to authenticate. Open connections are not closed.")) {
+                "User " + name + " will no longer be able to authenticate with a password. Open connections, console"
+                        + " logins and delegation tokens go on working, so revoke the user's ACLs too.")) {
             return Exit.FAILED;
         }
         for (ScramMechanism each : known.keySet()) cluster.admin().users().remove(name, each);
