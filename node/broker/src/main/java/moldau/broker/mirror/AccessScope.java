@@ -8,7 +8,6 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import moldau.state.cluster.Acl;
-import moldau.wire.acl.AclPermission;
 import moldau.wire.acl.PatternType;
 import moldau.wire.acl.ResourceType;
 import moldau.wire.mirror.MirrorDefinition;
@@ -24,17 +23,20 @@ public final class AccessScope {
     private final MirrorDefinition mirror;
     private final NavigableSet<String> mirrored;
     private final NavigableSet<String> writable;
+    private final NavigableSet<String> present;
     private final Set<String> mirroredPrincipals = new HashSet<>();
     private final Set<String> localPrincipals = new HashSet<>();
 
     /// @param mirrored the topics of the mirror
     /// @param writable the topics that applications use here
+    /// @param present all topics here
     /// @param acls those of both clusters
-    private AccessScope(
-            MirrorDefinition mirror, Collection<String> mirrored, Collection<String> writable, Collection<Acl> acls) {
+    private AccessScope(MirrorDefinition mirror, Collection<String> mirrored, Collection<String> writable,
+            Collection<String> present, Collection<Acl> acls) {
         this.mirror = mirror;
         this.mirrored = new TreeSet<>(mirrored);
         this.writable = new TreeSet<>(writable);
+        this.present = new TreeSet<>(present);
         for (Acl each : acls) {
             if (covers(each, this.mirrored)) mirroredPrincipals.add(each.principal());
             if (covers(each, this.writable)) localPrincipals.add(each.principal());
@@ -58,7 +60,7 @@ public final class AccessScope {
                 writable.add(topic);
             }
         }
-        return new AccessScope(mirror, mirrored, writable, acls);
+        return new AccessScope(mirror, mirrored, writable, local.names(), acls);
     }
 
     /// Whether the mirror also copies what does not bear on its topics. In a cluster in use that takes a request.
@@ -96,10 +98,16 @@ public final class AccessScope {
         return acl.principal().equals(EVERYBODY) || acl.deniesGroup();
     }
 
-    /// Whether `acl` lets somebody use a topic of the mirror, or gives another right to a user of only such topics.
-    boolean grantsMirrored(Acl acl) {
-        return acl.permissionType() == AclPermission.ALLOW.code() && isNeeded(acl)
-                && (isOnTopics(acl) || !isInUse(acl));
+    /// Whether `acl` is on a topic of the mirror, or allows or denies something else to a user of only such topics.
+    boolean governsMirrored(Acl acl) {
+        return isNeeded(acl) && (isOnTopics(acl) || !isInUse(acl));
+    }
+
+    /// Whether `acl` is on topics of which none exists here. It takes effect again when one of them is created. A
+    /// prefix of an application of this cluster does not count, because that may be about to create its topics.
+    boolean isDormant(Acl acl) {
+        return isOnTopics(acl) && !covers(acl, present)
+                && (acl.patternType() != PatternType.PREFIXED.code() || !localPrincipals.contains(acl.principal()));
     }
 
     private static boolean isOnTopics(Acl acl) {

@@ -106,7 +106,7 @@ public record AclChanges(List<Acl> created, List<Acl> deleted, Set<Acl> seen) {
                 mirror, here.topics(), coming, Stream.of(here.acls(), wanted, removed).flatMap(Set::stream).toList());
         Predicate<Acl> isAskedFor = each -> scope.isWholeCluster() || scope.isNeeded(each);
         Predicate<Acl> mayChange = isAskedFor.and(each -> !scope.isInUse(each));
-        Predicate<Acl> isRevoked = mayChange.and(removed::contains);
+        Predicate<Acl> isRevoked = mayChange.or(scope::isDormant).and(removed::contains);
         List<Acl> missing = wanted.stream().filter(each -> !here.acls().contains(each)).toList();
         List<Acl> extra = here.acls().stream().filter(each -> !wanted.contains(each)).toList();
 
@@ -120,7 +120,7 @@ public record AclChanges(List<Acl> created, List<Acl> deleted, Set<Acl> seen) {
             notes.notCopied("ACLs of other topics and their users, unless --copy names acls: " + unasked);
         }
         String stale = names(extra.stream()
-                .filter(each -> !isRevoked.test(each) && !isAdministrative(each) && scope.grantsMirrored(each)));
+                .filter(each -> !isRevoked.test(each) && !isAdministrative(each) && scope.governsMirrored(each)));
         if (!stale.isEmpty()) {
             // In a failback they are from before the failover, and the standby has probably revoked them.
             String text = "the removal of ACLs that only this cluster has. Delete those that were revoked: " + stale;

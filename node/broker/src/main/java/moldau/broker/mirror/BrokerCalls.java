@@ -19,6 +19,9 @@ interface BrokerCalls {
     /// Returns the brokers that are believed to run.
     Collection<Integer> brokers();
 
+    /// @return 0 if the topic is not known
+    int partitionCount(String topic);
+
     /// Sends one request over `link`.
     static <A extends Response> CompletableFuture<A> call(Link link, Request request, int versionMax, Class<A> type) {
         var future = new CompletableFuture<A>();

@@ -1,6 +1,7 @@
 package moldau.broker.mirror;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import moldau.base.Printable;
 import moldau.broker.mirror.GroupOffsetReader.Committed;
 import moldau.log.TopicPartition;
@@ -33,18 +35,21 @@ final class ShareStarts {
                 List.of(new DescribeShareGroupOffsetsRequest.Group(group, null)));
         return cluster.ask(coordinator, request, DescribeShareGroupOffsetsResponse.class).thenApply(answer -> {
             var starts = new LinkedHashMap<TopicPartition, Committed>();
-            for (DescribeShareGroupOffsetsResponse.Group each : answer.groups()) collect(each, isWanted, starts);
+            for (var each : answer.groups()) collect(cluster, each, isWanted, starts);
             return starts;
         });
     }
 
-    private static void collect(DescribeShareGroupOffsetsResponse.Group group, Predicate<String> isWanted,
-            Map<TopicPartition, Committed> to) {
+    private static void collect(BrokerCalls cluster, DescribeShareGroupOffsetsResponse.Group group,
+            Predicate<String> isWanted, Map<TopicPartition, Committed> to) {
         if (group.errorCode() == Errors.GROUP_ID_NOT_FOUND || group.errorCode() == Errors.UNSUPPORTED_VERSION) return;
         String what = "the offsets of share group " + Printable.escape(group.groupId());
         MirrorFailure.check(group.errorCode(), what);
         for (DescribeShareGroupOffsetsResponse.Topic topic : group.topics()) {
             if (!isWanted.test(topic.topicName())) continue;
+            for (int each : added(cluster, topic)) {
+                to.put(new TopicPartition(topic.topicName(), each), new Committed(0, Batch.NO_LEADER_EPOCH, "", true));
+            }
             for (DescribeShareGroupOffsetsResponse.Partition row : topic.partitions()) {
                 MirrorFailure.check(row.errorCode(), what);
                 if (row.startOffset() < 0) continue;
@@ -54,6 +59,16 @@ final class ShareStarts {
                         new Committed(row.startOffset(), epoch, "", true));
             }
         }
+    }
+
+    /// Returns the partitions that the topic has gained while the group had no members. The group will read them from
+    /// their first record. A copy of the group does not know that they are new, and would begin at their end.
+    private static List<Integer> added(BrokerCalls cluster, DescribeShareGroupOffsetsResponse.Topic topic) {
+        if (topic.partitions().isEmpty()) return List.of();
+        var listed = new HashSet<Integer>();
+        for (var row : topic.partitions()) listed.add(row.partitionIndex());
+        return IntStream.range(0, cluster.partitionCount(topic.topicName())).filter(each -> !listed.contains(each))
+                .boxed().toList();
     }
 
     /// @param stays whether the offset that the group has here stays

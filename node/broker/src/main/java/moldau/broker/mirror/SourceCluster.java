@@ -132,6 +132,11 @@ final class SourceCluster implements BrokerCalls {
         return topics.get(name);
     }
 
+    @Override
+    public int partitionCount(String name) {
+        return topics.containsKey(name) ? topics.get(name).leaders().size() : 0;
+    }
+
     /// Returns the topics that the source has.
     List<Topic> topics() {
         return topics.values().stream().filter(each -> each.misses() == 0).toList();

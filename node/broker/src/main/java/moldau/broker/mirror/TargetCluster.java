@@ -74,6 +74,11 @@ final class TargetCluster implements BrokerCalls, LocalTopics {
     }
 
     @Override
+    public int partitionCount(String topic) {
+        return image().topic(topic) instanceof TopicImage it ? it.partitionCount() : 0;
+    }
+
+    @Override
     public String setting(String topic, String key) {
         return settings(topic).get(key);
     }

@@ -95,4 +95,27 @@ class AclChangesTest {
             assertTrue(note.text().endsWith(revoked.principal() + " on " + revoked.resourceName()), note.text());
         }
     }
+
+    @Test
+    void aFailbackWaitsWhileADenyThatTheStandbyHasLiftedIsInForce() {
+        var deny = new Acl(ResourceType.TOPIC.code(), "orders", PatternType.LITERAL.code(), "User:shop", "*",
+                AclOperation.READ.code(), AclPermission.DENY.code());
+
+        decide(Map.of("failback", "true"), List.of("orders"), Set.of(SHOP_TOPIC, deny), Set.of(), SHOP_TOPIC);
+
+        assertTrue(notes.hasLeftOut());
+    }
+
+    @Test
+    void aClusterInUseLosesARevokedAclWhoseTopicIsDeleted() {
+        var prefixed = new Acl(ResourceType.TOPIC.code(), "ord", PatternType.PREFIXED.code(), "User:intern", "*",
+                AclOperation.READ.code(), AclPermission.ALLOW.code());
+
+        for (Acl revoked : List.of(SHOP_TOPIC, prefixed)) {
+            assertEquals(List.of(revoked),
+                    decide(Map.of(), List.of("local"), Set.of(revoked), Set.of(revoked)).deleted());
+        }
+        Set<Acl> ofLocalUser = Set.of(prefixed, allow("intern", ResourceType.TOPIC, "local"));
+        assertEquals(List.of(), decide(Map.of(), List.of("local"), ofLocalUser, Set.of(prefixed)).deleted());
+    }
 }

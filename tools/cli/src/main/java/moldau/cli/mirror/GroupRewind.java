@@ -16,6 +16,9 @@ import moldau.wire.message.ListGroupsResponse;
 
 /// Takes a group of this cluster back to where its partitions are truncated. The source's records get the offsets
 /// after that, so a group that stayed ahead would skip them.
+///
+/// A share group may have finished records far beyond its start offset, and the protocol does not tell which. So it is
+/// always set back, if only to its own start offset, which makes it forget them.
 record GroupRewind(ListGroupsResponse.Group group, SortedMap<TopicPartition, Long> offsets) {
     /// Finds the groups that are ahead, and changes nothing. It fails unless all of them can be found and moved.
     ///
@@ -28,16 +31,21 @@ record GroupRewind(ListGroupsResponse.Group group, SortedMap<TopicPartition, Lon
         Set<String> topics = cuts.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
         for (ListGroupsResponse.Group group : admin.groups().list(List.of(), List.of())) {
             SortedMap<TopicPartition, Long> offsets = GroupPlan.offsets(admin, group, topics);
-            offsets.entrySet().removeIf(each -> each.getValue() <= cuts.getOrDefault(each.getKey(), Long.MAX_VALUE));
+            offsets.keySet().retainAll(cuts.keySet());
+            if (!isShare(group)) offsets.entrySet().removeIf(each -> each.getValue() <= cuts.get(each.getKey()));
             if (offsets.isEmpty()) continue;
             if (GroupPlan.hasMembers(group)) {
-                throw refused("group " + Printable.escape(group.groupId()) + " has read records that would be removed,"
-                        + " and has active members. Stop them");
+                throw refused("group " + Printable.escape(group.groupId()) + " may have read records that would be"
+                        + " removed, and has active members. Stop them");
             }
-            offsets.replaceAll((partition, _) -> cuts.get(partition));
+            offsets.replaceAll((partition, offset) -> Math.min(offset, cuts.get(partition)));
             rewinds.add(new GroupRewind(group, offsets));
         }
         return rewinds;
+    }
+
+    private static boolean isShare(ListGroupsResponse.Group group) {
+        return group.groupType().equalsIgnoreCase("share");
     }
 
     private static Failure refused(String why) {
@@ -51,7 +59,7 @@ record GroupRewind(ListGroupsResponse.Group group, SortedMap<TopicPartition, Lon
     }
 
     void commit(Admin admin) {
-        if (!group.groupType().equalsIgnoreCase("share")) {
+        if (!isShare(group)) {
             admin.groups().commit(group.groupId(), offsets);
             return;
         }
