@@ -12,6 +12,8 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import moldau.registry.json.JsonFields;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 import org.msgpack.core.MessageBufferPacker;
@@ -29,6 +31,10 @@ import tools.jackson.dataformat.cbor.CBORFactory;
 /// to their very end. No text begins as such a map does.
 public final class PackedJson {
     private static final int DEPTH_MAX = 200;
+    /// The longest of the usual binary ids is a digest of 512 bits.
+    private static final int ID_BYTES_MAX = 64;
+    private static final Pattern FIELD_NAME =
+            Pattern.compile("(?!(?:null|true|false)$)[\\p{L}_$@#][\\p{L}\\p{M}\\p{N}_$@#.:/ -]*");
 
     private PackedJson() {}
 
@@ -52,6 +58,20 @@ public final class PackedJson {
                     : new Decoded.Text(Cbor.read(bytes), "CBOR", 0, true);
         } catch (IOException | RuntimeException e) {
             // Other bytes fail in whichever way the library has for what it meets.
+            return null;
+        }
+    }
+
+    /// As [#recognize], for a record's key. Keys are often binary ids such as UUIDs, and one of a few thousand of those
+    /// is a valid map by chance. So a key of an id's size must also have names such as people give to fields.
+    static Decoded recognizeKey(byte[] bytes, MemoryMeter meter) {
+        Decoded found = recognize(bytes, meter);
+        if (bytes.length > ID_BYTES_MAX || !(found instanceof Decoded.Text map)) return found;
+        try {
+            return JsonFields.read(map.text()).all().keySet().stream().allMatch(FIELD_NAME.asMatchPredicate())
+                    ? found : null;
+        } catch (IllegalArgumentException _) {
+            // CBOR has numbers that are too large to be read.
             return null;
         }
     }

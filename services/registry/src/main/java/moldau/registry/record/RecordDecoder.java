@@ -154,7 +154,10 @@ public final class RecordDecoder {
         ByteBuffer header = part.inHeader(record.headers());
         UUID guid = header == null ? null : SchemaMark.guid(header);
         int id = guid != null ? SchemaMark.NONE : part.read(header == null ? payload : header, record.headers());
-        if (guid == null && id == SchemaMark.NONE) return choice.read(bytes, meter);
+        if (guid == null && id == SchemaMark.NONE) {
+            boolean isGuessedKey = part == SchemaMark.KEY && choice == ReadAs.AUTO;
+            return isGuessedKey ? PackedJson.recognizeKey(bytes, meter) : choice.read(bytes, meter);
+        }
         // The rest of the header is the beginning of the payload: the indexes of a Protobuf message.
         if (header != null && header.hasRemaining()) {
             payload = ByteBuffer.allocate(header.remaining() + bytes.length).put(header).put(bytes).flip();
