@@ -3,7 +3,9 @@ package moldau.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -11,7 +13,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import moldau.cli.terminal.Exit;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rest.RemoteRegistry;
+import moldau.registry.rest.RestRequest;
+import moldau.registry.rest.RestResponse;
 import moldau.server.Server;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -101,6 +108,46 @@ class SchemaCommandsTest {
         ok("", "schema delete orders-value --version 1 --yes");
         assertTrue(ok("", "schema ls orders-value --deleted").contains("AVRO (deleted)"));
         assertEquals("{'total':7}\n", ok("", read + " --decode -n 1"));
+    }
+
+    @Test
+    void anEmptyVariableDoesNotStandForAllSubjects() {
+        assertFails(Exit.USAGE, "the subject name is empty", say("", "schema config --compatibility full", ""));
+        assertEquals("all subjects: compatibility BACKWARD, mode READWRITE\n", ok("", "schema config"));
+    }
+
+    /// The JDK sends a request again if its connection ends without a response, and so do load balancers.
+    @Test
+    void aDeletionOfTheLatestVersionThatIsSentTwiceDeletesOne() throws IOException {
+        for (String type : List.of("'int'", "'long'", "'double'")) ok(type, "schema add twice -");
+        var registry = new RemoteRegistry(server.consoleAddress().orElseThrow());
+        var responseIsLost = new AtomicBoolean();
+        HttpServer balancer = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        balancer.createContext("/", exchange -> {
+            try (exchange) {
+                String method = exchange.getRequestMethod();
+                RestResponse response =
+                        registry.ask(new RestRequest(method, exchange.getRequestURI().toString(), _ -> null, ""));
+                if (method.equals("DELETE") && responseIsLost.getAndSet(false)) return;
+                exchange.sendResponseHeaders(response.status(), 0);
+                exchange.getResponseBody().write(response.body().getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        balancer.start();
+        try {
+            String delete = "schema delete twice --version latest --yes --registry http://127.0.0.1:"
+                    + balancer.getAddress().getPort();
+            responseIsLost.set(true);
+            say("", delete);
+            assertEquals(List.of(1, 2), new RegistryClient(registry).versions("twice", false));
+
+            assertEquals("twice: deleted softly, versions [2]\n", ok("", delete));
+            responseIsLost.set(true);
+            say("", delete + " --permanent");
+            assertEquals(List.of(1, 2), new RegistryClient(registry).versions("twice", true));
+        } finally {
+            balancer.stop(0);
+        }
     }
 
     @Test

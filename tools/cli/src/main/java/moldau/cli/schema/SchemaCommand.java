@@ -1,5 +1,6 @@
 package moldau.cli.schema;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -152,10 +153,10 @@ public final class SchemaCommand {
                 .flag("-y,--yes", "do not ask for confirmation"), words);
         if (given == null) return Exit.OK;
         String subject = given.onlyWord("a subject");
-        String version = given.get("--version", null);
         boolean permanent = given.has("--permanent");
         return ask(terminal, given, registry -> {
             registry.versions(subject, true);
+            String version = pinned(registry, subject, given.get("--version", null), permanent);
             String plan = (version == null ? subject : "version " + version + " of " + subject) + (permanent
                     ? " will be deleted permanently. Records can then no longer be decoded, unless another subject has"
                             + " their schema."
@@ -167,6 +168,15 @@ public final class SchemaCommand {
         });
     }
 
+    /// Puts its number in the place of the latest version. Otherwise another version would be deleted if one is
+    /// registered before the confirmation, or if the request is sent again because its connection broke.
+    ///
+    /// @param version null for all
+    private static String pinned(RegistryClient registry, String subject, String version, boolean withDeleted) {
+        boolean isLatest = RegistryClient.LATEST.equalsIgnoreCase(version) || "-1".equals(version);
+        return isLatest ? Collections.max(registry.versions(subject, withDeleted)).toString() : version;
+    }
+
     private static int config(Terminal terminal, List<String> words) {
         Arguments given = Session.read(terminal, grammar("config [SUBJECT] [--compatibility level] [--mode mode]")
                 .choice("--compatibility", choices(CompatibilityLevel.values()),
@@ -176,6 +186,10 @@ public final class SchemaCommand {
                 .flag("--force", "switch to IMPORT mode even if schemas exist"), words);
         if (given == null) return Exit.OK;
         given.require("--force", "--mode");
+        // An empty variable in a script must not change the subjects of everybody.
+        if (given.words().contains("")) {
+            throw given.grammar().misused("the subject name is empty; leave it out to mean all subjects");
+        }
         String scope = given.word(SubjectNames.ALL);
         return ask(terminal, given, registry -> {
             // What is read-only takes no level: it is opened before, and closed after.
