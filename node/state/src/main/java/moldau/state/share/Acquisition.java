@@ -34,6 +34,9 @@ public final class Acquisition {
     private final long began;
     private final long frontierAtFirst;
     private long cursor;
+    /// What [#ahead] has found, and where the cursor stood then.
+    private long ahead;
+    private long aheadOfCursor = SharePartition.NOTHING;
     private long count;
     private int examined;
     /// Of the batch that is being offered, if its records are looked at one by one.
@@ -89,7 +92,16 @@ public final class Acquisition {
     /// @return [SharePartition#NOTHING] if the member gets no more
     public long nextOffset() {
         boolean isDone = isOver || count >= demand.recordsMax() || examined >= EXAMINED_MAX;
-        return isDone ? SharePartition.NOTHING : partition.nextOffset(cursor, rules);
+        return isDone ? SharePartition.NOTHING : ahead();
+    }
+
+    /// The partition's next offset, which is asked for only once until the cursor moves. It depends on the node's
+    /// [QueueMemory], which other event loops change at any time. If it fell behind the batch that the log has been
+    /// read for, the records in between would be taken for compacted ones, and never be delivered.
+    private long ahead() {
+        if (aheadOfCursor != cursor) ahead = partition.nextOffset(cursor, rules);
+        aheadOfCursor = cursor;
+        return ahead;
     }
 
     /// The log's next batch is one that nobody is to get.
@@ -123,7 +135,7 @@ public final class Acquisition {
         if (first > next) passOver(next, first - 1);
         long before = count;
         while (!isOver && wanted() > 0 && examined < EXAMINED_MAX) {
-            long from = partition.nextOffset(cursor, rules);
+            long from = ahead();
             if (from == SharePartition.NOTHING || from > last) break;
             if (rules.scheduling().readsRecords()) {
                 batchSize = last - first + 1;

@@ -17,6 +17,9 @@ import java.util.HexFormat;
 /// How many records a member gets, and the bytes that Apache Kafka's share coordinator writes.
 final class SharePartitionTest {
     private static final DeliveryRules RULES = new DeliveryRules(30_000, 5, 100, true, false, Scheduling.NONE);
+    private static final DeliveryRules BY_KEY =
+            new DeliveryRules(30_000, 5, 2_000, true, false, new Scheduling(0, 0, "", true, -1));
+    private static final RecordTraits.Source OWN_KEYS = at -> new RecordTraits(at, 1 + at, -1, 0, false);
     private static final int ROOM_BYTES = 100_000;
 
     private final SharePartition partition = leading(ShareProgress.startingAt(0));
@@ -147,6 +150,37 @@ final class SharePartitionTest {
         assertEquals(SharePartition.NOTHING, partition.nextOffset(ordered));
         write();
         assertEquals(10, partition.nextOffset(ordered));
+    }
+
+    @Test
+    void memoryThatOthersFreeBetweenTwoBatchesLosesNoRecord() {
+        var memory = new QueueMemory(1 << 20);
+        QueueMemory.Account others = memory.open();
+        others.holds(memory.limitBytes());
+        var queue = new SharePartition(ShareProgress.startingAt(0), ROOM_BYTES, memory.open());
+        var acquisition = new Acquisition(queue, BY_KEY, new Acquisition.Demand("m", 500, false, 500), 2_000, 0);
+
+        for (long first = 0; first < 2_000 && acquisition.nextOffset() != SharePartition.NOTHING; first += 1_000) {
+            acquisition.offer(first, first + 999, OWN_KEYS);
+            others.holds(0);
+        }
+
+        assertTrue(acquisition.count() > 0);
+        assertEquals(queue.end(), queue.unfinishedCount());
+    }
+
+    @Test
+    void memoryThatOthersTakeWhileTheLogIsReadLosesNoRecord() {
+        var memory = new QueueMemory(1 << 20);
+        var queue = new SharePartition(ShareProgress.startingAt(0), ROOM_BYTES, memory.open());
+        var acquisition = new Acquisition(queue, BY_KEY, new Acquisition.Demand("m", 500, false, 500), 400, 0);
+        acquisition.offer(0, 199, OWN_KEYS);
+
+        assertEquals(200, acquisition.nextOffset());
+        memory.open().holds(memory.limitBytes());
+        acquisition.offer(200, 399, OWN_KEYS);
+
+        assertEquals(queue.end(), queue.unfinishedCount());
     }
 
     @Test

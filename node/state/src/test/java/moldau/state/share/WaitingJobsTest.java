@@ -184,6 +184,26 @@ final class WaitingJobsTest {
     }
 
     @Test
+    void keysKeepTheirOrderWhileOtherQueuesTakeAndFreeAllMemory() {
+        var random = new SplittableRandom(5);
+        long[] times = random.longs(10_000, 0, 1_000).toArray();
+        long[] keys = random.longs(times.length, 1, 3_000).toArray();
+        QueueMemory.Account others = memory.open();
+        WorkedQueue queue = queue(ORDERED, times.length);
+        queue.dueMs = at -> times[at];
+        queue.keys = at -> {
+            if (random.nextInt(100) == 0) others.holds(random.nextBoolean() ? memory.limitBytes() : 0);
+            return keys[at];
+        };
+
+        for (; queue.nowMs <= 1_000; queue.nowMs += 100) queue.work();
+
+        others.close();
+        queue.keys = at -> keys[at];
+        assertDrains(queue);
+    }
+
+    @Test
     void aKeyIsFreeOnlyWhenTheEndOfItsJobIsWritten() {
         WorkedQueue queue = queue(ORDERED, 2);
         queue.keys = _ -> 1;
