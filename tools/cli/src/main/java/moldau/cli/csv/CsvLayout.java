@@ -18,7 +18,7 @@ import moldau.registry.record.CsvLine;
 
 /// Where the table is in a file: what separates its cells, and which row has its column names.
 ///
-/// @param header its line is 0 if the names come from the command line
+/// @param header if the names come from the command line, its line is the one before the first row
 record CsvLayout(char separator, CsvRow header) {
     /// In the order in which they win a tie. Commas also occur within texts and numbers.
     private static final String SEPARATORS = "\t;|,";
@@ -39,8 +39,10 @@ record CsvLayout(char separator, CsvRow header) {
         char declared = declaredSeparator(file, encoding);
         char separator = options.separator() != 0 ? options.separator() : declared;
         if (separator == 0) separator = detectSeparator(file, encoding, options.headerLine());
-        if (!options.names().isEmpty()) return new CsvLayout(separator, new CsvRow(0, options.names(), null));
         int firstLine = Math.max(options.headerLine(), declared == 0 ? 1 : 2);
+        if (!options.names().isEmpty()) {
+            return new CsvLayout(separator, new CsvRow(firstLine - 1, options.names(), null));
+        }
         List<CsvRow> sample = sample(encoding.open(file), separator, firstLine);
         if (options.headerLine() > 0 && (sample.isEmpty() || sample.getFirst().line() != options.headerLine())) {
             throw CsvProblems.at(options.headerLine(), "--header-line names this line, but no row begins in it");

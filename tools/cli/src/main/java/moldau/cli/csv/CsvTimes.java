@@ -86,6 +86,8 @@ record CsvTimes(DateTimeFormatter format, ZoneId zone) {
             LocalTime time = parsed.query(TemporalQueries.localTime());
             // With `hh` and without AM or PM, the hour is not known.
             if (time == null && parsed.isSupported(ChronoField.HOUR_OF_AMPM)) return null;
+            // An offset, or a name such as CEST, tells apart the times that a zone repeats.
+            if (parsed.isSupported(ChronoField.INSTANT_SECONDS)) return Instant.from(parsed);
             ZoneId own = parsed.query(TemporalQueries.zone());
             return LocalDate.from(parsed).atTime(time == null ? LocalTime.MIDNIGHT : time)
                     .atZone(own == null ? zone : own).toInstant();

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -223,6 +224,23 @@ class CsvFileTest {
         read("at\n2026-10-25 01:30\n2026-10-25 02:30\n", "--time-column", "at", "--time-zone", "Europe/Prague");
 
         assertTrue(notices.getFirst().startsWith("line 3 has a time that Europe/Prague repeats"), notices.toString());
+    }
+
+    @Test
+    void aRepeatedTimeIsToldApartByItsOwnOffsetOrTheNameOfItsZone() {
+        Map.of("25.10.2026 02:30 CEST", "00:30", "25.10.2026 02:30 CET", "01:30",
+                "25.10.2026 02:30+01:00 Europe/Prague", "01:30").forEach((cell, inUtc) -> {
+                    var words = List.of("--csv", "--time-column", "at", "--time-format", "dd.MM.yyyy HH:mm[XXX] z");
+                    CsvTimes times = CsvTimes.of(CsvOptions.addTo(new Grammar("test")).read(words));
+
+                    assertEquals(Instant.parse("2026-10-25T" + inUtc + ":00Z"),
+                            Instant.ofEpochMilli(times.timestampMs(2, "at", cell)), cell);
+                });
+    }
+
+    @Test
+    void theLineThatNamesTheSeparatorIsNoRowOfAFileWithoutAHeader() throws IOException {
+        assertEquals(List.of("{\"a\":1,\"b\":2}"), read("sep=;\n1;2\n", "--columns", "a,b"));
     }
 
     @Test
