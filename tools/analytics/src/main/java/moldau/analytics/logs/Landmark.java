@@ -1,32 +1,50 @@
 package moldau.analytics.logs;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.zip.CRC32C;
 import moldau.analytics.logs.LineInput.Line;
 
 /// A line by which a log is told from another that begins alike. Each of its first lines is one, and then a log has
 /// one each time that its length has doubled.
 ///
 /// @param check only 16 bits of the line's checksum, which are too few to recover an address from
-record Landmark(long offset, long number, long check) {
+/// @param request a checksum that leaves the addresses out, and so also fits a copy in which they are masked
+record Landmark(long offset, long number, long check, long request) {
+    static final long NO_REQUEST = -1;
     static final int EVERY_LINE_UNTIL = 32;
+    private static final long CHECK_MASK = 0xffff;
 
     Landmark {
-        check &= 0xffff;
+        check &= CHECK_MASK;
     }
 
     static Landmark of(Line line) {
-        return new Landmark(line.offset(), line.number(), line.checksum());
+        return new Landmark(line.offset(), line.number(), line.checksum(), requestOf(line));
+    }
+
+    private static long requestOf(Line line) {
+        try {
+            AccessLogLine request = AccessLogLine.parse(line.text());
+            var checksum = new CRC32C();
+            checksum.update((request.atMs() + " " + request.page().path() + " " + request.userAgent()).getBytes(UTF_8));
+            return checksum.getValue();
+        } catch (IllegalArgumentException _) {
+            return NO_REQUEST;
+        }
     }
 
     static Landmark parse(String text) {
         String[] parts = text.split(":");
-        return new Landmark(Long.parseLong(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]));
+        return new Landmark(Long.parseLong(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]),
+                Long.parseLong(parts[3]));
     }
 
     boolean matches(Line line) {
-        return of(line).check == check;
+        return (line.checksum() & CHECK_MASK) == check;
     }
 
     String text() {
-        return offset + ":" + number + ":" + check;
+        return offset + ":" + number + ":" + check + ":" + request;
     }
 }

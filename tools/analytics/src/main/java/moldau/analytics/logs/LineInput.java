@@ -21,6 +21,16 @@ final class LineInput {
             checksum.update(text.getBytes(UTF_8));
             return checksum.getValue();
         }
+
+        /// Whether the line begins with a text that has this checksum.
+        boolean beginsWith(long wanted) {
+            var checksum = new CRC32C();
+            for (byte each : text.getBytes(UTF_8)) {
+                checksum.update(each);
+                if (checksum.getValue() == wanted) return true;
+            }
+            return false;
+        }
     }
 
     private final InputStream in;

@@ -38,7 +38,13 @@ final class LogCheckpoint implements AutoCloseable {
         }
 
         List<Landmark> withLastLine() {
-            return Stream.concat(landmarks.stream(), Stream.of(new Landmark(offset, number, checksum))).toList();
+            var last = new Landmark(offset, number, checksum, Landmark.NO_REQUEST);
+            return Stream.concat(landmarks.stream(), Stream.of(last)).toList();
+        }
+
+        /// The last line may have come from a copy that was cut within its last fields.
+        boolean matches(Landmark landmark, LineInput.Line line) {
+            return landmark.matches(line) || landmark.number() == number && line.beginsWith(checksum);
         }
     }
 
@@ -97,7 +103,7 @@ final class LogCheckpoint implements AutoCloseable {
     void pass(LineInput.Line line) {
         boolean isDue = landmarks.isEmpty() || line.number() <= Landmark.EVERY_LINE_UNTIL
                 || line.number() >= 2 * landmarks.getLast().number();
-        if (isDue) landmarks.add(Landmark.of(line));
+        if (isDue && line.isComplete()) landmarks.add(Landmark.of(line));
     }
 
     boolean isFull() {

@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
 /// Imports the new lines of an access log every second, also across rotations and restarts.
 ///
 /// A file that is renamed stays open for a while, because the server writes to it until it reopens its logs. At the
-/// start, and after the file was truncated, the follower also finishes `FILE.1`, where logrotate puts the older lines.
+/// start, and after the file was truncated, the follower also finishes `FILE.1` or `FILE.1.gz`, where logrotate puts
+/// the older lines.
 public final class LogFollower implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LogFollower.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -133,6 +134,8 @@ public final class LogFollower implements AutoCloseable {
 
     private void readRotatedFile() {
         Path rotated = source.file().resolveSibling(source.file().getFileName() + ".1");
+        // Without `delaycompress`, logrotate compresses the file at once.
+        if (!Files.exists(rotated)) rotated = rotated.resolveSibling(rotated.getFileName() + ".gz");
         try {
             if (Files.exists(rotated)) report(LogImport.run(target, new LogImport.Source(rotated, source.site())));
         } catch (IOException e) {

@@ -23,6 +23,8 @@ final class LogHead {
     private static final int SHARED_REQUESTS_MAX = 8;
     /// Fewer are enough once two logs have differed.
     private static final int SHARED_LATER_REQUESTS_MAX = 3;
+    /// Health checks from different addresses can reach two servers in the same seconds, but ask for fewer pages.
+    private static final int SHARED_PAGES_MAX = 3;
 
     /// By their numbers, without the blank ones.
     private final TreeMap<Long, Line> lines = new TreeMap<>();
@@ -97,11 +99,12 @@ final class LogHead {
             Line line = lines.get(each.number());
             // A copy can end early, and within a line.
             if (each.number() > last().number() || line != null && !line.isComplete()) return false;
-            if (line != null && each.matches(line)) continue;
+            if (line != null && mark.matches(each, line)) continue;
             // Release 0.4.0 stored only a log's last line, which cannot tell another log from an edited copy.
             boolean isStartKnown = !mark.landmarks().isEmpty()
                     && mark.landmarks().getFirst().number() <= Landmark.EVERY_LINE_UNTIL;
-            if (!isStartKnown || sharesRequests(mark, each.number())) throw editedCopy(each.number());
+            boolean isCopy = !isStartKnown || sharesRequests(mark, each.number()) || hasOtherAddresses(mark);
+            if (isCopy) throw editedCopy(each.number());
             return true;
         }
         return false;
@@ -116,6 +119,13 @@ final class LogHead {
         long sharedLater = later.stream().filter(known::contains).count();
         return all.stream().filter(known::contains).count() >= SHARED_REQUESTS_MAX
                 || sharedLater > 0 && sharedLater >= Math.min(later.size(), SHARED_LATER_REQUESTS_MAX);
+    }
+
+    /// Many sites mask the addresses in a log when they rotate it, which changes every line.
+    private boolean hasOtherAddresses(LogCheckpoint.Mark mark) {
+        Set<Long> known = mark.landmarks().stream().map(Landmark::request).collect(Collectors.toSet());
+        return lines.values().stream().filter(each -> isByPerson(each) && known.contains(Landmark.of(each).request()))
+                .map(each -> AccessLogLine.parse(each.text()).page().path()).distinct().count() >= SHARED_PAGES_MAX;
     }
 
     private static List<Long> checks(List<Line> lines, long from) {

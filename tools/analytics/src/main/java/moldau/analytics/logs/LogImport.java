@@ -131,8 +131,9 @@ public final class LogImport implements AutoCloseable {
             do {
                 line = input.next();
             } while (line != null && line.number() < each.number());
-            if (line == null || !line.isComplete() && !each.matches(line)) return false;
-            if (!each.matches(line)) throw LogHead.editedCopy(each.number());
+            if (line != null && checkpoint.mark().matches(each, line)) continue;
+            if (line == null || !line.isComplete()) return false;
+            throw LogHead.editedCopy(each.number());
         }
         return true;
     }
