@@ -21,7 +21,7 @@ import moldau.base.Task;
 final class OsConnection implements Network.Connection, OsLoop.Ready {
     /// A connection that has more waits for the next turn, so that others get theirs.
     private static final int READ_BYTES_PER_TURN = 256 * 1024;
-    private static final int SEND_BYTES_PER_TURN = 4 * 1024 * 1024;
+    private static final int SEND_BYTES_PER_TURN = 512 * 1024;
 
     private final Outgoing outgoing = new Outgoing();
     private final Network.Connection.Events events;
