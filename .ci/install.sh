@@ -65,6 +65,12 @@ install_clients() {
   provide MOLDAU_KAFKA_PYTHON "$(python_with kafka-python 'kafka-python>=2.3' 'aiokafka>=0.10')"
 }
 
+install_librdkafka() {
+  local programs
+  programs=$(conda_programs librdkafka 'librdkafka>=2.14')
+  provide MOLDAU_LIBRDKAFKA "${programs:+${programs%/bin}/lib}"
+}
+
 install_serializers() {
   local each
   for each in apicurio2 apicurio3 confluent radar; do
