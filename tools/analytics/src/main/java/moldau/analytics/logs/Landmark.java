@@ -37,7 +37,7 @@ record Landmark(long offset, long number, long check, long request) {
     static Landmark parse(String text) {
         String[] parts = text.split(":");
         return new Landmark(Long.parseLong(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]),
-                Long.parseLong(parts[3]));
+                parts.length > 3 ? Long.parseLong(parts[3]) : NO_REQUEST);
     }
 
     boolean matches(Line line) {
