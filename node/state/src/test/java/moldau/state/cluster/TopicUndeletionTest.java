@@ -230,6 +230,18 @@ final class TopicUndeletionTest {
     }
 
     @Test
+    void aBrokerThatIsDownDoesNotStandInForTheLastRunningReplica() {
+        delete(false);
+        KeptTopic kept = KeptTopics.get(stage.image(), orders.id());
+        stop(3);
+        assertEquals(List.of(), KeptHolders.of(stage.image(), kept).sole());
+
+        stop(2);
+
+        assertEquals(new KeptHolders(List.of(1, 2, 3), List.of(1)), KeptHolders.of(stage.image(), kept));
+    }
+
+    @Test
     void aTakenNameIsRefused() {
         delete(false);
         stage.create("orders", 1, 1);

@@ -196,9 +196,8 @@ final class Decommission {
             if (each.soleHolders().contains(broker)) {
                 throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", "broker " + broker + " has the only complete"
                         + " replica of a partition of the deleted topic " + each.name()
-                        + ", which could no longer be undeleted" + (each.holders().stream()
-                                .anyMatch(id -> id != broker && moves.policy().removed().contains(id))
-                                ? "; replicas on brokers that are being removed do not count" : ""))
+                        + ", which could no longer be undeleted" + (each.holders().size() > 1
+                                ? "; replicas that are offline or on removed brokers do not count" : ""))
                         .hint("to keep the topic", "moldau topic undelete " + each.name() + " --id " + each.topicId())
                         .hint("or give it up", cluster.admin().topic(each.name()) == null
                                 ? "moldau topic delete " + each.name() + " --purge"
