@@ -50,7 +50,8 @@ final class EarlierCopies {
                 .filter(id -> hasSelection(id, begun.selection())).findFirst().orElse("");
         if (isFull || ids.isEmpty()) return;
         if (ids.getLast().compareTo(begun.id()) >= 0) {
-            throw BackupFailure.refused("backup " + ids.getLast() + " is newer than this machine's clock");
+            throw BackupFailure.refused("backup " + ids.getLast() + " is newer than this machine's clock. Correct the"
+                    + " clock, or delete " + store.nameOf(BackupStore.manifestKey(ids.getLast())));
         }
         Manifest last = store.manifest(lastId.isEmpty() ? ids.getLast() : lastId);
         checkCluster(last, begun.clusterId(), live);

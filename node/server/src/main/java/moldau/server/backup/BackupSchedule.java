@@ -226,9 +226,11 @@ public final class BackupSchedule implements AutoCloseable {
     }
 
     /// A backup of other topics, which another job wrote to the location, does not stand in for a scheduled one.
+    /// Neither does one from a clock that ran far ahead: no backup would be due or late until its time had come.
     private Optional<Manifest.Summary> lastOfTheseTopics() {
         String selection = Manifest.Summary.selectionOf(settings.get(BrokerSettings.MOLDAU_BACKUP_TOPICS));
-        return newest.stream().filter(each -> !each.isPartial() || each.selection().equals(selection)).findFirst();
+        return newest.stream().filter(each -> each.startedMs() - System.currentTimeMillis() <= intervalMs)
+                .filter(each -> !each.isPartial() || each.selection().equals(selection)).findFirst();
     }
 
     private long ageMs() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -61,13 +62,7 @@ class BackupScheduleTest {
         String location = home.resolve("backups").toString();
         var read = (NodeSettings.Read.Good) NodeSettings.development(Map.of("log.dirs", home.resolve("data").toString(),
                 "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "moldau.backup.to", location));
-        String first = """
-                {"format":"moldau-backup","version":1,"id":"20200101T000000.000Z","clusterId":"another",\
-                "startedMs":%1$d,"finishedMs":%1$d,"topicCount":0,"bytes":0,"newBytes":0,"selection":".*"}
-                """.formatted(System.currentTimeMillis());
-        String sum = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(first.getBytes(UTF_8)));
-        Files.writeString(Files.createDirectories(Path.of(location, "backups")).resolve("20200101T000000.000Z.jsonl"),
-                first + "{\"sha256\":\"" + sum + "\"}\n");
+        writeManifest(location, "20200101T000000.000Z", "another", System.currentTimeMillis());
         try (var world = new OsWorld(OsWorld.Options.standard())) {
             Node node = Node.start(world, read.node(), "");
             String address = node.listeners().stream().filter(each -> !each.controller()).findFirst().orElseThrow()
@@ -82,6 +77,40 @@ class BackupScheduleTest {
                 node.stop();
             }
         }
+    }
+
+    @Test
+    void aBackupFromAClockThatRanAheadDoesNotEndTheScheduleSilently() throws Exception {
+        String location = home.resolve("backups").toString();
+        var read = (NodeSettings.Read.Good) NodeSettings.development(Map.of("log.dirs", home.resolve("data").toString(),
+                "listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0", "moldau.backup.to", location));
+        try (var world = new OsWorld(OsWorld.Options.standard())) {
+            Node node = Node.start(world, read.node(), "");
+            String address = node.listeners().stream().filter(each -> !each.controller()).findFirst().orElseThrow()
+                    .bound().toString();
+            try (var cluster = new NodeConnection(() -> Map.of("bootstrap.servers", address));
+                    var schedule = new BackupSchedule(world, node, cluster)) {
+                await(() -> node.ready().isDone());
+                writeManifest(location, "29990101T000000.000Z", node.clusterId(),
+                        Instant.parse("2999-01-01T00:00:00Z").toEpochMilli());
+                schedule.start();
+                await(() -> schedule.status().failure() != null);
+
+                assertTrue(schedule.status().failure().contains("this machine's clock"), schedule.status()::toString);
+            } finally {
+                node.stop();
+            }
+        }
+    }
+
+    private static void writeManifest(String location, String id, String clusterId, long startedMs) throws Exception {
+        String first = """
+                {"format":"moldau-backup","version":1,"id":"%1$s","clusterId":"%2$s",\
+                "startedMs":%3$d,"finishedMs":%3$d,"topicCount":0,"bytes":0,"newBytes":0,"selection":".*"}
+                """.formatted(id, clusterId, startedMs);
+        String sum = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(first.getBytes(UTF_8)));
+        Files.writeString(Files.createDirectories(Path.of(location, "backups")).resolve(id + ".jsonl"),
+                first + "{\"sha256\":\"" + sum + "\"}\n");
     }
 
     private static void await(BooleanSupplier condition) throws InterruptedException {
