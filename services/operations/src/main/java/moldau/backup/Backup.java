@@ -390,7 +390,7 @@ public final class Backup {
             if (options.keep() == 0) return;
             new Pruning(store, written, topic -> isChosen(topic) && !leftOut.contains(topic)).keep(options.keep());
         } catch (BackupFailure | StoreFault e) {
-            notes.accept("Old backups were not removed, because " + e.getMessage() + ".");
+            notes.accept("Not all old backups were removed, because " + e.getMessage() + ".");
         }
     }
 }

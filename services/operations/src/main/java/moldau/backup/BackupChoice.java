@@ -27,12 +27,21 @@ final class BackupChoice {
     boolean serves(String id) {
         if (!store.summary(id).isPartial()) return true;
         if (required == null) {
-            required = ids.reversed().stream()
-                    .filter(each -> store.summaryIfKept(each).filter(it -> !it.isPartial()).isPresent()).findFirst()
-                    .map(this::wantedIn).orElse(Set.of());
+            required = ids.reversed().stream().filter(this::isOfCluster).findFirst().map(this::wantedIn)
+                    .orElse(Set.of());
         }
         Set<String> held = wantedIn(id);
         return !held.isEmpty() && held.containsAll(required);
+    }
+
+    private boolean isOfCluster(String id) {
+        try {
+            return store.summaryIfKept(id).filter(it -> !it.isPartial()).isPresent();
+        } catch (BackupFailure e) {
+            // A damaged backup is no choice, and must not stop the restore of another.
+            if (e.kind() != BackupFailure.Kind.DAMAGED) throw e;
+            return false;
+        }
     }
 
     private Set<String> wantedIn(String id) {

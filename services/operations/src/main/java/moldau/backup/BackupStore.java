@@ -31,6 +31,8 @@ import moldau.log.tier.StoreFault;
 /// ```
 public final class BackupStore implements AutoCloseable {
     static final String ID = "\\d{8}T\\d{6}\\.\\d{3}Z";
+    /// Up to this time, ids sort as their times do.
+    static final long ID_MS_MAX = Instant.parse("9999-12-31T23:59:59.999Z").toEpochMilli();
 
     private static final DateTimeFormatter ID_FORMAT =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);

@@ -3,6 +3,8 @@ package moldau.backup;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import moldau.backup.Manifest.RecordFile;
 import moldau.backup.Manifest.Summary;
@@ -16,6 +18,8 @@ final class Pruning {
     private final BackupStore store;
     private final Summary newest;
     private final Predicate<String> coversTopic;
+    /// The keys of the files that the backups list which stay.
+    private final Set<String> needed = new HashSet<>();
 
     /// @param coversTopic whether the new backup has a topic of this name, or would have it if it existed
     Pruning(BackupStore store, Summary newest, Predicate<String> coversTopic) {
@@ -25,12 +29,20 @@ final class Pruning {
     }
 
     /// Files go before their manifest, so that the next backup finishes what a crash interrupts.
+    ///
+    /// @throws BackupFailure if a manifest cannot be read, after deleting what that backup cannot need
     void keep(int count) {
-        var needed = new HashSet<String>();
         var old = new ArrayList<String>();
+        var unread = new TreeMap<String, BackupFailure>();
         int kept = 0;
         for (String id : store.ids().reversed()) {
-            Manifest each = store.manifest(id);
+            Manifest each;
+            try {
+                each = manifest(id);
+            } catch (BackupFailure e) {
+                unread.put(id, e);
+                continue;
+            }
             // A backup from a clock that ran ahead sorts after the new one, and must not push it out.
             if (kept >= count && id.compareTo(newest.id()) < 0 && isCovered(each)) {
                 old.add(id);
@@ -40,11 +52,34 @@ final class Pruning {
             String selection = each.summary().selection();
             if (isCovered(each) && selection == null || isOfSameJob(each.summary())) kept++;
         }
-        for (String id : old.reversed()) {
-            List<RecordFile> files = store.manifest(id).files();
-            files.stream().map(RecordFile::key).filter(key -> !needed.contains(key)).forEach(store::delete);
+        for (String id : (unread.isEmpty() ? old : spareFilesUpTo(unread.lastKey(), old)).reversed()) {
+            unneededFiles(id).forEach(store::delete);
             store.delete(BackupStore.manifestKey(id));
         }
+        if (!unread.isEmpty()) throw unread.lastEntry().getValue();
+    }
+
+    /// A manifest that cannot be read may only lack its key pair, and may list any file that was written up to its
+    /// backup. For each such file a backup stays that lists it, or nothing would ever delete the file.
+    ///
+    /// @return the old backups that can go
+    private List<String> spareFilesUpTo(String unreadId, List<String> old) {
+        var going = new ArrayList<String>();
+        for (String id : old) {
+            List<String> keys = unneededFiles(id);
+            if (keys.stream().anyMatch(key -> BackupStore.writerOf(key).compareTo(unreadId) <= 0)) needed.addAll(keys);
+            else going.add(id);
+        }
+        return going;
+    }
+
+    private List<String> unneededFiles(String id) {
+        return manifest(id).files().stream().map(RecordFile::key).filter(key -> !needed.contains(key)).toList();
+    }
+
+    /// [BackupStore#manifest] would list the whole location again for each backup.
+    private Manifest manifest(String id) {
+        return store.manifestAt(BackupStore.manifestKey(id));
     }
 
     private boolean isOfSameJob(Summary other) {

@@ -77,8 +77,9 @@ public record RestorePlan(
     public static RestorePlan until(BackupStore store, long untilMs, Pattern wanted) {
         var choice = new BackupChoice(store, wanted);
         List<String> ids = choice.ids();
-        int earlier = (int) ids.stream()
-                .takeWhile(each -> store.summaryIfKept(each).filter(it -> it.startedMs() > untilMs).isEmpty()).count();
+        // The ids tell the times, so a damaged manifest matters only if its backup is needed.
+        String last = BackupStore.idAt(Math.min(untilMs, BackupStore.ID_MS_MAX));
+        int earlier = (int) ids.stream().filter(each -> each.compareTo(last) <= 0).count();
         Manifest before = ids.subList(0, earlier).reversed().stream().filter(choice::serves).findFirst()
                 .map(store::manifest).orElse(null);
         Manifest after = ids.stream().skip(earlier).filter(choice::serves).findFirst().map(store::manifest)
