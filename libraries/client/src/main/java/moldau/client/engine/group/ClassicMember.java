@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import moldau.base.Endpoint;
 import moldau.base.fault.Malformed;
@@ -56,6 +57,9 @@ public final class ClassicMember implements GroupMember {
     private final String instanceId;
     private final int heartbeatMs;
     private final List<Assignor> assignors = new ArrayList<>();
+    /// Why the coordinator cannot be found, for the next poll to throw. Searches go on between polls, and a queue of
+    /// their failures would fail poll after poll when the cause is long gone.
+    private final AtomicReference<RuntimeException> searchFailure = new AtomicReference<>();
     /// Where the machine takes the coordinator to be.
     private volatile Endpoint coordinator;
     private volatile long lastPollMs;
@@ -237,7 +241,9 @@ public final class ClassicMember implements GroupMember {
     @Override
     public void polled() {
         lastPollMs = links.nowMs();
+        RuntimeException unfound = searchFailure.getAndSet(null);
         if (!subscribed) return;
+        if (unfound != null) throw unfound;
         if (hasLost) drop();
         // The member stays in its generation while the listener runs: heartbeats go on, and commits are taken.
         boolean isToJoin = locked(() -> membership.isToJoin(links.nowMs()));
@@ -304,8 +310,9 @@ public final class ClassicMember implements GroupMember {
             synchronized (membership) {
                 membership.coordinatorFound(found != null, links.nowMs());
             }
-            if (why == null || CoordinatorFinder.passes(why)) context.inbox().nudge();
-            else throwInPoll(CoordinatorFinder.unchecked(why));
+            if (why == null) searchFailure.set(null);
+            else if (!CoordinatorFinder.passes(why)) searchFailure.set(CoordinatorFinder.unchecked(why));
+            context.inbox().nudge();
         });
     }
 

@@ -73,6 +73,7 @@ public final class ShareWorker<R> {
     private final Map<Handout.Verdicts<R>, Map<TopicIdPartition, Refused>> underWay = new IdentityHashMap<>();
     private final ArrayDeque<Outcome> outcomes = new ArrayDeque<>();
     private boolean keepsOutcomes;
+    private boolean hasFailureToThrow;
     private int lastAsked = -1;
     /// As a broker has last said, and as it was when the last poll ended.
     private int lockMs = -1;
@@ -466,7 +467,11 @@ public final class ShareWorker<R> {
                 leaders.doubt();
                 return;
             }
+            // Each poll throws only one, so a failure for each partition would outlast its cause by as many polls.
+            if (hasFailureToThrow) return;
+            hasFailureToThrow = true;
             context.inbox().addForPoll(() -> {
+                hasFailureToThrow = false;
                 throw CoordinatorFinder.unchecked(why);
             });
         }
