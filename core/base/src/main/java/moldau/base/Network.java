@@ -159,7 +159,10 @@ public interface Network {
             void onOpen(Connection it);
 
             /// Comes before [#onOpen] if the other end accepts this connection's authentication only for so long.
-            default void onSessionLimit(long lifetimeMs) {}
+            ///
+            /// @param reauthenticate authenticates the open connection again, and [#onOpen] then comes again. No
+            ///     response may be outstanding when it runs, and nothing may be sent meanwhile.
+            default void onSessionLimit(long lifetimeMs, Runnable reauthenticate) {}
 
             /// Where the next bytes should be read to, or null for the loop's shared buffer. A frame
             /// that does not fit the shared buffer gives its own here, so that nothing is copied. A

@@ -3,8 +3,10 @@ package moldau.client;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
@@ -20,6 +22,8 @@ import moldau.wire.message.Request;
 import moldau.wire.message.RequestHeader;
 import moldau.wire.message.Response;
 import moldau.wire.message.ResponseHeader;
+import moldau.wire.message.SaslAuthenticateResponse;
+import moldau.wire.message.SaslHandshakeResponse;
 
 /// A broker of the pretended world that answers what a test says, at `NAME:9092`.
 public final class ScriptedBroker {
@@ -29,6 +33,11 @@ public final class ScriptedBroker {
     private final List<Heard> heard = new ArrayList<>();
     private final List<Connection> connections = new ArrayList<>();
     private final Map<Api, Short> olderVersions = new HashMap<>();
+    private final Map<Api, Set<Connection>> carriers = new HashMap<>();
+    /// For how long an authentication holds; 0 for ever.
+    long sessionMs;
+    boolean refusesPasswords;
+    boolean refusesReauthentication;
 
     /// What it was asked, and when.
     public record Heard(long atMs, Request request) {}
@@ -50,6 +59,11 @@ public final class ScriptedBroker {
     /// All but the greetings.
     public List<Heard> heard() {
         return heard;
+    }
+
+    /// On how many connections requests of an API have come.
+    int connectionsOf(Api api) {
+        return carriers.getOrDefault(api, Set.of()).size();
     }
 
     /// Stops reading the connections that it has, as a quota makes a broker do; or goes on.
@@ -74,6 +88,7 @@ public final class ScriptedBroker {
     private final class Asking implements Connection.Events {
         private final FrameReader frames;
         private Connection connection;
+        private long expiresNanos = Long.MAX_VALUE;
 
         Asking(Loop loop) {
             frames = new FrameReader(loop.buffers(), 1 << 20, new FrameReader.Sink() {
@@ -130,8 +145,23 @@ public final class ScriptedBroker {
 
         private Response response(Request request) {
             if (request.api() == Api.API_VERSIONS) return versions();
+            if (request.api() == Api.SASL_HANDSHAKE) return new SaslHandshakeResponse(Errors.NONE, List.of("PLAIN"));
+            if (request.api() == Api.SASL_AUTHENTICATE) return authenticate();
+            if (universe.nowNanos() > expiresNanos) {
+                connection.close();
+                return null;
+            }
+            carriers.computeIfAbsent(request.api(), _ -> new HashSet<>()).add(connection);
             heard.add(new Heard(universe.nowNanos() / 1_000_000, request));
             return script.apply(request);
+        }
+
+        private SaslAuthenticateResponse authenticate() {
+            if (refusesPasswords || refusesReauthentication && expiresNanos != Long.MAX_VALUE) {
+                return SaslAuthenticateResponse.DEFAULT.withErrorCode(Errors.SASL_AUTHENTICATION_FAILED);
+            }
+            if (sessionMs > 0) expiresNanos = universe.nowNanos() + sessionMs * 1_000_000;
+            return SaslAuthenticateResponse.DEFAULT.withSessionLifetimeMs(sessionMs);
         }
 
         private ApiVersionsResponse versions() {

@@ -129,18 +129,19 @@ public final class Link {
             return;
         }
         long now = way.clock().nowNanos();
-        if (session != null && session.shouldBeReplaced(now)) session.end(Silence.unreachable("idle"), 0);
+        if (session != null && session.isIdle(now)) session.end(Silence.unreachable("idle"), 0);
         usedNanos = now;
         var asked = new Asked(request, versionMax, now, answerMs, reply);
         waiting.add(asked);
         watch(deadline(asked));
-        if (session == null) {
-            session = new Session();
-            if (mayConnect()) session.begin();
-            else loop.at(againNanos, session::begin);
-        } else {
-            session.sendWaiting();
-        }
+        if (session == null) connect();
+        else session.sendWaiting();
+    }
+
+    private void connect() {
+        session = new Session();
+        if (mayConnect()) session.begin();
+        else loop.at(againNanos, session::begin);
     }
 
     /// Takes back a request that has not been sent. Its reply is then never called.
@@ -246,6 +247,12 @@ public final class Link {
         private Map<Api, ApiVersionsResponse.ApiVersion> versions;
         /// From then on, the connection's authentication is about to expire.
         private long staleNanos = Long.MAX_VALUE;
+        private Runnable reauthenticate;
+        private boolean isReauthenticating;
+        /// What has waited for an authentication is sent, however short its lifetime is.
+        private boolean isJustAuthenticated = true;
+        /// A broker ends a share session with its connection, and gives the member's records to others.
+        private boolean hasShareSession;
         private boolean over;
 
         void begin() {
@@ -256,15 +263,14 @@ public final class Link {
                     "no connection to " + to + " within " + setupNanos / 1_000_000 + " ms")));
         }
 
-        /// The node closes a connection that was idle for long, or whose authentication has expired (KIP-368). A new
-        /// connection keeps the next request from being lost to that.
-        boolean shouldBeReplaced(long now) {
-            return waiting.isEmpty() && sent.isEmpty() && leaving == null
-                    && (now - usedNanos > manner.idleNanos() || now >= staleNanos);
+        /// The node closes a connection that was idle for long. A new one keeps the next request from being lost.
+        boolean isIdle(long now) {
+            return waiting.isEmpty() && sent.isEmpty() && leaving == null && now - usedNanos > manner.idleNanos();
         }
 
         @Override
-        public void onSessionLimit(long lifetimeMs) {
+        public void onSessionLimit(long lifetimeMs, Runnable again) {
+            reauthenticate = again;
             long marginMs = Math.max(lifetimeMs / 10, Math.min(lifetimeMs / 2, SESSION_MARGIN_MS));
             staleNanos = Saturating.plus(way.clock().nowNanos(), Saturating.nanos(lifetimeMs - marginMs));
         }
@@ -274,6 +280,12 @@ public final class Link {
             connection = it;
             if (over) {
                 it.close();
+                return;
+            }
+            if (isReauthenticating) {
+                isReauthenticating = false;
+                isJustAuthenticated = true;
+                sendWaiting();
                 return;
             }
             setup.cancel();
@@ -288,11 +300,37 @@ public final class Link {
         }
 
         void sendWaiting() {
-            while (!waiting.isEmpty() && maySend()) send(waiting.poll());
+            if (versions == null || over || isReauthenticating) return;
+            boolean isStale = !isJustAuthenticated && staleNanos != Long.MAX_VALUE
+                    && way.clock().nowNanos() >= staleNanos;
+            isJustAuthenticated = false;
+            while (!isStale && !waiting.isEmpty() && maySend()) send(waiting.poll());
+            if (isStale && !waiting.isEmpty() && sent.isEmpty() && maySend()) renew();
+        }
+
+        /// The node closes the connection at the first request after its authentication has expired (KIP-368). A new
+        /// connection is preferred, because that also works if the principal has changed.
+        private void renew() {
+            if (!hasShareSession) {
+                replace();
+                return;
+            }
+            isReauthenticating = true;
+            staleNanos = Long.MAX_VALUE;
+            reauthenticate.run();
+        }
+
+        /// Nothing is in flight, and what waits is sent on the next connection.
+        private void replace() {
+            List<Asked> unsent = List.copyOf(waiting);
+            waiting.clear();
+            end(Silence.unreachable("replaced"), 0);
+            waiting.addAll(unsent);
+            if (!waiting.isEmpty()) connect();
         }
 
         private boolean maySend() {
-            return versions != null && !over && leaving == null && !correspondence.isFull() && !isHeld();
+            return !over && !isReauthenticating && leaving == null && !correspondence.isFull() && !isHeld();
         }
 
         private void send(Asked asked) {
@@ -319,6 +357,7 @@ public final class Link {
                 fail(Silence.unreachable("an internal error in writing a request to " + to));
                 return;
             }
+            hasShareSession |= api == Api.SHARE_FETCH;
             if (isAnswered) {
                 sent.add(asked);
             } else {
@@ -447,6 +486,10 @@ public final class Link {
         @Override
         public void onClosed(Connection it, Connection.Reason reason) {
             if (over) return;
+            if (isReauthenticating) {
+                replace();
+                return;
+            }
             String trouble = it.trouble().isEmpty() ? "" : ": " + it.trouble();
             Silence why = switch (reason) {
                 case REFUSED -> Silence.unreachable("nobody listens at " + to);

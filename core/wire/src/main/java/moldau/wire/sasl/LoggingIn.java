@@ -1,6 +1,7 @@
 package moldau.wire.sasl;
 
 import java.nio.ByteBuffer;
+import java.util.function.Supplier;
 import moldau.base.Network.Connection;
 import moldau.base.Work;
 import moldau.base.fault.Malformed;
@@ -20,6 +21,8 @@ import moldau.wire.message.SaslHandshakeResponse;
 ///
 /// ```text
 ///   open ──SaslHandshake──► mechanism agreed ──SaslAuthenticate, as often as needed──► in
+///    ▲                                                                                │
+///    └────────────────────────── re-authentication (KIP-368) ◄────────────────────────┘
 /// ```
 final class LoggingIn implements Connection.Events {
     /// All brokers since Kafka 2.2 know both versions.
@@ -29,21 +32,24 @@ final class LoggingIn implements Connection.Events {
 
     private final String mechanism;
     private final Object lane;
-    private final Exchange exchange;
+    private final Supplier<Exchange> exchanges;
     private final Work work;
     private final Connection.Events events;
     private final Correspondence correspondence = new Correspondence("", 1);
+    private Exchange exchange;
     private Connection connection;
     private FrameReader frames;
     private boolean isIn;
     private boolean over;
 
     /// @param lane exchanges with the same lane run one after the other; null for no such order
+    /// @param exchanges gives a new one for each authentication
     /// @param events of who wants the connection
-    LoggingIn(String mechanism, Object lane, Exchange exchange, Work work, Connection.Events events) {
+    LoggingIn(String mechanism, Object lane, Supplier<Exchange> exchanges, Work work, Connection.Events events) {
         this.mechanism = mechanism;
         this.lane = lane;
-        this.exchange = exchange;
+        this.exchanges = exchanges;
+        this.exchange = exchanges.get();
         this.work = work;
         this.events = events;
     }
@@ -64,6 +70,13 @@ final class LoggingIn implements Connection.Events {
         ask(Api.SASL_HANDSHAKE, HANDSHAKE_VERSION, new SaslHandshakeRequest(mechanism));
     }
 
+    private void again() {
+        assert isIn : "an authentication is in progress";
+        isIn = false;
+        exchange = exchanges.get();
+        onOpen(connection);
+    }
+
     private void ask(Api api, int version, Request request) {
         var out = new WireWriter().begin();
         correspondence.ask(out, api, version, request);
@@ -78,7 +91,7 @@ final class LoggingIn implements Connection.Events {
                             + String.join(", ", refused.mechanisms())
                     : "it does not use SASL authentication, but security.protocol requires it");
             case SaslAuthenticateResponse next when next.errorCode() == Errors.NONE -> {
-                if (next.sessionLifetimeMs() > 0) events.onSessionLimit(next.sessionLifetimeMs());
+                if (next.sessionLifetimeMs() > 0) events.onSessionLimit(next.sessionLifetimeMs(), this::again);
                 say(next.authBytes());
             }
             case SaslAuthenticateResponse refused -> denied(refused.errorMessage() == null

@@ -1,6 +1,7 @@
 package moldau.wire.sasl;
 
 import java.util.List;
+import java.util.function.Supplier;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Network;
@@ -59,12 +60,15 @@ public final class SaslNetwork implements Network {
     public Connection connect(Endpoint to, Loop loop, Connection.Events events) {
         if (plugIn != null) {
             // Connections take turns, so that a plug-in that waits for its credentials holds only one thread.
-            Exchange exchange = plugIn.begin(to.host())::apply;
-            return inner.connect(to, loop, new LoggingIn(plugIn.name(), plugIn, exchange, work, events));
+            Supplier<Exchange> exchanges = () -> plugIn.begin(to.host())::apply;
+            return inner.connect(to, loop, new LoggingIn(plugIn.name(), plugIn, exchanges, work, events));
         }
-        String nonce = Long.toUnsignedString(random.bits(), 36) + Long.toUnsignedString(random.bits(), 36)
-                + Long.toUnsignedString(random.bits(), 36);
         return inner.connect(to, loop, new LoggingIn(credentials.mechanism(), credentials.tickets(),
-                Exchange.of(credentials, nonce, to.host()), work, events));
+                () -> Exchange.of(credentials, nonce(), to.host()), work, events));
+    }
+
+    private String nonce() {
+        return Long.toUnsignedString(random.bits(), 36) + Long.toUnsignedString(random.bits(), 36)
+                + Long.toUnsignedString(random.bits(), 36);
     }
 }

@@ -2,6 +2,7 @@ package moldau.wire.conversation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -103,7 +104,7 @@ class LinkTest {
                 @Override
                 public Connection connect(Endpoint to, Loop loop, Connection.Events events) {
                     connections.incrementAndGet();
-                    events.onSessionLimit(sessionMs);
+                    events.onSessionLimit(sessionMs, () -> fail("only a share session keeps its connection"));
                     return world.network().connect(to, loop, events);
                 }
             };
