@@ -31,9 +31,11 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
     /// Below this lag, a group would look well although the partitions that cannot be measured may be far behind.
     static final long LATE_MS = 60_000;
     private static final String OFFSETS_TOPIC = "__consumer_offsets";
+    /// The protocol types of groups that read records, as Connect's workers do not. Without members it may be empty.
+    private static final List<String> READING_PROTOCOLS = List.of("", "consumer", "share", "streams");
     public static final Moments AXIS = new Moments(4_000);
 
-    /// @param records still to come; -1 if unknown
+    /// @param records still to come; -1 unless that is known of all its partitions
     /// @param behindMs how long ago the oldest of them was written; 0 if there is none, -1 if unknown
     /// @param leftMs how long until retention may delete the first of them; -1 if it does not
     /// @param trend `behindMs` at the last moments, the newest last; -1 where it is not known
@@ -120,7 +122,7 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
         return new GroupView(now, rows, isWhole, isPartial);
     }
 
-    private record Knowledge(WrittenAt writtenAt, Retention retention) {}
+    record Knowledge(WrittenAt writtenAt, Retention retention) {}
 
     /// @param before null for a group that is new
     private static long[] movedOn(Row before, int moments) {
@@ -130,20 +132,21 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
         return trend;
     }
 
-    private static Row row(
+    static Row row(
             Groups.Progress progress, Map<TopicPartition, Long> ends, Knowledge knowledge, long now, long[] trend) {
         ListGroupsResponse.Group group = progress.group();
         long leftMs = Retention.NEVER;
         long records = 0;
         long behindMs = 0;
-        boolean hasUnknownEnd = false;
+        // Brokers leave out the offsets of topics that the caller may not describe, so no offsets do not mean no lag.
+        boolean hasUnknownLag = progress.committed().isEmpty() && READING_PROTOCOLS.contains(group.protocolType());
         boolean hasUnreadable = false;
         boolean hasUnread = false;
         var topics = new TreeSet<String>();
         for (var each : progress.committed().entrySet()) {
             topics.add(each.getKey().topic());
             long end = ends.getOrDefault(each.getKey(), -1L);
-            hasUnknownEnd |= end < 0;
+            hasUnknownLag |= end < 0;
             if (end <= each.getValue().offset()) continue;
             records += end - each.getValue().offset();
             long written = knowledge.writtenAt.of(each.getKey(), each.getValue().offset());
@@ -155,10 +158,10 @@ public record GroupView(long atMs, List<Row> groups, boolean isWhole, boolean is
             long left = knowledge.retention.leftMs(each.getKey(), each.getValue().offset(), end, age);
             if (left >= 0) leftMs = leftMs < 0 ? left : Math.min(leftMs, left);
         }
-        boolean isMisleading = (hasUnknownEnd || hasUnreadable) && behindMs <= LATE_MS;
+        boolean isMisleading = (hasUnknownLag || hasUnreadable) && behindMs <= LATE_MS;
         if (isMisleading || hasUnread && behindMs == 0) behindMs = Moments.UNKNOWN;
         trend[Moments.COUNT - 1] = behindMs;
         return new Row(group.groupId(), group.groupType(), group.groupState(), List.copyOf(topics),
-                hasUnknownEnd && records == 0 ? Moments.UNKNOWN : records, behindMs, leftMs, trend);
+                hasUnknownLag ? Moments.UNKNOWN : records, behindMs, leftMs, trend);
     }
 }

@@ -7,6 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.client.Groups;
+import moldau.client.TopicPartition;
+import moldau.wire.message.ListGroupsResponse;
 import org.junit.jupiter.api.Test;
 
 class GroupViewTest {
@@ -17,6 +22,30 @@ class GroupViewTest {
             trend[Moments.COUNT - behindSeconds.length + i] = behindSeconds[i] * 1_000;
         }
         return new GroupView.Row(name, "classic", "Stable", List.of("t"), 1, trend[Moments.COUNT - 1], leftMs, trend);
+    }
+
+    /// The lag in records and in time of a group that stands at offset 0 of the first partitions of a topic.
+    private static List<Long> lag(String protocolType, int partitions, Map<TopicPartition, Long> ends) {
+        var committed = new TreeMap<TopicPartition, Groups.Committed>();
+        for (int i = 0; i < partitions; i++) committed.put(new TopicPartition("t", i), new Groups.Committed(0, -1, ""));
+        var group = ListGroupsResponse.Group.DEFAULT.withGroupId("g").withProtocolType(protocolType);
+        GroupView.Row row = GroupView.row(new Groups.Progress(group, committed), ends,
+                new GroupView.Knowledge(new WrittenAt(null), new Retention()), 0, new long[Moments.COUNT]);
+        return List.of(row.records(), row.behindMs());
+    }
+
+    @Test
+    void theLagOfSomePartitionsIsNotTheTotal() {
+        Map<TopicPartition, Long> ends = Map.of(new TopicPartition("t", 0), 3L);
+        assertEquals(3, lag("consumer", 1, ends).getFirst());
+        assertEquals(-1, lag("consumer", 2, ends).getFirst());
+    }
+
+    @Test
+    void consumersWithoutVisibleOffsetsAreNotSaidToKeepUp() {
+        assertEquals(List.of(-1L, -1L), lag("consumer", 0, Map.of()));
+        assertEquals(List.of(-1L, -1L), lag("", 0, Map.of()));
+        assertEquals(List.of(0L, 0L), lag("connect", 0, Map.of()));
     }
 
     @Test

@@ -136,8 +136,11 @@ function why(g) {
   // Until its members are known, its state tells whether it has any.
   const members = detail?.members.length ?? (g.state === 'Empty' ? 0 : 1);
   if (g.state === 'Unknown') return ['Unknown.', 'The group’s coordinator does not respond.'];
+  if (g.records < 0 && !g.topics.length)
+    return ['Unknown.', 'The group has no committed offsets in the topics that you may see.'];
   if (g.behindMs < 0 && (members || g.records <= 0))
     return ['Unknown.', 'The consumer lag cannot be measured at the moment.'];
+  if (g.records < 0 && !members) return ['No active members.', 'The lag of some partitions cannot be measured.'];
   if (g.records && !members) return ['No active members.', `The lag is ${fmt.int(g.records)} records.`];
   if (!members) return ['No active members.', 'The group has consumed all records.'];
   if (g.state !== 'Stable')

@@ -296,7 +296,8 @@ function look(it) {
     found.push([
       'warn',
       `${g.name} is behind`,
-      `The lag is ${many(g.records, 'record', 'records')}.${g.state === 'Empty' ? ' The group has no active members.' : ''}`,
+      `The lag is ${g.records < 0 ? 'unknown in some partitions' : many(g.records, 'record', 'records')}.` +
+        (g.state === 'Empty' ? ' The group has no active members.' : ''),
       toGroup(g.name),
       fmt.span(g.behindMs / 1000),
     ]);

@@ -97,7 +97,8 @@ public final class Top {
         }
         var groups = new Table("GROUP", "BEHIND", "LAG", "LOSES IN", "STATE");
         for (Outlook.Group each : now.groups().stream().limit(lines).toList()) {
-            groups.row(each.name(), span(each.behindMs()), each.records(), span(each.leftMs()), each.state());
+            groups.row(each.name(), span(each.behindMs()), each.records() < 0 ? "-" : each.records(),
+                    span(each.leftMs()), each.state());
         }
         if (!now.groups().isEmpty()) {
             out.println();
