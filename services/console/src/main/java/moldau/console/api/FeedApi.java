@@ -5,7 +5,7 @@ import static moldau.http.CallerClients.explained;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import moldau.http.Answerer;
 import moldau.http.Call;
 import moldau.http.CallerClients;
 import moldau.http.HttpListener;
@@ -18,7 +18,7 @@ import moldau.http.Routes;
 ///   GET  /api/stream                                        opens it
 ///   POST /api/stream/{stream}/{feed}/topics/{topic}/news    adds a feed
 ///   POST /api/stream/{stream}/{feed}/close                  ends a feed
-///   GET  /api/topics/{topic}/news                           is the same feed, as a stream of its own
+///   GET  /api/topics/{topic}/news                           is the same feed, as a stream of its own; so is its POST
 /// ```
 ///
 /// Each caller has its own routes, so nobody reaches another user's stream.
@@ -26,6 +26,11 @@ final class FeedApi {
     private static final String OF_FEED = "/api/stream/{stream}/{feed}";
     /// Tells a page that its stream has ended, and not that its feed was refused.
     private static final int GONE = 410;
+
+    @FunctionalInterface
+    interface Opener {
+        Feed open(Call call) throws IOException;
+    }
 
     private final CallerClients cluster;
     private final Routes routes;
@@ -39,12 +44,13 @@ final class FeedApi {
 
     /// @param path below `/api`
     /// @param opener must take all that the feed needs from the request, which may end before the feed starts
-    void offer(String path, Function<Call, Feed> opener) {
-        routes.get("/api" + path, explained(call -> opener.apply(call).answer(call)));
+    void offer(String path, Opener opener) {
+        Answerer apart = explained(call -> opener.open(call).answer(call));
+        routes.get("/api" + path, apart).postWithoutChange("/api" + path, apart);
         routes.postWithoutChange(OF_FEED + path, explained(call -> {
             SharedStream stream = streams.get(call.part("stream"));
             if (stream == null) throw new Refusal(GONE, "this event stream has ended");
-            stream.open(call.part("feed"), opener.apply(call));
+            stream.open(call.part("feed"), opener.open(call));
             SmallAnswer.send(call, Map.of());
         }));
     }

@@ -59,8 +59,10 @@ final class RecordApi {
     void answerOn(Routes routes, FeedApi feeds) {
         feeds.offer("/topics/{topic}/news", this::news);
         routes.get("/api/topics/{topic}/records", explained(this::read))
+                .postWithoutChange("/api/topics/{topic}/search", explained(this::read))
                 .get("/api/topics/{topic}/outcomes", explained(this::outcomes))
                 .get("/api/topics/{topic}/export", explained(this::export))
+                .postWithoutChange("/api/topics/{topic}/export", explained(this::export))
                 .get("/api/topics/{topic}/life", explained(this::life))
                 .post("/api/topics/{topic}/records", explained(this::write));
     }
@@ -96,19 +98,20 @@ final class RecordApi {
         String numbers = missing.stream().limit(MISSING_NAMED_MAX).map(each -> Integer.toString(each.partition()))
                 .collect(Collectors.joining(", ", "", missing.size() > MISSING_NAMED_MAX ? " and others" : ""));
         return (missing.size() == 1 ? "Partition " + numbers + " was" : "Partitions " + numbers + " were")
-                + " not read, for lack of a leader when the search began.";
+                + " not read, for lack of a leader during the search.";
     }
 
     private void read(Call call) throws IOException {
         call.audit().reads();
         int count = (int) call.number("count", 100, 1, COUNT_MAX);
+        Positions.Asked asked = Positions.Asked.of(call);
         try (Charge charge = call.memory().open(Use.PAGES)) {
             Backwards.Found found;
             Map<String, Object> more;
             try (var _ = ReadBudget.SEARCHES.enter()) {
                 try (RecordReader reader = cluster.reader(call.memory(), OF_SEARCH)) {
                     RecordSearch search = search(call, reader);
-                    Map<TopicPartition, Long> before = before(call);
+                    Map<TopicPartition, Long> before = before(call, asked.next());
                     found = new Backwards(cluster, reader, before, search, new RecordPage(count, charge)).read();
                     more = PlainJson.object("before", Positions.text(before), "remarks", search.remarks(),
                             "leftOut", search.leftOut(), "undecoded", search.undecoded(),
@@ -141,7 +144,9 @@ final class RecordApi {
 
     /// For the transactional records at `of`, which a page has got earlier.
     private void outcomes(Call call) throws IOException {
-        List<RecordOutcomes.Position> records = Positions.list(call.part("topic"), call.query("of", ""));
+        var readable = new HashSet<>(partitions(call));
+        List<RecordOutcomes.Position> records = Positions.list(call.part("topic"), call.query("of", "")).stream()
+                .filter(each -> readable.contains(each.partition())).toList();
         try (var _ = ReadBudget.SEARCHES.enter()) {
             Map<String, String> outcomes = RecordOutcomes.of(cluster, call.memory(), records);
             call.json(json -> PlainJson.write(json, Map.of("outcomes", outcomes)));
@@ -152,8 +157,9 @@ final class RecordApi {
     /// `dry=true`, the answer only says what the file would lack.
     private void export(Call call) throws IOException {
         call.audit().reads();
-        Map<TopicPartition, Long> to = before(call);
-        Map<TopicPartition, Long> from = Positions.byPartition(call.part("topic"), call.query("from", ""));
+        Positions.Asked asked = Positions.Asked.of(call);
+        Map<TopicPartition, Long> to = before(call, asked.next());
+        Map<TopicPartition, Long> from = asked.from();
         if (from.isEmpty()) from = cluster.admin().offsets(to.keySet(), Admin.EARLIEST);
         var read = new HashSet<>(from.keySet());
         read.retainAll(to.keySet());
@@ -167,10 +173,14 @@ final class RecordApi {
     }
 
     /// Where the search begins: at a place an earlier one came to, at a time, or at the end.
-    private Map<TopicPartition, Long> before(Call call) {
+    private Map<TopicPartition, Long> before(Call call, Map<TopicPartition, Long> next) {
         List<TopicPartition> partitions = partitions(call);
-        String place = call.query("next", "");
-        if (!place.isEmpty()) return Positions.byPartition(call.part("topic"), place);
+        if (!next.isEmpty()) {
+            // Waiting for a leader that has gone since would keep all other searches from their turn.
+            var readable = new TreeMap<>(next);
+            readable.keySet().retainAll(new HashSet<>(partitions));
+            return readable;
+        }
         Map<TopicPartition, Long> ends = cluster.admin().offsets(partitions, Admin.LATEST);
         long at = call.number("at", -1, 0, Long.MAX_VALUE);
         if (at < 0) return ends;
@@ -183,13 +193,13 @@ final class RecordApi {
     }
 
     /// New records about once a second: those from the offsets in `from`, and in other partitions those from now on.
-    private Feed news(Call call) {
+    private Feed news(Call call) throws IOException {
         call.audit().reads();
         List<TopicPartition> partitions = partitions(call);
         String topic = call.part("topic");
         boolean isOfAll = chosenPartition(call) < 0;
         int known = wanted(call).size();
-        Map<TopicPartition, Long> from = Positions.byPartition(topic, call.query("from", ""));
+        Map<TopicPartition, Long> from = Positions.Asked.of(call).from();
         RecordSearch.Terms terms = RecordSearch.Terms.of(call);
         ServiceMemory memory = call.memory();
         return sink -> {

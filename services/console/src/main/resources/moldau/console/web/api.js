@@ -66,11 +66,29 @@ async function ask(path, options, patienceMs, read = (response) => response.json
 export const get = (path, patienceMs = LONG_PATIENCE_MS) =>
   ask(path, {}, patienceMs).finally(unpressed);
 
-/** Changes something. The token shows that a page of this console asks; it can change when the node starts. */
-export async function post(path, body, options = {}) {
+/** The options of a POST. The token shows that a page of this console asks; it can change when the node starts. */
+export async function posting(body) {
   const token = await ask('/api/token', {}, LONG_PATIENCE_MS, (response) => response.text());
   const headers = { 'Content-Type': 'application/json', 'X-Moldau-Token': token };
-  return ask(path, { ...options, method: 'POST', headers, body: JSON.stringify(body) }, LONG_PATIENCE_MS);
+  return { method: 'POST', headers, body: JSON.stringify(body) };
+}
+
+/** Changes something, or asks what does not fit into a URL. */
+export async function post(path, body, options = {}) {
+  return ask(path, { ...options, ...(await posting(body)) }, LONG_PATIENCE_MS);
+}
+
+/** Saves the response to a POST under the name that the node gives it. */
+export async function download(path, body) {
+  const response = await request(path, await posting(body));
+  const file = await response.blob().catch((cause) => {
+    throw new Error('The download was interrupted', { cause });
+  });
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(file);
+  link.download = /filename="(.*)"/.exec(response.headers.get('Content-Disposition'))[1];
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), LONG_PATIENCE_MS);
 }
 
 /** What a reverse proxy answers when the node does not. */

@@ -4,7 +4,7 @@
 
    With single sign-on, each request may reach another node, which would not know the stream. Each feed then has a
    stream of its own. */
-import { RETRY_MS, post, request } from './api.js';
+import { RETRY_MS, post, posting, request } from './api.js';
 
 const NAME = 'moldau-stream';
 /** The node's answer for a stream that has ended. The page that carries it notices that too. */
@@ -103,7 +103,7 @@ function leave() {
 
 /** Reads a feed's own stream until it breaks. `EventSource` would not tell why it was refused. */
 async function readApart(feed, signal) {
-  const response = await request(`/api${feed.path()}`, { signal });
+  const response = await request(`/api${feed.path()}`, { ...(await posting(feed.body)), signal });
   const reader = response.body.pipeThrough(new TextDecoderStream()).getReader();
   feed.on.open?.();
   let unread = '';
@@ -128,7 +128,7 @@ function add(feed) {
     return void readApart(feed, signal).then(ended, ended);
   }
   const run = async () => {
-    await post(address(ofStream, id) + feed.path(), {}).catch((fault) => {
+    await post(address(ofStream, id) + feed.path(), feed.body).catch((fault) => {
       if (!signal.aborted && fault.status !== GONE) fail(feed, fault);
     });
     await aborted(signal);
@@ -150,10 +150,11 @@ function fail(feed, fault) {
 /**
  * Follows a feed until it fails, the page is hidden, or the returned function is called. `path` gives its address below
  * `/api`, and is asked again whenever the stream is replaced. `on` has a function for each kind of event, and `failed`.
+ * `body` is sent as it is at that time.
  */
-export function follow(path, on) {
+export function follow(path, on, body = {}) {
   if (document.hidden) return ignore;
-  const feed = { path, on };
+  const feed = { path, on, body };
   feeds.add(feed);
   if (stream) add(feed);
   join();

@@ -4,7 +4,7 @@ import { fmt } from './format.js';
 import { moldau } from './commands.js';
 import { answered, failed } from './connection.js';
 import { virtual } from './table.js';
-import { RETRY_MS, get } from './api.js';
+import { RETRY_MS, download, get, post } from './api.js';
 import { params, remember } from './address.js';
 import { say, state } from './talk.js';
 import { follow, onReturn } from './feeds.js';
@@ -17,6 +17,8 @@ import { sendRecord } from './record-form.js';
 
 const KEPT_MAX = 5000;
 const OUTCOMES_EVERY_MS = 2000;
+/** The node and reverse proxies refuse long URLs, and the offsets of many partitions make one. */
+const URL_CHARS_MAX = 2000;
 
 export function records(info) {
   let found = [],
@@ -97,9 +99,7 @@ export function records(info) {
   /** Goes on where the search before it came to. */
   async function further() {
     const [mine, from] = [asked, next];
-    const page = await get(`${path}/records?${query({ next })}`).catch((fault) =>
-      say(fault.message),
-    );
+    const page = await post(`${path}/search?${query({})}`, { next }).catch((fault) => say(fault.message));
     if (!page || mine !== asked || from !== next) return;
     found.push(...page.records);
     next = page.next ?? null;
@@ -113,17 +113,28 @@ export function records(info) {
 
   /** Exports the stretch of the topic that the list covers. Newer records have joined it unless `before` is set. */
   function exportLink() {
-    const address = () => `${path}/export?${query({ ...(next && { from: next }), ...(before && { next: before }) })}`;
-    const title = 'The committed records in this list, whole, as a CSV file';
-    const started = async (e) => {
-      e.currentTarget.setAttribute('href', address());
-      const older = next === null ? [] : ['The export has only the records of this list, and not the older ones.'];
-      // A download cannot tell its page anything, so the page asks what the file lacks.
-      const answer = await get(`${address()}&dry=true`).catch((fault) => ({ gaps: [fault.message] }));
-      exportGaps = [...answer.gaps, ...older];
+    const positions = () => ({ ...(next && { from: next }), ...(before && { next: before }) });
+    const address = (more) => `${path}/export?${query(more)}`;
+    const failure = (fault) => {
+      exportGaps.push(`The export failed: ${fault.message}.`);
       showGaps();
     };
-    return h('a.link', { href: address(), download: true, title, onclick: started }, 'Export CSV');
+    const title = 'The committed records in this list, whole, as a CSV file';
+    const started = async (e) => {
+      exportGaps = next === null ? [] : ['The export has only the records of this list, and not the older ones.'];
+      const whole = address(positions());
+      e.currentTarget.setAttribute('href', whole);
+      if (whole.length > URL_CHARS_MAX) {
+        e.preventDefault();
+        say('The download starts when all records have been read', 8000);
+        download(address({}), positions()).catch(failure);
+      }
+      // A download cannot tell its page anything, so the page asks what the file lacks.
+      const answer = await post(address({ dry: true }), positions()).catch((fault) => ({ gaps: [fault.message] }));
+      exportGaps.unshift(...answer.gaps);
+      showGaps();
+    };
+    return h('a.link', { href: address(positions()), download: true, title, onclick: started }, 'Export CSV');
   }
 
   async function refreshOutcomes() {
@@ -306,9 +317,9 @@ export function records(info) {
     stopNews();
     clearTimeout(retry);
     if (until !== null || document.hidden) return answered('news');
-    const wanted = query({ from: positions });
+    const [wanted, body] = [query({}), { from: positions }];
     let isOpen = false;
-    stopNews = follow(() => `/topics/${encodeURIComponent(topic)}/news?${wanted}`, {
+    const on = {
       open() {
         isOpen = true;
         answered('news');
@@ -319,13 +330,14 @@ export function records(info) {
         broken(fault);
       },
       records(came) {
-        wanted.set('from', came.next);
+        body.from = came.next;
         skipped += came.skipped;
         leftOutLive = came.leftOut;
         showGaps();
         offer(came.records.reverse());
       },
-    });
+    };
+    stopNews = follow(() => `/topics/${encodeURIComponent(topic)}/news?${wanted}`, on, body);
   }
 
   function offer(newestFirst) {

@@ -172,6 +172,8 @@ export function settingList(box, { path, scopes, isLong, told }, ...tools) {
     h('div.bar.set-bar', {}, isLong && h('h2', {}, 'Settings'), label, which, tools),
     rows,
   );
+  // Settings may have been changed elsewhere meanwhile, and the form warns by the values that it was given.
+  document.addEventListener('visibilitychange', () => document.hidden || load());
   load();
   return load;
 }

@@ -58,6 +58,24 @@ class RecordsInBrowserTest {
         }
     }
 
+    @Test
+    void aTopicWithManyPartitionsIsPagedExportedAndFollowed() throws Exception {
+        int partitions = 900;
+        String address = "http://127.0.0.1:" + FreePort.next();
+        try (NodeProcess node = NodeProcess.in(home).start("moldau.http.listeners=" + address);
+                var admin = Admin.open(Map.of("bootstrap.servers", node.bootstrap()));
+                var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", node.bootstrap()),
+                        new StringSerializer(), new StringSerializer())) {
+            admin.createTopic(new Admin.NewTopic(TOPIC, partitions, (short) 1, Map.of()), false);
+            for (int i = 0; i < partitions; i++) producer.send(new ProducerRecord<>(TOPIC, i, null, "order " + i));
+            producer.flush();
+
+            Browser.walk(home, "many-partitions.mjs", address, TOPIC);
+
+            assertEquals(List.of(), node.errors());
+        }
+    }
+
     private static void begin(KafkaProducer<String, String> producer, String country, String total) {
         producer.beginTransaction();
         producer.send(order(country, total));
