@@ -19,6 +19,10 @@ final class ReplicaRepair {
         for (DraftPartition each : draft.partitions) {
             boolean isAffected = false;
             for (DraftBroker broker : each.brokers) isAffected |= mustGo.test(each, broker);
+            // The draft shows where a reassignment leads, but a broker is not empty until that has ended.
+            if (reason == MoveReason.DRAIN) {
+                for (int id : each.source.replicas()) isAffected |= mustGo.test(each, draft.broker(id));
+            }
             if (!isAffected || !isOpen(each)) continue;
             List<Integer> before = each.brokerIds();
             for (int slot = 0; slot < each.brokers.length; slot++) {

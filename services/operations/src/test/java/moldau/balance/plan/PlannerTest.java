@@ -74,6 +74,13 @@ class PlannerTest {
     }
 
     @Test
+    void aDrainNamesAReplicaThatIsStillLeaving() {
+        Layouts cluster = Layouts.ofBrokers(3).add("t", 1, 0, 1).reassigning(FIRST, 2);
+
+        assertEquals(Map.of(Obstacle.REASSIGNING, List.of(FIRST)), cluster.command().drain(1).plan().obstacles());
+    }
+
+    @Test
     void aLostBrokerIsDrainedOfWhatCanBeCopied() {
         BalancePlan plan = Layouts.ofBrokers(3).fenced(3).add("t", 1, 0, 3).add("t", 1, 0, 3, 1)
                 .command().drain(3).plan();

@@ -1,6 +1,7 @@
 package moldau.trials.nodes;
 
 import static moldau.trials.nodes.GrowingCluster.await;
+import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,8 +15,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import moldau.balance.CommandedMoves;
 import moldau.balance.plan.BalancePolicy;
 import moldau.broker.config.BalanceSettings;
@@ -28,10 +31,12 @@ import moldau.state.cluster.KeptTopics;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
@@ -155,7 +160,7 @@ class BrokerRemovalTest {
             }
 
             // The removal fails after it has begun, because a topic that cannot leave appears during the question.
-            String text = removeAfterQuestion(Exit.FAILED, at, 2, () -> {
+            String text = afterQuestion(Exit.FAILED, at, "remove", 2, () -> {
                 admin.createTopics(List.of(new NewTopic("late", Map.of(0, List.of(1, 2))))).all().get();
                 NewLeaders.await(admin, "late", 1);
             });
@@ -226,7 +231,7 @@ class BrokerRemovalTest {
             second.stop();
             await(() -> first.vitals().image().broker(2) instanceof BrokerImage it && it.fenced());
 
-            String text = removeAfterQuestion(Exit.OK, first.bootstrap(), 2, () -> {
+            String text = afterQuestion(Exit.OK, first.bootstrap(), "remove", 2, () -> {
                 second.start();
                 await(() -> admin.describeCluster().nodes().get().size() == 2);
                 admin.createTopics(List.of(new NewTopic("t", Map.of(0, List.of(2))))).all().get();
@@ -239,13 +244,51 @@ class BrokerRemovalTest {
         }
     }
 
+    @Test
+    void aBrokerIsNotEmptyWhileItsReplicaMovesToABrokerThatHasStopped() throws Exception {
+        int port = FreePort.next();
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+                var first = broker(1, "a", port); var second = broker(2, "a", port); var third = broker(3, "a", port);
+                var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()))) {
+            String at = first.bootstrap();
+            admin.createTopics(List.of(new NewTopic("t", Map.of(0, List.of(2))))).all().get();
+            third.stop();
+            await(() -> Stream.of(first, second).map(each -> each.vitals().image()).allMatch(each -> each.isActive(2)
+                    && each.topic("t") != null && each.broker(3) instanceof BrokerImage it && it.fenced()));
+            admin.alterPartitionReassignments(Map.of(new TopicPartition("t", 0),
+                    Optional.of(new NewPartitionReassignment(List.of(3))))).all().get();
+
+            assertAll(Stream.of("drain", "remove").map(verb -> () -> assertTrue(
+                    moldau(Exit.FAILED, at, "broker", verb, "2", "--yes").contains("t-0, cannot leave broker 2"))));
+        }
+    }
+
+    @Test
+    void aDrainFailsWhenItsOnlyTargetStops() throws Exception {
+        int port = FreePort.next();
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+                var first = broker(1, "a", port); var second = broker(2, "a", port);
+                var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()))) {
+            admin.createTopics(List.of(new NewTopic("t", Map.of(0, List.of(1))))).all().get();
+            await(() -> Stream.of(first, second).map(each -> each.vitals().image())
+                    .allMatch(each -> each.isActive(2) && each.topic("t") != null));
+
+            String text = afterQuestion(Exit.FAILED, first.bootstrap(), "drain", 1, () -> {
+                second.stop();
+                await(() -> first.vitals().image().broker(2) instanceof BrokerImage it && it.fenced());
+            });
+
+            assertTrue(text.contains("t-0, cannot leave broker 1"), text);
+        }
+    }
+
     private static boolean isCordoned(Admin admin, int broker) throws Exception {
         return admin.describeLogDirs(List.of(broker)).allDescriptions().get().get(broker).values().iterator().next()
                 .isCordoned();
     }
 
-    /// Removes a broker as a person who answers the question only after `meanwhile`. Returns what was printed.
-    private static String removeAfterQuestion(int exit, String bootstrap, int broker, Executable meanwhile) {
+    /// Empties a broker as a person who answers the question only after `meanwhile`. Returns what was printed.
+    private static String afterQuestion(int exit, String bootstrap, String verb, int broker, Executable meanwhile) {
         var said = new ByteArrayOutputStream();
         var out = new PrintStream(said, true, StandardCharsets.UTF_8);
         var yes = new ByteArrayInputStream("y\n".getBytes(StandardCharsets.UTF_8)) {
@@ -256,7 +299,7 @@ class BrokerRemovalTest {
             }
         };
         int found = Main.run(new Terminal(yes, out, out, Map.of(), true, false, false),
-                List.of("broker", "remove", "" + broker, "-b", bootstrap));
+                List.of("broker", verb, "" + broker, "-b", bootstrap));
         assertEquals(exit, found, said.toString(StandardCharsets.UTF_8));
         return said.toString(StandardCharsets.UTF_8);
     }

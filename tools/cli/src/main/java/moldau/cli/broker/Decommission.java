@@ -91,9 +91,9 @@ final class Decommission {
         if (!moves.layout().brokers().containsKey(broker)) throw unknown();
         refuseHiddenTopics();
         BalancePlan plan = showPlan();
-        int stays = plan.blockedBy(Obstacle.NO_BROKER).size();
-        if (stays > 0) {
-            out.println(stays + " replicas stay on broker " + broker
+        Set<TopicPartition> stays = Set.copyOf(plan.blockedBy(Obstacle.NO_BROKER));
+        if (!stays.isEmpty()) {
+            out.println(stays.size() + " replicas stay on broker " + broker
                     + " because no other broker can take them; it will not lead them");
             if (!isRunning()) out.println("  to restore these replicas, add a broker and run this command again");
         }
@@ -109,8 +109,8 @@ final class Decommission {
             if (isRunning()) moves.listAsDrained(broker);
             plan = empty(plan);
         }
-        refuseIfBlocked(plan, List.of(Obstacle.NO_LEADER, Obstacle.NO_ROOM));
-        if (!isRunning() && stays == 0 && !given.has("--dry-run")) {
+        refuseUnlessAllCanMove(plan, stays);
+        if (!isRunning() && stays.isEmpty() && !given.has("--dry-run")) {
             out.println("to remove the broker permanently: bin/kafka-cluster.sh unregister --id " + broker
                     + " --bootstrap-server " + cluster.address() + "; if it is a voter, also: moldau quorum leave "
                     + broker);
@@ -132,7 +132,7 @@ final class Decommission {
             throw Failure.of(Exit.FAILED, "M-2037 CANNOT_MOVE", "broker " + broker + " is the only running broker");
         }
         BalancePlan plan = showPlan();
-        refuseUnlessAllCanMove(plan);
+        refuseUnlessAllCanMove(plan, Set.of());
         refuseFewerRacks(plan);
         checkDeletedTopics();
         boolean leavesQuorum = voter.isPresent() && !voter.get().isQuorumStatic();
@@ -152,7 +152,7 @@ final class Decommission {
         }
         Runnable callOff = moves.beginRemoval(broker);
         try {
-            refuseUnlessAllCanMove(empty(plan));
+            refuseUnlessAllCanMove(empty(plan), Set.of());
             checkDeletedTopics();
             if (leavesQuorum) leaveQuorum();
             else if (voter.isPresent()) {
@@ -290,9 +290,12 @@ final class Decommission {
                 .map(ClusterLayout.Partition::name).toList();
     }
 
-    private void refuseUnlessAllCanMove(BalancePlan plan) {
-        refuseIfBlocked(plan, List.of(Obstacle.NO_LEADER, Obstacle.NO_BROKER, Obstacle.NO_ROOM,
-                Obstacle.NO_REMOTE_STORAGE, Obstacle.ONLY_APACHE, Obstacle.UNASSIGNABLE));
+    /// @param stays the partitions of which the operator has been told that no other broker can take them
+    private void refuseUnlessAllCanMove(BalancePlan plan, Set<TopicPartition> stays) {
+        refuseIfBlocked(plan, List.of(Obstacle.NO_LEADER));
+        if (!stays.containsAll(plan.blockedBy(Obstacle.NO_BROKER))) refuseIfBlocked(plan, List.of(Obstacle.NO_BROKER));
+        refuseIfBlocked(plan,
+                List.of(Obstacle.NO_ROOM, Obstacle.NO_REMOTE_STORAGE, Obstacle.ONLY_APACHE, Obstacle.UNASSIGNABLE));
         if (!reassigning().containsAll(plan.blockedBy(Obstacle.REASSIGNING))) {
             refuseIfBlocked(plan, List.of(Obstacle.REASSIGNING));
         }
