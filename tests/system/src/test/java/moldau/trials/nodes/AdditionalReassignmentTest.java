@@ -11,6 +11,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// `kafka-reassign-partitions.sh --execute --additional --throttle` while another partition of the topic moves.
+/// The throttles of `kafka-reassign-partitions.sh` when other moves run, or a topic of its plan is gone.
 @Tag("services")
 class AdditionalReassignmentTest {
     @TempDir
@@ -67,17 +68,41 @@ class AdditionalReassignmentTest {
             Path plan = Files.writeString(dir.resolve("plan.json"), """
                     {"version": 1, "partitions": [{"topic": "t", "partition": 1, "replicas": [2]}]}""");
 
-            var said = new ByteArrayOutputStream();
-            var out = new PrintStream(said, true, StandardCharsets.UTF_8);
-            int exit = Main.run(new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false, false, false),
-                    List.of("kafka-reassign-partitions", "--bootstrap-server", first.bootstrap(), "--execute",
-                            "--additional", "--throttle", "1000000", "--reassignment-json-file", plan.toString()));
+            reassign(first, plan, "--execute", "--additional", "--throttle", "1000000");
 
-            assertEquals(Exit.OK, exit, said.toString(StandardCharsets.UTF_8));
             await(() -> throttled(first, FOLLOWER_REPLICAS).contains("1:2")
                     && throttled(first, LEADER_REPLICAS).contains("1:1"));
             assertEquals(Set.of("0:1", "1:1"), throttled(first, LEADER_REPLICAS));
             assertEquals(Set.of("0:3", "1:2"), throttled(first, FOLLOWER_REPLICAS));
         }
+    }
+
+    @Test
+    void aDeletedTopicInThePlanLeavesNoOtherTopicThrottled() throws Exception {
+        int port = FreePort.next();
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+                var only = broker(1, port);
+                var apache = AdminClient.create(Map.of("bootstrap.servers", only.bootstrap()))) {
+            apache.createTopics(List.of(new NewTopic("t", 1, (short) 1).configs(Map.of(LEADER_REPLICAS, "0:1"))))
+                    .all().get();
+            await(() -> throttled(only, LEADER_REPLICAS).contains("0:1"));
+            Path plan = Files.writeString(dir.resolve("plan.json"), """
+                    {"version": 1, "partitions": [{"topic": "deleted", "partition": 0, "replicas": [1]},
+                            {"topic": "t", "partition": 0, "replicas": [1]}]}""");
+
+            reassign(only, plan, "--verify");
+
+            await(() -> throttled(only, LEADER_REPLICAS).isEmpty());
+        }
+    }
+
+    private static void reassign(RunningNode node, Path plan, String... options) {
+        var said = new ByteArrayOutputStream();
+        var out = new PrintStream(said, true, StandardCharsets.UTF_8);
+        var words = new ArrayList<>(List.of("kafka-reassign-partitions", "--bootstrap-server", node.bootstrap(),
+                "--reassignment-json-file", plan.toString()));
+        words.addAll(List.of(options));
+        var terminal = new Terminal(InputStream.nullInputStream(), out, out, Map.of(), false, false, false);
+        assertEquals(Exit.OK, Main.run(terminal, words), () -> said.toString(StandardCharsets.UTF_8));
     }
 }

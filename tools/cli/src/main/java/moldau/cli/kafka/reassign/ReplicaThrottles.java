@@ -18,7 +18,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.client.Admin;
 import moldau.client.Admin.ConfigOp;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
+import moldau.wire.Errors;
 import moldau.wire.message.ListPartitionReassignmentsResponse.Partition;
 
 /// The configs that hold a reassignment back (KIP-73): which replicas, by topic, and how fast, by broker.
@@ -102,7 +104,13 @@ final class ReplicaThrottles {
         }
         out.println("Clearing topic-level throttles on topic" + Reassignment.plural(topics.size())
                 + " " + Reassignment.comma(topics));
-        for (String each : topics) admin.alterConfigs(Admin.TOPIC, each, deleted(LEADER_REPLICAS, FOLLOWER_REPLICAS));
+        for (String each : topics) {
+            try {
+                admin.alterConfigs(Admin.TOPIC, each, deleted(LEADER_REPLICAS, FOLLOWER_REPLICAS));
+            } catch (Refused e) {
+                if (e.code() != Errors.UNKNOWN_TOPIC_OR_PARTITION) throw e;
+            }
+        }
     }
 
     private static List<ConfigOp> deleted(String... keys) {
