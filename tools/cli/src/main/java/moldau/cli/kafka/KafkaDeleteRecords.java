@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import moldau.base.settings.SavedText;
-import moldau.cli.kafka.tool.Misspelt;
+import moldau.cli.kafka.tool.PlanValues;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
@@ -97,8 +97,8 @@ final class KafkaDeleteRecords {
                 json.nextToken();
                 switch (name) {
                     case "topic" -> row.topic = json.getString();
-                    case "partition" -> row.partition = json.getIntValue();
-                    case "offset" -> row.offset = json.getLongValue();
+                    case "partition" -> row.partition = PlanValues.integer(json);
+                    case "offset" -> row.offset = PlanValues.offset(json);
                     case "version" -> {
                         if (json.getIntValue() != 1) {
                             throw Failure.usage("Not supported version field value " + json.getIntValue());
@@ -108,7 +108,7 @@ final class KafkaDeleteRecords {
                         hasPartitions = true;
                         depth += json.currentToken() == JsonToken.START_OBJECT ? 1 : 0;
                     }
-                    default -> Misspelt.check(name, "version", "partitions", "topic", "partition", "offset");
+                    default -> PlanValues.skip(json, name, "version", "partitions", "topic", "partition", "offset");
                 }
             }
             if (!hasPartitions) throw Failure.usage("Missing partitions field");

@@ -3,7 +3,7 @@ package moldau.cli.kafka.reassign;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import moldau.cli.kafka.tool.Misspelt;
+import moldau.cli.kafka.tool.PlanValues;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.client.TopicPartition;
@@ -46,12 +46,9 @@ final class PartitionsFile {
                 json.nextToken();
                 switch (name) {
                     case "topic" -> topic = json.getString();
-                    case "partition" -> partition = json.getIntValue();
+                    case "partition" -> partition = PlanValues.integer(json);
                     case "partitions" -> {}
-                    default -> {
-                        Misspelt.check(name, "topic", "partition", "partitions");
-                        json.skipChildren();
-                    }
+                    default -> PlanValues.skip(json, name, "topic", "partition", "partitions");
                 }
             }
         } catch (JacksonException e) {

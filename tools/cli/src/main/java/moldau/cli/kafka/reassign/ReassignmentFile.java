@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import moldau.cli.kafka.tool.Misspelt;
+import moldau.cli.kafka.tool.PlanValues;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Json;
@@ -48,25 +48,23 @@ public record ReassignmentFile(
     private static final class Row {
         String topic = "";
         int partition = -1;
-        final List<Integer> replicas = new ArrayList<>();
-        final List<String> directories = new ArrayList<>();
+        List<Integer> replicas = List.of();
+        List<String> directories = List.of();
 
         void read(JsonParser json, String name) {
             json.nextToken();
             switch (name) {
                 case "topic" -> topic = json.getString();
-                case "partition" -> partition = json.getIntValue();
-                case "replicas" -> {
-                    while (json.nextToken() != JsonToken.END_ARRAY) replicas.add(json.getIntValue());
-                }
-                case "log_dirs" -> {
-                    while (json.nextToken() != JsonToken.END_ARRAY) directories.add(json.getString());
-                }
+                case "partition" -> partition = PlanValues.integer(json);
+                case "replicas" -> replicas = PlanValues.list(json, PlanValues::integer);
+                case "log_dirs" -> directories = PlanValues.list(json, JsonParser::getString);
                 case "version" -> {
                     if (json.getIntValue() != 1) throw refused("Not supported version field value "
                             + json.getIntValue());
                 }
-                default -> Misspelt.check(name, "topic", "partition", "partitions", "replicas", "log_dirs", "version");
+                case "partitions" -> {}
+                default -> PlanValues.skip(json, name, "topic", "partition", "partitions", "replicas", "log_dirs",
+                        "version");
             }
         }
     }
@@ -121,8 +119,13 @@ public record ReassignmentFile(
         var found = new ArrayList<String>();
         try (JsonParser json = new JsonFactory().createParser(ObjectReadContext.empty(), text)) {
             for (JsonToken token; (token = json.nextToken()) != null; ) {
-                if (token != JsonToken.PROPERTY_NAME || !json.currentName().equals("topic")) continue;
+                if (token != JsonToken.PROPERTY_NAME || json.currentName().equals("topics")) continue;
+                String name = json.currentName();
                 json.nextToken();
+                if (!name.equals("topic")) {
+                    PlanValues.skip(json, name, "topics", "topic", "version");
+                    continue;
+                }
                 if (found.contains(json.getString())) {
                     throw refused("List of topics to reassign contains duplicate entries: [" + json.getString() + "]");
                 }
