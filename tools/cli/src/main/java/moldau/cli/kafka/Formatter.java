@@ -2,9 +2,9 @@ package moldau.cli.kafka;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -30,7 +30,16 @@ final class Formatter {
     private final Kind headers;
 
     /// What bytes stand for.
-    private enum Kind { BYTES, SHORT, INTEGER, LONG, FLOAT, DOUBLE, UUID, BOOLEAN }
+    private enum Kind {
+        BYTES(0), SHORT(2), INTEGER(4), LONG(8), FLOAT(4), DOUBLE(8), UUID(0), BOOLEAN(1);
+
+        /// The number of bytes, or 0 if it varies.
+        private final int size;
+
+        Kind(int size) {
+            this.size = size;
+        }
+    }
 
     Formatter(PrintStream out, Map<String, String> properties) {
         this.out = out;
@@ -72,25 +81,25 @@ final class Formatter {
     }
 
     void print(Received record, int deliveries) {
-        var line = new ByteArrayOutputStream();
+        var fields = new ArrayList<byte[]>();
         if (prints("timestamp", false)) {
-            field(line, bytes(record.timestampMs() < 0 ? "NO_TIMESTAMP"
+            fields.add(bytes(record.timestampMs() < 0 ? "NO_TIMESTAMP"
                     : (record.appendTime() ? "LogAppendTime:" : "CreateTime:") + record.timestampMs()));
         }
-        if (prints("partition", false)) field(line, bytes("Partition:" + record.partition()));
-        if (prints("offset", false)) field(line, bytes("Offset:" + record.offset()));
-        if (prints("delivery", false)) field(line, bytes("Delivery:" + (deliveries > 0 ? deliveries : "NOT_PRESENT")));
-        if (prints("epoch", false)) field(line, bytes("Epoch:" + record.leaderEpoch()));
-        if (prints("headers", false)) field(line, headers(record));
-        if (prints("key", false)) field(line, text(keys, record.key()));
-        if (prints("value", true)) field(line, text(values, record.value()));
+        if (prints("partition", false)) fields.add(bytes("Partition:" + record.partition()));
+        if (prints("offset", false)) fields.add(bytes("Offset:" + record.offset()));
+        if (prints("delivery", false)) fields.add(bytes("Delivery:" + (deliveries > 0 ? deliveries : "NOT_PRESENT")));
+        if (prints("epoch", false)) fields.add(bytes("Epoch:" + record.leaderEpoch()));
+        if (prints("headers", false)) fields.add(headers(record));
+        if (prints("key", false)) fields.add(text(keys, record.key()));
+        if (prints("value", true)) fields.add(text(values, record.value()));
+        var line = new ByteArrayOutputStream();
+        for (int i = 0; i < fields.size(); i++) {
+            if (i > 0) line.writeBytes(keySeparator);
+            line.writeBytes(fields.get(i));
+        }
         line.writeBytes(lineSeparator);
         out.write(line.toByteArray(), 0, line.size());
-    }
-
-    private void field(ByteArrayOutputStream line, byte[] bytes) {
-        if (line.size() > 0) line.writeBytes(keySeparator);
-        line.writeBytes(bytes);
     }
 
     private byte[] headers(Received record) {
@@ -113,6 +122,7 @@ final class Formatter {
 
     private byte[] text(Kind kind, byte[] bytes) {
         if (bytes == null) return nullLiteral;
+        if (kind.size > 0 && bytes.length != kind.size) throw notOf(kind);
         var in = ByteBuffer.wrap(bytes);
         try {
             return switch (kind) {
@@ -125,8 +135,12 @@ final class Formatter {
                 case UUID -> bytes(UUID.fromString(new String(bytes, StandardCharsets.UTF_8)).toString());
                 case BOOLEAN -> bytes(Boolean.toString(in.get() != 0));
             };
-        } catch (BufferUnderflowException | IllegalArgumentException e) {
-            throw Failure.usage("Size of data received by the deserializer is not that of " + kind);
+        } catch (IllegalArgumentException e) {
+            throw notOf(kind);
         }
+    }
+
+    private static Failure notOf(Kind kind) {
+        return Failure.usage("Size of data received by the deserializer is not that of " + kind);
     }
 }

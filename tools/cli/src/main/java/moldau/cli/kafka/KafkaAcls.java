@@ -80,10 +80,12 @@ final class KafkaAcls {
 
     private final Terminal terminal;
     private final Arguments given;
+    private final Lines answers;
 
     private KafkaAcls(Terminal terminal, Arguments given) {
         this.terminal = terminal;
         this.given = given;
+        this.answers = new Lines(terminal.in());
     }
 
     static int run(Terminal terminal, List<String> words) {
@@ -214,8 +216,9 @@ final class KafkaAcls {
         if (given.has("--force")) return true;
         terminal.out().println(question);
         terminal.out().flush();
-        String answer = Lines.read(terminal.in());
-        return answer != null && answer.equalsIgnoreCase("y");
+        byte[] answer = answers.next();
+        if (answer == null) throw Failure.usage("There is no answer, so these ACLs stay. In a script, add --force.");
+        return answer.length == 1 && (answer[0] == 'y' || answer[0] == 'Y');
     }
 
     private void list(ClusterClients cluster) {

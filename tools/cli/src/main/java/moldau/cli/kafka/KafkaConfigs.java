@@ -6,6 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import moldau.cli.kafka.tool.Tool;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
@@ -286,13 +288,15 @@ final class KafkaConfigs {
     private static Map<String, String> set(Arguments given) {
         Map<String, String> set = new LinkedHashMap<>();
         if (given.has("--add-config-file")) set.putAll(SettingsFile.read(given.get("--add-config-file", "")));
-        if (given.has("--add-config")) set.putAll(pairs(given, given.get("--add-config", "")));
+        for (String each : given.all("--add-config")) set.putAll(pairs(given, each));
         return set;
     }
 
     private static List<String> unset(Arguments given) {
         List<String> unset = new ArrayList<>();
-        for (String each : given.get("--delete-config", "").split(",")) if (!each.isBlank()) unset.add(each.trim());
+        for (String each : String.join(",", given.all("--delete-config")).split(",")) {
+            if (!each.isBlank()) unset.add(each.trim());
+        }
         return unset;
     }
 
@@ -318,7 +322,7 @@ final class KafkaConfigs {
                         + " that contains commas in brackets: key=[a,b].");
             }
             boolean isBracketed = equals + 1 < text.length() && text.charAt(equals + 1) == '[';
-            int end = isBracketed ? text.indexOf(']', equals) : text.indexOf(',', equals);
+            int end = isBracketed ? closingBracket(text, equals) : text.indexOf(',', equals);
             if (end < 0) end = text.length();
             String value = text.substring(equals + (isBracketed ? 2 : 1), end);
             pairs.put(text.substring(from, equals).trim(), value);
@@ -326,5 +330,11 @@ final class KafkaConfigs {
             from = from < 0 ? text.length() : from + 1;
         }
         return pairs;
+    }
+
+    /// A password, a pattern or an IPv6 address may have brackets too, so only one at the end of a pair closes a value.
+    private static int closingBracket(String text, int from) {
+        Matcher closing = Pattern.compile("]\\s*(,|$)").matcher(text);
+        return closing.find(from) ? closing.start() : -1;
     }
 }

@@ -33,12 +33,14 @@ final class KafkaConsoleConsumer {
     private final Terminal terminal;
     private final RecordFormatter formatter;
     private final long countMax;
+    private final boolean skipsUnprintable;
     private long count;
 
-    private KafkaConsoleConsumer(Terminal terminal, RecordFormatter formatter, long countMax) {
+    private KafkaConsoleConsumer(Terminal terminal, Arguments given) {
         this.terminal = terminal;
-        this.formatter = formatter;
-        this.countMax = countMax;
+        this.formatter = RecordFormatter.of(terminal, given);
+        this.countMax = given.number("--max-messages", -1);
+        this.skipsUnprintable = given.has("--skip-message-on-error");
     }
 
     private static Grammar grammar() {
@@ -61,7 +63,7 @@ final class KafkaConsoleConsumer {
                 .value("--key-deserializer", "class", "the class to use; only Kafka's built-in classes are supported")
                 .value("--value-deserializer", "class",
                         "the class to use; only Kafka's built-in classes are supported")
-                .flag("--skip-message-on-error", "accepted for compatibility, and ignored")
+                .flag("--skip-message-on-error", "skip a record that cannot be formatted, and continue")
                 .flag("--enable-systest-events", "accepted for compatibility, and ignored");
     }
 
@@ -71,8 +73,7 @@ final class KafkaConsoleConsumer {
         Map<String, String> settings = Tool.settings(given,
                 given.has("--consumer.config") ? "--consumer.config" : "--command-config", "--consumer-property");
         ConsoleConsumerChecks.check(given, settings);
-        var it = new KafkaConsoleConsumer(
-                terminal, RecordFormatter.of(terminal, given), given.number("--max-messages", -1));
+        var it = new KafkaConsoleConsumer(terminal, given);
         int exit = Exit.OK;
         try (Stopping stopping = Stopping.onSignal();
                 var cluster = new ClusterClients(given.get("--bootstrap-server", ""), settings)) {
@@ -112,7 +113,6 @@ final class KafkaConsoleConsumer {
         while ((countMax < 0 || count < countMax) && !stopping.isAsked()) {
             List<Received> records = consumer.poll(WAIT);
             print(consumer, records);
-            terminal.out().flush();
             if (!records.isEmpty()) {
                 lastNs = System.nanoTime();
                 continue;
@@ -125,18 +125,32 @@ final class KafkaConsoleConsumer {
         }
     }
 
-    /// What came and is not printed any more is the group's next.
+    /// The consumer commits its position when it closes, also after a failure. So it goes back to the records that were
+    /// not printed, which the group then reads next.
     private void print(Consumer consumer, List<Received> records) {
-        Map<TopicPartition, Long> unprinted = new TreeMap<>();
-        for (Received each : records) {
-            if (countMax < 0 || count < countMax) {
-                formatter.print(each, 0);
-                count++;
-            } else {
+        int done = 0;
+        try {
+            for (; done < records.size() && (countMax < 0 || count < countMax); done++, count++) {
+                print(records.get(done));
+            }
+        } finally {
+            terminal.out().flush();
+            Map<TopicPartition, Long> unprinted = new TreeMap<>();
+            for (Received each : records.subList(done, records.size())) {
                 unprinted.putIfAbsent(new TopicPartition(each.topic(), each.partition()), each.offset());
             }
+            unprinted.forEach(consumer::seek);
         }
-        unprinted.forEach(consumer::seek);
+    }
+
+    private void print(Received record) {
+        try {
+            formatter.print(record, 0);
+        } catch (Failure unprintable) {
+            String which = "offset " + record.offset() + " of " + record.topic() + "-" + record.partition();
+            if (!skipsUnprintable) throw unprintable.hint("to skip " + which, "--skip-message-on-error");
+            terminal.err().println("Skipping " + which + ": " + unprintable.getMessage());
+        }
     }
 
     private static Pattern pattern(Arguments given) {
@@ -174,9 +188,11 @@ final class KafkaConsoleConsumer {
     private static List<String> topics(Arguments given, ClusterClients cluster) {
         if (given.has("--topic")) return List.of(given.get("--topic", ""));
         Pattern wanted = pattern(given);
+        boolean withInternal = cluster.settings().getOrDefault("exclude.internal.topics", "").strip()
+                .equalsIgnoreCase("false");
         var names = new ArrayList<String>();
         for (MetadataResponse.Topic each : cluster.admin().topics()) {
-            if (wanted.matcher(each.name()).matches()) names.add(each.name());
+            if (wanted.matcher(each.name()).matches() && (withInternal || !each.isInternal())) names.add(each.name());
         }
         return names;
     }

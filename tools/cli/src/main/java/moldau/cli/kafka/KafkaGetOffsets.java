@@ -48,7 +48,9 @@ final class KafkaGetOffsets {
                 if (given.has("--exclude-internal-topics") && topic.isInternal()) continue;
                 for (MetadataResponse.Partition each : topic.partitions()) {
                     var at = new TopicPartition(topic.name(), each.partitionIndex());
-                    if (wanted.test(at) && each.leaderId() >= 0) asked.put(at, time);
+                    if (!wanted.test(at)) continue;
+                    if (each.leaderId() >= 0) asked.put(at, time);
+                    else terminal.err().println("Skipping " + at + ", which has no leader");
                 }
             }
             if (asked.isEmpty()) {

@@ -235,7 +235,11 @@ final class KafkaTopics {
         List<String> names = topics.stream().map(MetadataResponse.Topic::name).toList();
         if (names.isEmpty()) return;
         Map<String, List<DescribeConfigsResponse.Config>> configs = admin.configs(Admin.TOPIC, names);
+        boolean filtersByConfigs = given.has("--under-min-isr-partitions") || given.has("--at-min-isr-partitions")
+                || given.has("--topics-with-overrides");
         for (DescribeTopicPartitionsResponse.Topic each : admin.describeTopics(names)) {
+            // Settings that were refused must not pass for the defaults. Asking for one topic throws the refusal.
+            if (filtersByConfigs) configs.computeIfAbsent(each.name(), name -> admin.configs(Admin.TOPIC, name, null));
             describe(out, given, each, configs.getOrDefault(each.name(), List.of()));
         }
     }

@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoField;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,10 @@ final class OffsetReset {
     /// As Kafka's tool counts them up.
     private static final List<String> SCENARIOS = List.of("--to-offset", "--to-datetime", "--by-duration",
             "--to-earliest", "--to-latest", "--to-current", "--shift-by", "--from-file");
+    /// A time is in UTC unless it ends in a zone such as `+02`, `+0200` or `+02:00`.
+    private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder()
+            .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME).parseLenient().optionalStart().appendOffset("+HH", "Z")
+            .optionalEnd().parseDefaulting(ChronoField.OFFSET_SECONDS, 0).toFormatter();
 
     private final Arguments given;
     private final Admin admin;
@@ -236,9 +241,7 @@ final class OffsetReset {
         }
         String text = given.get("--to-datetime", "");
         try {
-            boolean hasZone = text.endsWith("Z") || text.matches(".*[+-]\\d\\d:?\\d\\d");
-            return hasZone ? OffsetDateTime.parse(text).toInstant().toEpochMilli()
-                    : LocalDateTime.parse(text).toInstant(ZoneOffset.UTC).toEpochMilli();
+            return OffsetDateTime.parse(text, TIME).toInstant().toEpochMilli();
         } catch (DateTimeParseException e) {
             throw new IllegalArgumentException("'" + text + "' is not a time such as 2026-11-01T00:00:00.000");
         }

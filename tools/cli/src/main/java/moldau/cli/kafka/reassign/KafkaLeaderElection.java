@@ -42,7 +42,8 @@ public final class KafkaLeaderElection {
                     + "' of option election-type");
         };
         List<TopicPartition> wanted = partitions(given);
-        try (ClusterClients cluster = Tool.open(terminal, given)) {
+        String file = given.has("--command-config") ? "--command-config" : "--admin.config";
+        try (ClusterClients cluster = Tool.openEither(terminal, given, file)) {
             return elect(terminal, cluster, wanted, unclean);
         } catch (Refused | Unreachable e) {
             throw Failure.of(Exit.FAILED, "", Tool.words(e));
