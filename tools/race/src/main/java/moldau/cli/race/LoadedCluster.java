@@ -135,18 +135,35 @@ final class LoadedCluster implements AutoCloseable {
 
     /// Returns when the brokers have done the work that follows, so that it counts for no run.
     void deleteTopic(String topic) throws IOException, InterruptedException {
-        admin.deleteTopic(topic);
+        deleteWithinQuota(topic);
         topics.remove(topic);
         Thread.sleep(1000);
         ProcessMeter.awaitRest(meters());
+    }
+
+    /// Creating the topic may have used up a quota on changes of partitions, which must not leave the topic behind.
+    private void deleteWithinQuota(String topic) throws InterruptedException {
+        for (long began = System.nanoTime(); ; Thread.sleep(PROBE_MS)) {
+            try {
+                admin.deleteTopic(topic);
+                return;
+            } catch (Refused e) {
+                if (e.code() != Errors.THROTTLING_QUOTA_EXCEEDED
+                        || System.nanoTime() - began + e.throttleTimeMs() * 1_000_000L > PATIENCE_NANOS) {
+                    throw e;
+                }
+                Thread.sleep(e.throttleTimeMs());
+            }
+        }
     }
 
     private synchronized void deleteTopics() {
         isOver = true;
         for (String each : topics) {
             try {
-                admin.deleteTopic(each);
-            } catch (Refused | Unreachable e) {
+                deleteWithinQuota(each);
+            } catch (Refused | Unreachable | InterruptedException e) {
+                if (e instanceof InterruptedException) Thread.currentThread().interrupt();
                 if (e instanceof Refused refused && refused.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION) continue;
                 System.err.println("moldau: could not delete the topic " + each + ": " + e.getMessage());
             }

@@ -27,6 +27,8 @@ final class RaceMethod {
 
     static List<String> ofBrokers(Arguments given) throws IOException {
         return List.of(writtenBy(given) + "the load came from " + machine() + ".",
+                "That machine and its network may limit the rates, and add to the latencies. Whether the brokers are"
+                        + " warm, and whether they read a backlog from their disks, is not checked.",
                 "A ratio is the first cluster's figure divided by the second's.");
     }
 
@@ -51,7 +53,10 @@ final class RaceMethod {
                 "The table gives the median, minimum and maximum. CPU is that of all brokers, with the kernel and"
                         + " without JIT compilation, and bytes are the records' values before compression.",
                 "Fixed rates are a quarter or half of the last cluster's highest rate, and latency counts from when a"
-                        + " batch was due.");
+                        + " batch was due.",
+                "A topic is replaced before it exceeds about 1 GB. Creating it, its first writes and deleting it are"
+                        + " not measured, not even in the lines on a start, whose runs have new clusters and no other"
+                        + " warm-up.");
     }
 
     private static String writtenBy(Arguments given) {

@@ -17,6 +17,7 @@ import moldau.wire.message.ResponseHeader;
 
 /// A connection that carries requests of one API, without blocking. Closing its selector's keys closes it.
 final class BrokerSocket {
+    private static final String CLIENT_ID = "moldau-race";
     private static final int CONNECT_MS = 30_000;
     private static final int BUFFER_BYTES_MIN = 2048;
     private static final int RESPONSE_BYTES_MAX = 64 << 20;
@@ -84,12 +85,19 @@ final class BrokerSocket {
     void send(Message request) throws IOException {
         assert !isWriting();
         int frame = writer.begin().beginFrame();
-        new RequestHeader(api.key(), version, sent++, "moldau-race").write(writer, api.requestHeaderVersion(version));
+        new RequestHeader(api.key(), version, sent++, CLIENT_ID).write(writer, api.requestHeaderVersion(version));
         request.write(writer, version);
         writer.endFrame(frame);
         if (writer.size() > out.capacity()) out = bufferFor((int) writer.size());
         writer.copyTo(out.clear()).flip();
         write();
+    }
+
+    /// The figures of a run that a broker has throttled would be those of its quota.
+    void checkNotThrottled(int throttleTimeMs) throws IOException {
+        if (throttleTimeMs <= 0) return;
+        throw new IOException("the broker at " + endpoint + " throttled the load, so its quota would be measured;"
+                + " raise the quotas of the client id " + CLIENT_ID);
     }
 
     private void write() throws IOException {

@@ -68,6 +68,7 @@ final class ConsumerConnection {
 
     private void fetched(WireReader body, short version) throws IOException {
         FetchResponse response = FetchResponse.read(body, version);
+        socket.checkNotThrottled(response.throttleTimeMs());
         if (response.errorCode() == Errors.NONE) {
             session.answered(response);
             for (FetchResponse.Topic topic : response.responses()) {

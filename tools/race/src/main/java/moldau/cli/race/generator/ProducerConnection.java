@@ -86,7 +86,9 @@ final class ProducerConnection {
     private void acknowledged(WireReader body, short version) throws IOException {
         long nowNanos = System.nanoTime();
         int missing = inFlight.remove();
-        for (ProduceResponse.Topic topic : ProduceResponse.read(body, version).responses()) {
+        ProduceResponse response = ProduceResponse.read(body, version);
+        socket.checkNotThrottled(response.throttleTimeMs());
+        for (ProduceResponse.Topic topic : response.responses()) {
             for (ProduceResponse.Partition each : topic.partitionResponses()) {
                 if (each.errorCode() != Errors.NONE) {
                     throw new IOException("a write to " + leader.topic() + "-" + each.index() + " at "
