@@ -11,6 +11,9 @@ import moldau.cli.race.generator.Traffic;
 final class TopicLoad implements Closeable {
     static final long TOPIC_BYTES_MAX = 1_000_000_000;
 
+    /// Moldau drops a slow follower from the ISR within seconds, and can take it back five seconds later.
+    private static final int ISR_CHECK_MS = 2000;
+
     private final LoadedCluster cluster;
     private final Traffic traffic;
     private final boolean flushes;
@@ -50,9 +53,9 @@ final class TopicLoad implements Closeable {
     ClusterUsage runUntil(double bytesPerSecond, BooleanSupplier isOver) throws IOException, InterruptedException {
         // The buffers of closed connections could otherwise force a full collection, and so a pause, within the run.
         System.gc();
-        ClusterUsage usage = ClusterUsage.of(cluster.meters(),
-                () -> generator.run(bytesPerSecond, TOPIC_BYTES_MAX - topicBytes, isOver));
-        cluster.checkInSync(topic);
+        ClusterUsage usage = PeriodicCheck.around(() -> cluster.checkInSync(topic), ISR_CHECK_MS,
+                () -> ClusterUsage.of(cluster.meters(),
+                        () -> generator.run(bytesPerSecond, TOPIC_BYTES_MAX - topicBytes, isOver)));
         topicBytes += usage.delivered().bytes();
         return usage;
     }
