@@ -227,7 +227,8 @@ final class TlsConnection implements Connection, Connection.Events {
                         "it sent data that is not TLS; check that both sides use the same security protocol");
             }
         }
-        ByteBuffer out = opened.orNew(user == null ? Sealed.PLAIN_BYTES : READ_BYTES);
+        // The engine wants room for a record's padding too, and the first record may find the handshake's buffer.
+        ByteBuffer out = opened.orNew(user == null ? Sealed.RECORD_BYTES : READ_BYTES);
         SSLEngineResult result;
         try {
             result = engine.unwrap(in, out);

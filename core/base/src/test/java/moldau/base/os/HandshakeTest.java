@@ -117,6 +117,59 @@ final class HandshakeTest {
         listener.close();
     }
 
+    /// The engine wants room for a record's padding too. OpenSSL's full records have some in TLS 1.3, and the JDK's
+    /// only with a block cipher.
+    @Test
+    void aFullRecordMayFollowTheHandshakeAtOnce() {
+        var settings = new HashMap<>(key(OURS, NODE));
+        settings.put("ssl.enabled.protocols", "TLSv1.2");
+        settings.put("ssl.cipher.suites", "TLS_ECDHE_ECDSA_WITH_AES_128_CBC_SHA256");
+        Network network = network(settings, ClientCertificate.NONE);
+        Loop loop = stage.world().loops().data(0);
+        var ends = new CopyOnWriteArrayList<Eager>();
+        Network.Listener listener = network.listen(new Endpoint("127.0.0.1", 0), new Loop[] {loop}, _ -> {
+            ends.add(new Eager());
+            return ends.getLast();
+        });
+
+        // The second connection resumes the session, so that the client has the last word of the handshake.
+        for (int i = 1; i <= 2; i++) {
+            var client = new Eager();
+            ends.add(client);
+            network.connect(listener.endpoint(), loop, client);
+            int count = 2 * i;
+            stage.until(() -> ends.stream().filter(Eager::isDone).count() == count);
+        }
+        for (Eager each : ends) assertEquals(Eager.BYTES, each.receivedBytes, each.trouble);
+        listener.close();
+    }
+
+    /// Sends a full record as soon as it can, and counts what the other end sends.
+    private static final class Eager implements Connection.Events {
+        static final int BYTES = 16 << 10;
+        volatile int receivedBytes;
+        volatile String trouble;
+
+        boolean isDone() {
+            return receivedBytes == BYTES || trouble != null;
+        }
+
+        @Override
+        public void onOpen(Connection it) {
+            it.send(ByteBuffer.allocate(BYTES));
+        }
+
+        @Override
+        public void onBytes(Connection it, ByteBuffer borrowed) {
+            receivedBytes += borrowed.remaining();
+        }
+
+        @Override
+        public void onClosed(Connection it, Connection.Reason reason) {
+            trouble = it.trouble();
+        }
+    }
+
     /// Lets a client come to a listener and waits until both know what became of it.
     private void meet(Map<String, String> listens, ClientCertificate asked, Map<String, String> connects) {
         atListener = "";
