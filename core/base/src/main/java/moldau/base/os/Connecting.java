@@ -54,7 +54,8 @@ final class Connecting implements OsLoop.Ready {
             }
             return;
         }
-        work.run(null, this::lookUp, loop, failure -> tryNext());
+        // Attempts that their callers have given up still wait for a slow name, and must take only one thread.
+        work.run(to.host(), this::lookUp, loop, failure -> tryNext());
     }
 
     private void lookUp() {

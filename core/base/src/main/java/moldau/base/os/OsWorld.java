@@ -106,7 +106,10 @@ public class OsWorld implements World, AutoCloseable {
         this.bugs = options.bugs();
         this.loops = new OsLoops(options, clock);
         this.work = new OsWork(options.name(), options.workers(), unpackLock());
-        this.network = new OsNetwork(work);
+        // A name service that does not answer must not keep logs from being flushed.
+        var lookups = new OsWork(name + "-lookup", options.workers(), unpackLock());
+        apart.add(lookups);
+        this.network = new OsNetwork(lookups);
     }
 
     @Override
