@@ -35,12 +35,15 @@ import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Fetches of records that are not in the page cache, from a disk that takes a second for each read. Partitions 0 and 1
-/// have a backlog, and partition 2 has a small record. A response is given as the partitions that brought records.
+/// have a backlog, 2 has a small record, and 3 is empty. A response is given as the partitions that brought records.
 class NodeColdReadsTest {
     private static final long SECOND = 1_000_000_000L;
     private static final int LONG_WAIT_MS = 20_000;
+    private static final int SEGMENT_BYTES = 2 << 20;
 
     private final Universe universe = new Universe(1, Weather.CALM.withPieceBytesMax(100_000));
     private final SimHost host = universe.host("n1");
@@ -53,11 +56,12 @@ class NodeColdReadsTest {
     NodeColdReadsTest() {
         NodeSettings settings = ((NodeSettings.Read.Good) NodeSettings.development(Map.of(
                 "listeners", "PLAINTEXT://n1:9092,CONTROLLER://n1:9093",
-                "controller.quorum.bootstrap.servers", "n1:9093", "log.dirs", "/data"))).node();
+                "controller.quorum.bootstrap.servers", "n1:9093", "log.dirs", "/data",
+                "log.segment.bytes", "" + SEGMENT_BYTES, "message.max.bytes", "" + SEGMENT_BYTES))).node();
         Node node = Node.launch(host.boot(1), settings, "");
         assertTrue(universe.runUntil(() -> node.ready().isDone(), 30 * SECOND));
         await(ask(producer, CreateTopicsRequest.DEFAULT.withTimeoutMs(10_000).withTopics(List.of(CreateTopicsRequest
-                .Topic.DEFAULT.withName("t").withNumPartitions(3).withReplicationFactor((short) 1))), each -> each));
+                .Topic.DEFAULT.withName("t").withNumPartitions(4).withReplicationFactor((short) 1))), each -> each));
         topic = node.image().topic("t").id();
         produce(0, ColdReads.NEWEST_BYTES);
         produce(1, ColdReads.NEWEST_BYTES);
@@ -155,6 +159,25 @@ class NodeColdReadsTest {
         universe.run(3 * SECOND + SECOND / 2);
         produce(0, 10);
         assertEquals(List.of(0), await(fetched));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFetchThatWaitsForMoreKeepsAFirstBatchAboveItsLimits(boolean isCold) {
+        disk.ills().uncached(isCold);
+        host.lagDisks(0);
+        produce(3, 3 << 19);
+        var fetched = fetch(4_000, 8 << 20, 8 << 20, 3, 2);
+        universe.run(2 * SECOND);
+        produce(3, 10);
+        assertEquals(List.of(3, 2), await(fetched));
+    }
+
+    @Test
+    void aFetchDoesNotWaitForMoreAtASegmentThatIsFull() {
+        host.lagDisks(0);
+        produce(0, SEGMENT_BYTES - ColdReads.NEWEST_BYTES);
+        assertEquals(List.of(0), await(fetch(LONG_WAIT_MS, 1 << 20, 8 << 20, 0)));
     }
 
     @Test

@@ -25,9 +25,8 @@ import moldau.wire.Uuid;
 /// it to a loop, and from there on every method is called on that loop. [Flush], [Removal],
 /// [TimeSearch] and [Cleaning] are made without blocking; their `run` blocks and is for `Work`.
 ///
-/// **Appending.** `append…` checks a batch, gives it its offsets in place and gathers it; [#write]
-/// at the end of the turn writes all that was gathered with one write. Until then the buffers are
-/// borrowed and nothing is acknowledged or readable.
+/// **Appending.** `append…` checks a batch, gives it its offsets in place and gathers it; [#write] writes all that was
+/// gathered at the end of the turn. Until then the buffers are borrowed and nothing is acknowledged or readable.
 ///
 /// **Failures.** A full disk is a value. Any other `DiskFault` leaves by exception: the directory
 /// is to be taken offline and the log dropped without `close`. After such a fault in an append, a write
@@ -189,8 +188,7 @@ public final class Log {
         return highWatermark;
     }
 
-    /// Moves the high watermark to `offset`, within `[startOffset, endOffset]`; up or, for a new
-    /// leadership, down.
+    /// Moves the high watermark to `offset`, within `[startOffset, endOffset]`; up or, for a new leadership, down.
     ///
     /// @return the high watermark now
     public long highWatermark(long offset) {
@@ -216,6 +214,10 @@ public final class Log {
         long size = tip.written();
         for (int i = 0; i < segments.count() - 1; i++) size += segments.get(i).size(bench);
         return size;
+    }
+
+    public long activeBaseOffset() {
+        return segments.active().baseOffset;
     }
 
     public int segmentCount() {
@@ -556,8 +558,7 @@ public final class Log {
         for (int i = 0; i < segments.count(); i++) segments.get(i).closeFiles(bench);
     }
 
-    /// Renames the directory to be deleted (`<topic>-<p>.<uuid32>-delete`). No other method may be
-    /// called after.
+    /// Renames the directory to be deleted (`<topic>-<p>.<uuid32>-delete`). No other method may be called after.
     ///
     /// @param unique names the deletion, or the first number from it on that is not in use
     public Removal delete(Uuid unique) {
@@ -565,8 +566,7 @@ public final class Log {
         return new Removal(disk, List.of(renamed), settings.fileDeleteDelayMs());
     }
 
-    /// Renames the directory to say that the metadata places no such replica here; it is left alone
-    /// then. No other method may be called after.
+    /// Renames the directory of a replica that the metadata does not place here. No other method may be called after.
     public void stray(Uuid unique) {
         rename(LogName.unused(disk, partition, LogName.Kind.STRAY, unique));
     }

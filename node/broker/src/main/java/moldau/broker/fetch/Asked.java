@@ -45,7 +45,7 @@ public final class Asked {
     int leaderId = -1;
     int leaderEpoch = -1;
     int preferredReplica = -1;
-    /// A follower wants to hear of it even without records.
+    /// The response should not wait: a follower needs the high watermark, or the records lie in a closed segment.
     boolean isUrgent;
     /// What `records` count for when they are sent; null for nothing.
     Throttle throttle;

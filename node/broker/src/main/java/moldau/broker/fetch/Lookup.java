@@ -118,6 +118,8 @@ final class Lookup {
         // A fetch that does not wait could not hear of the end of a cold read.
         asked.records = terms.mayWait() ? readCached(partition, asked, bytes, first, upTo)
                 : partition.read(asked.fetchOffset, bytes, first, upTo);
+        // A read ends with its segment, so a reader of a backlog would wait in vain for its minimum.
+        asked.isUrgent |= asked.records != null && asked.fetchOffset < log.activeBaseOffset();
         if (tellsAborted && asked.records != null) {
             asked.aborted = log.abortedTransactions(asked.fetchOffset, upTo, asked.records);
         }

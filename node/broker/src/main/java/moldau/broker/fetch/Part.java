@@ -20,6 +20,8 @@ final class Part {
     private final ArrayList<Asked> asked = new ArrayList<>(1);
     private ArrayList<Watch> watches;
     private ArrayList<Asked> changed;
+    /// The partition that was the first to have records, and whose first batch may therefore exceed all limits.
+    private Asked front;
     private boolean gone;
 
     Part(Shard shard, Reading reading) {
@@ -66,6 +68,11 @@ final class Part {
         for (Asked each : now) each.forgetFindings();
         if (now != asked) for (Asked each : asked) left -= each.recordBytes();
         boolean first = left == reading.terms().maxBytes();
+        // It keeps that right when it is read again. Otherwise a large batch would lose to small ones in every fetch.
+        if (now != asked && now.remove(front)) {
+            now.add(0, front);
+            first = true;
+        }
         int abortedCount = 0;
         long foundBytes = 0;
         for (Asked each : now) {
@@ -75,7 +82,10 @@ final class Part {
             foundBytes += each.recordBytes();
             // No more is loaded from the disk than a response can hold.
             left = Math.max(0, left - each.recordBytes() - each.loadingBytes);
-            first &= !each.hasRecords() && each.loadingBytes == 0;
+            if (first && (each.hasRecords() || each.loadingBytes > 0)) {
+                front = each;
+                first = false;
+            }
         }
         // A fetch that has found enough is about to be answered, and needs no news.
         if (watch && watches == null && !gone && foundBytes < reading.terms().minBytes()) watchAll();

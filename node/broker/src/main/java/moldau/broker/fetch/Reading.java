@@ -188,7 +188,7 @@ final class Reading implements Guard {
         assert !finished;
         end();
         try {
-            if (parts.size() > 1) cutToMaxBytes();
+            cutToMaxBytes();
             copyRemoteRecords();
             done.done();
         } catch (RuntimeException | Error bug) {
@@ -215,7 +215,8 @@ final class Reading implements Guard {
         }
     }
 
-    /// Loops read without knowing of each other: what is too much together is left for next time.
+    /// Loops read without knowing of each other, and the size of a first batch is known only once it is loaded. What is
+    /// too much together is left for next time.
     private void cutToMaxBytes() {
         long left = terms.maxBytes();
         boolean first = true;
