@@ -105,6 +105,8 @@ final class ListenerChanges {
                     LOG.info("The listener {} is open at {}", listener.name(), listener.bound());
                 } catch (NetworkFault cannotListen) {
                     LOG.error("The listener {} cannot be opened: {}", each.name(), cannotListen.getMessage());
+                    // The next attempt may ask for another protocol, or for client certificates.
+                    guards.remove(each.name());
                 }
             }
             guards.watchMore();

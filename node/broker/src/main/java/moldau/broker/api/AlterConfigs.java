@@ -1,13 +1,17 @@
 package moldau.broker.api;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.TreeMap;
+import moldau.base.Loop;
+import moldau.broker.config.Configs;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.Logback;
+import moldau.broker.partition.Shards;
 import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Problem;
 import moldau.wire.Errors;
@@ -24,16 +28,21 @@ public final class AlterConfigs implements Handler {
     private final int nodeId;
     private final ControllerChannel controller;
     private final Cordoning cordoning;
+    private final Shards shards;
+    /// By loop.
+    private final Configs[] configs;
 
     /// Of a node without log directories of partitions.
     public AlterConfigs(int nodeId, ControllerChannel controller) {
-        this(nodeId, controller, null);
+        this(nodeId, controller, null, null, null);
     }
 
-    AlterConfigs(int nodeId, ControllerChannel controller, Cordoning cordoning) {
+    AlterConfigs(int nodeId, ControllerChannel controller, Cordoning cordoning, Shards shards, Configs[] configs) {
         this.nodeId = nodeId;
         this.controller = controller;
         this.cordoning = cordoning;
+        this.shards = shards;
+        this.configs = configs;
     }
 
     @Override
@@ -44,6 +53,7 @@ public final class AlterConfigs implements Handler {
         var others = new ArrayList<IncrementalAlterConfigsRequest.Resource>(body.resources().size());
         for (var each : body.resources()) {
             Problem wrong = isOurs(each) ? cordoning.check(each) : Problem.NONE;
+            if (wrong.isNone() && isOurs(each)) wrong = checkListeners(each, request.loop());
             if (!wrong.isNone()) results.add(result(each, wrong.code(), wrong.message()));
             else (each.resourceType() == ConfigResource.BROKER_LOGGER ? loggers : others).add(each);
         }
@@ -62,6 +72,19 @@ public final class AlterConfigs implements Handler {
     private boolean isOurs(IncrementalAlterConfigsRequest.Resource resource) {
         return cordoning != null && resource.resourceType() == ConfigResource.BROKER
                 && resource.resourceName().equals(Integer.toString(nodeId));
+    }
+
+    /// Which listeners may change depends on this broker's file. Another node's controller would store a change that
+    /// is then ignored, and a plain listener would stay open although its operator was told otherwise.
+    private Problem checkListeners(IncrementalAlterConfigsRequest.Resource resource, Loop loop) {
+        if (resource.configs().stream().noneMatch(each -> each.name().startsWith("listener"))) return Problem.NONE;
+        var changes = new HashMap<String, String>();
+        for (var each : resource.configs()) {
+            if (each.configOperation() == DELETE) changes.put(each.name(), null);
+            else if (each.configOperation() == SET && each.value() != null) changes.put(each.name(), each.value());
+            else return Problem.NONE;
+        }
+        return configs[loop.index()].checkOwn(shards.on(loop).image(), changes);
     }
 
     private IncrementalAlterConfigsResponse.Resource alterLoggers(

@@ -84,8 +84,8 @@ public final class BrokerApis {
         table.put(Api.DESCRIBE_CONFIGS, new DescribeConfigs(
                 parts.nodeId(), shards, parts.each(Local::configs, Configs[]::new), parts.mirrors()::report));
         table.put(Api.LIST_CONFIG_RESOURCES, new ListConfigResources(shards));
-        table.put(Api.INCREMENTAL_ALTER_CONFIGS, new AlterConfigs(
-                parts.nodeId(), parts.controller(), new Cordoning(parts.dirs())));
+        table.put(Api.INCREMENTAL_ALTER_CONFIGS, new AlterConfigs(parts.nodeId(), parts.controller(),
+                new Cordoning(parts.dirs()), shards, parts.each(Local::configs, Configs[]::new)));
         table.put(Api.FIND_COORDINATOR, new FindCoordinator(shards, parts.autoCreation()));
         table.put(Api.DESCRIBE_LOG_DIRS, new DescribeLogDirs(shards, parts.dirs(), parts.keptBytes(), parts.strays()));
         table.put(Api.ALTER_REPLICA_LOG_DIRS,

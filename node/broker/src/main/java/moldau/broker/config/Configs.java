@@ -1,6 +1,7 @@
 package moldau.broker.config;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -10,6 +11,7 @@ import moldau.base.settings.Settings;
 import moldau.log.LogSettings;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
+import moldau.state.cluster.Problem;
 import moldau.state.cluster.Sorted;
 import moldau.wire.batch.Codec;
 import moldau.wire.batch.Compression;
@@ -19,7 +21,7 @@ import moldau.wire.batch.SchemaMark;
 /// All configs in effect under one image, each worked out once. One per loop: topics without own
 /// configs share one [TopicTuning].
 public final class Configs implements TopicTuning.Source {
-    private final int nodeId;
+    private final NodeSettings node;
     private final ConfigLayers file;
     private Sorted<String, String> allBrokers = Sorted.empty();
     private Sorted<String, String> broker = Sorted.empty();
@@ -29,7 +31,7 @@ public final class Configs implements TopicTuning.Source {
     private final Resolved<TopicTuning> tunings = resolved(Configs::tuning);
 
     public Configs(NodeSettings node) {
-        this.nodeId = node.nodeId();
+        this.node = node;
         this.file = ConfigLayers.of(node);
         this.layers = file;
     }
@@ -37,7 +39,7 @@ public final class Configs implements TopicTuning.Source {
     /// This node's settings under the dynamic configs of `image`.
     public ConfigLayers layers(ClusterImage image) {
         Sorted<String, String> all = image.config(ConfigResource.ALL_BROKERS);
-        Sorted<String, String> own = image.config(ConfigResource.broker(nodeId));
+        Sorted<String, String> own = image.config(ConfigResource.broker(node.nodeId()));
         if (all != allBrokers || own != broker) {
             allBrokers = all;
             broker = own;
@@ -47,6 +49,17 @@ public final class Configs implements TopicTuning.Source {
         }
         for (int i = 0; i < caches.size(); i++) caches.get(i).tidy(image);
         return layers;
+    }
+
+    /// Checks a change of this broker's dynamic configs as the controller would, if it had this broker's file.
+    ///
+    /// @param changes a null value deletes its key
+    public Problem checkOwn(ClusterImage image, Map<String, String> changes) {
+        ConfigResource self = ConfigResource.broker(node.nodeId());
+        Map<String, String> before = image.config(self).toMap();
+        var after = new LinkedHashMap<>(before);
+        changes.forEach((key, value) -> after.compute(key, (_, _) -> value));
+        return new NodeConfigRules(node).check(image, self, before, after);
     }
 
     /// A cache of what `resolve` makes of stored settings, which follows the images that [#layers] is given.
