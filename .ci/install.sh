@@ -116,6 +116,34 @@ install_packagers() {
   need ip iproute2
 }
 
+# Prints the directory of Debian's newest JDK 25 for arm64, which is unpacked and not installed.
+debians_arm_jdk() (
+  local directory=$CACHES/java-25-arm64 packages=(openjdk-25-{jre,jdk}-headless) newest each
+  local apt=("$PWD/dist/arm-apt" "$CACHES/apt-arm64" -qq)
+  { command -v apt-get && "${apt[@]}" update; } > /dev/null 2>&1
+  newest=$("${apt[@]}" --print-uris download "${packages[@]}" 2> /dev/null) || return
+  if [ "$(cat "$directory/packages" 2> /dev/null)" != "$newest" ]; then
+    rm -rf "$directory" && mkdir -p "$directory" && cd "$directory" || return
+    "${apt[@]}" download "${packages[@]}" > /dev/null 2>&1 || return
+    for each in ./*.deb; do dpkg-deb -x "$each" . && rm "$each" || return; done
+    # Its settings are links into /etc.
+    find usr -lname '/etc/*' | while read -r each; do ln -sfn "$directory$(readlink "$each")" "$each"; done
+    echo "$newest" > packages
+  fi
+  echo "$directory/usr/lib/jvm/java-25-openjdk-arm64"
+)
+
+install_arm_tools() {
+  local qemu=$CACHES/qemu
+  provide ARM_JDK "${ARM_JDK:-$(debians_arm_jdk)}"
+  PATH=$PATH:$qemu/usr/bin
+  command -v qemu-aarch64-static > /dev/null && return
+  # Debian's package would register qemu for the whole machine, so it is only unpacked.
+  mkdir -p "$qemu"
+  (cd "$qemu" && rm -f ./*.deb && apt_get download qemu-user-static && dpkg-deb -x ./*.deb . && rm ./*.deb)
+  command -v qemu-aarch64-static > /dev/null || missing qemu-aarch64-static
+}
+
 install_network_tools() {
   need ip iproute2
   need nft nftables

@@ -95,6 +95,11 @@ step iceberg iceberg "${product[@]}" "${ci[@]}" tests/system dist/connect @icebe
 step keycloak keycloak "${product[@]}" "${ci[@]}" tests/system @keycloak_recipe
 step java-17 '.ci/run java-17' "${build[@]}" "${ci[@]}" core libraries node/{log,replication,state,broker} tests/apache
 step packages '.ci/run packages' "${product[@]}" "${ci[@]}" dist LICENSE .ci/tour .ci/walk @commands_in_the_manual
+if [ "$(uname -m)" = x86_64 ]; then
+  step arm '.ci/run arm' "${product[@]}" "${ci[@]}" dist .ci/walk @commands_in_the_manual
+else
+  skip arm 'the step packages has tried this architecture'
+fi
 step chart '.ci/run chart' "${product[@]}" "${ci[@]}" dist
 if [ -x ../shared/promises/check ]; then
   step promises '.ci/run promises' "${product[@]}" "${ci[@]}" '@files_in ../shared/promises'

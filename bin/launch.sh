@@ -146,10 +146,10 @@ find_duckdb() {
 
 # Puts a jar with only DuckDB's classes into a directory, and beside it the native library for this platform, where
 # DuckDB looks for it next.
-split_duckdb() { # ABSOLUTE_PATH_OF_JAR DIRECTORY
+split_duckdb() { # ABSOLUTE_PATH_OF_JAR DIRECTORY [ARCHITECTURE]
   local system=linux arch=amd64 library jar=("$JDK/bin/jar" -J-XX:TieredStopAtLevel=1)
   case ${OSTYPE:-} in darwin*) system=macos ;; esac
-  case $(uname -m) in x86_64) ;; aarch64 | arm64) arch=arm64 ;; *) return 1 ;; esac
+  case ${3:-$(uname -m)} in x86_64) ;; aarch64 | arm64) arch=arm64 ;; *) return 1 ;; esac
   library=libduckdb_java.so_${system}_$arch
   (cd "$2" && "${jar[@]}" xf "$1" org META-INF "$library" && [ -e "$library" ] \
     && "${jar[@]}" c0fM duckdb_jdbc.jar META-INF org && rm -rf META-INF org)

@@ -1,10 +1,15 @@
 # Sourced by dist/pack: the Debian package. Its files are beside this one.
 
+# The latest version of the C library whose symbols the runtime or DuckDB use.
+glibc_of_tree() {
+  find "$TREE" -name '*.so*' -type f -exec grep -aoh 'GLIBC_2\.[0-9]*' {} + | sort -V | sed -n '$s/GLIBC_//p'
+}
+
 debian() {
   has "Debian package" dpkg-deb dpkg || return 0
   local root=$WORK/debian version=${VERSION/-/\~} arch deb
   local maintainer="${DEBFULLNAME:-Moldau maintainers} <${DEBEMAIL:-moldau@localhost}>"
-  arch=$(dpkg --print-architecture)
+  arch=${FOREIGN_ARCH:-$(dpkg --print-architecture)}
   deb=$OUT/moldau_${version}_$arch.deb
   rm -rf "$root"
   install_tree "$root/usr/lib/moldau"
@@ -25,6 +30,8 @@ debian() {
     sed "s/@VERSION@/$version/; s/@ARCH@/$arch/; s/@SIZE@/$(du -sk "$root" | cut -f1)/" dist/debian/control
     echo "Maintainer: $maintainer"
   } > "$root/DEBIAN/control"
+  # This machine's own runtime runs on this machine's release. A foreign one may need a later one.
+  [ -z "$FOREIGN_ARCH" ] || sed -i "/^Depends:/s/libc6/& (>= $(glibc_of_tree))/" "$root/DEBIAN/control"
   # Debian's usual xz would take minutes over these bytes.
   dpkg-deb --root-owner-group -Zgzip -z4 --build "$root" "$deb" > /dev/null
   rm -rf "$root"

@@ -24,30 +24,35 @@ image() {
   made "$tar"
 }
 
-# From the sources of this machine's apt; by lists of our own where its lists are missing or old.
+# From the sources of this machine's apt; by lists of our own where its lists are missing, old, or not for ARCH.
 fetch_base() {
-  local own=(-o Dir::State::Lists="$WORK/apt" -o Dir::Cache="$WORK/apt")
+  local own=(apt-get -o Dir::State::Lists="$WORK/apt" -o Dir::Cache="$WORK/apt")
+  [ -z "$FOREIGN_ARCH" ] || own=("$MOLDAU_HOME/dist/arm-apt" "$WORK/apt")
   (
     cd "$1"
-    download_base && exit
+    [ -z "$FOREIGN_ARCH" ] && download_base apt-get && exit
     mkdir -p "$WORK/apt/partial"
-    apt-get -qq "${own[@]}" update || true
+    "${own[@]}" -qq update || true
     download_base "${own[@]}"
   ) > "$WORK/apt.log" 2>&1
 }
 
 # The licenses of libgcc and libstdc++ are in another package, whose name has the version of the compiler.
-download_base() { # options of apt-get
-  apt-get -qq "$@" download "${BASE_PACKAGES[@]}" \
-    && apt-get -qq "$@" download "$(dpkg-deb --field libgcc-s1_*.deb Depends | grep -o 'gcc-[0-9]*-base')"
+download_base() { # apt-get and its options
+  "$@" -qq download "${BASE_PACKAGES[@]}" \
+    && "$@" -qq download "$(dpkg-deb --field libgcc-s1_*.deb Depends | grep -o 'gcc-[0-9]*-base')"
+}
+
+unpack_deb() { # package, root
+  dpkg-deb --fsys-tarfile "$1" | tar -x -C "$2" --keep-directory-symlink --no-same-owner
 }
 
 base_root() { # folder of packages, root
-  local root=$2 each
+  local root=$2 each applets
   mkdir -p "$root"/usr/{bin,sbin,lib,lib64} "$root/var/lib/dpkg/status.d"
   for each in bin sbin lib lib64; do ln -s "usr/$each" "$root/$each"; done
   for each in "$1"/*.deb; do
-    dpkg-deb --fsys-tarfile "$each" | tar -x -C "$root" --keep-directory-symlink --no-same-owner
+    unpack_deb "$each" "$root"
     # Scanners for known holes read this, as in distroless images.
     dpkg-deb --field "$each" > "$root/var/lib/dpkg/status.d/$(dpkg-deb --field "$each" Package)"
   done
@@ -56,7 +61,8 @@ base_root() { # folder of packages, root
   done
   rm -rf "$root"/usr/share/{info,locale,man} "$root"/usr/lib/*/gconv "$root"/etc/{profile,bash.bashrc}
   ln -s nc.openbsd "$root/usr/bin/nc"
-  for each in $("$root/usr/bin/busybox" --list); do
+  applets=$(on_target "$root/usr/bin/busybox" --list)
+  for each in $applets; do
     [ -e "$root/usr/bin/$each" ] || ln -s busybox "$root/usr/bin/$each"
   done
   printf '%s\n' root:x:0:0::/root:/bin/bash appuser:x:1000:1000::/home/appuser:/bin/bash > "$root/etc/passwd"

@@ -14,22 +14,25 @@ record Component(Path file, String group, String name, String version, List<Lice
     record License(String name, String url) {
     }
 
-    /// The bundled runtime is made from the JDK that runs this program.
-    static Component runtime() throws IOException {
+    /// The runtime that is made from `jdk`, which may be for another architecture than the one that runs this program.
+    static Component runtime(Path jdk) throws IOException {
+        var release = new Properties();
+        try (Reader in = Files.newBufferedReader(jdk.resolve("release"))) {
+            release.load(in);
+        }
+        release.replaceAll((_, value) -> value.toString().replace("\"", ""));
         var license = new License("GPL-2.0-only WITH Classpath-exception-2.0",
                 "https://openjdk.org/legal/gplv2+ce.html");
-        return new Component(Path.of("runtime"), System.getProperty("java.vendor"), "openjdk",
-                Runtime.version().toString(), List.of(license), sourceOfRuntime());
+        String vendor = release.getProperty("IMPLEMENTOR", "unknown");
+        return new Component(Path.of("runtime"), vendor, "openjdk", release.getProperty("JAVA_RUNTIME_VERSION"),
+                List.of(license), sourceOfRuntime(release, vendor));
     }
 
     /// The GPL demands the source of exactly this build. Some vendors name its repository and commit.
-    private static String sourceOfRuntime() throws IOException {
-        var release = new Properties();
-        try (Reader in = Files.newBufferedReader(Path.of(System.getProperty("java.home"), "release"))) {
-            release.load(in);
-        }
-        String repository = release.getProperty("SOURCE_REPO", System.getProperty("java.vendor.url", ""));
-        return (repository + " " + release.getProperty("SOURCE", "")).replace("\"", "").replace(".:", "").strip();
+    private static String sourceOfRuntime(Properties release, String vendor) {
+        String site = vendor.equals(System.getProperty("java.vendor")) ? System.getProperty("java.vendor.url", "") : "";
+        String repository = release.getProperty("SOURCE_REPO", site);
+        return (repository + " " + release.getProperty("SOURCE", "")).replace(".:", "").strip();
     }
 
     boolean isJar() {

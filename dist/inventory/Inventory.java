@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Writes `THIRD-PARTY.txt` and `sbom.cdx.json` into an installation:
-/// `Inventory TREE BUILT_LIB REPOSITORY VERSION SPDX_JAR COPYRIGHTS`.
+/// `Inventory TREE BUILT_LIB REPOSITORY VERSION SPDX_JAR COPYRIGHTS JDK`. A runtime in the tree is made from `JDK`.
 ///
 /// It starts from the jars that are really there, and not from Maven's dependencies, because each package has its own
 /// selection of them. A jar whose origin, license text or copyright notice cannot be found stops the build.
@@ -19,6 +19,7 @@ final class Inventory {
         try {
             var repository = new LocalRepository(Path.of(arguments[2]));
             List<Component> components = components(tree, Path.of(arguments[1]), repository);
+            if (Files.isDirectory(tree.resolve("runtime"))) components.add(Component.runtime(Path.of(arguments[6])));
             var standard = new StandardLicenses(Path.of(arguments[4]));
             var notices = new Notices(tree, standard, Copyright.read(Path.of(arguments[5])));
             for (Component each : components) notices.add(each);
@@ -37,7 +38,6 @@ final class Inventory {
             Path built = builtLib.resolve(tree.resolve("lib").relativize(jar));
             components.add(repository.describe(Files.exists(built) ? built : jar, tree.relativize(jar)));
         }
-        if (Files.isDirectory(tree.resolve("runtime"))) components.add(Component.runtime());
         return components;
     }
 

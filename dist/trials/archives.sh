@@ -14,22 +14,23 @@ archives() {
   ROOT=$SCRATCH/archives/root USER_IDS=1234:1234 VARIABLES=(PATH=/usr/bin:/bin) HOME_OF_MOLDAU=/srv/moldau
   local node=(/srv/moldau/bin/kafka-server-start.sh /srv/moldau/config/server.properties --override log.dirs=/srv/data/logs)
   local unzipped=$SCRATCH/archives/unzipped
-  cp -a "$SCRATCH/bare" "$ROOT"
+  cp -a "$SCRATCH/bare-$ARCH" "$ROOT"
   boot
   mkdir -p "$ROOT"/srv/{moldau,data} "$unzipped"
-  tar -xzf "$PACKAGES"/*-linux-*.tar.gz -C "$ROOT/srv/moldau" --strip-components=1
+  tar -xzf "$PACKAGES"/*-linux-"$ARCH".tar.gz -C "$ROOT/srv/moldau" --strip-components=1
   chown -R "$USER_IDS" "$ROOT/srv"
 
   # Of two that are the same, one takes the tour and the other is the upgrade.
-  if compgen -G "$PACKAGES/*.zip" > /dev/null; then
-    unzip -q "$PACKAGES"/*.zip -d "$unzipped"
+  if compgen -G "$PACKAGES/*-$ARCH.zip" > /dev/null; then
+    unzip -q "$PACKAGES"/*-"$ARCH".zip -d "$unzipped"
   else
     echo "no .zip was made"
-    tar -xzf "$PACKAGES"/*-linux-*.tar.gz -C "$unzipped"
+    tar -xzf "$PACKAGES"/*-linux-"$ARCH".tar.gz -C "$unzipped"
   fi
   diff -r "$ROOT/srv/moldau" "$unzipped"/*/
   diff <(cd "$ROOT/srv/moldau" && find . -printf '%p %M\n' | sort) <(cd "$unzipped"/*/ && find . -printf '%p %M\n' | sort)
 
+  has_binaries_of_its_architecture "$ROOT/srv/moldau"
   has_true_inventory "$ROOT/srv/moldau"
   (cd "$PACKAGES" && sha256sum --quiet -c ./*.sha256)
 
@@ -69,4 +70,6 @@ has_true_inventory() { # installation
     || fail "THIRD-PARTY.txt lacks the license of a work inside DuckDB"
   grep -q '^Eclipse Public License - v 2.0' "$1/THIRD-PARTY.txt" || fail "THIRD-PARTY.txt lacks the text of Jetty's license"
   [ -s "$1/runtime/legal/java.base/LICENSE" ] || fail "the runtime has no license"
+  grep -qxF "JAVA_RUNTIME_VERSION=$(jq '.components[] | select(.type == "platform") | .version' "$1/sbom.cdx.json")" \
+    "$1/runtime/release" || fail "the bill of materials names another runtime"
 }

@@ -6,6 +6,7 @@ image() {
   command=("${IMAGE_COMMAND[@]}")
 
   new_container first
+  has_binaries_of_its_architecture "$ROOT"
   cp -a "$ROOT/var/lib/kafka/data" "$volume"
   mount --bind "$volume" "$ROOT/var/lib/kafka/data"
   has_fitting_caches
@@ -35,12 +36,13 @@ read_image() {
   HOME_OF_MOLDAU=/opt/kafka
   LAYOUT=$SCRATCH/$TRIAL/layout
   mkdir -p "$LAYOUT"
-  tar -xf "$PACKAGES"/*-image-*.tar -C "$LAYOUT"
+  tar -xf "$PACKAGES"/*-image-"$ARCH".tar -C "$LAYOUT"
   (cd "$LAYOUT/blobs/sha256" && for each in *; do echo "$each  $each"; done | sha256sum --check --quiet)
   MANIFEST=$LAYOUT/$(jq -r '.manifests[0].digest' "$LAYOUT/index.json" | blob_files)
   config=$LAYOUT/$(jq -r .config.digest "$MANIFEST" | blob_files)
   # What `docker load` reads names the same.
   [ "$(jq -r '.[0] | .Config, .Layers[]' "$LAYOUT/manifest.json")" = "$(jq -r '.config.digest, .layers[].digest' "$MANIFEST" | blob_files)" ]
+  [ "$(jq -r .architecture "$config")" = "$ARCH" ] || fail "the image names another architecture"
   USER_IDS=$(jq -r .config.User "$config")
   mapfile -t VARIABLES < <(jq -r '.config.Env[]' "$config")
   mapfile -t IMAGE_COMMAND < <(jq -r '.config.Cmd[]' "$config")

@@ -20,7 +20,7 @@ licenses() {
   library_with anonymous 'MIT License' Anonymous.class
   library_with native Apache-2.0 libnative.so
   if "$JDK/bin/java" -XX:TieredStopAtLevel=1 -cp "$lib/*" "$CLONE/dist/inventory/Inventory.java" tree "$lib" repository 1 \
-    "$CLONE/dist/target/java-spdx-library.jar" "$CLONE/dist/inventory/copyrights.txt" 2> refusals; then
+    "$CLONE/dist/target/java-spdx-library.jar" "$CLONE/dist/inventory/copyrights.txt" "$JDK" 2> refusals; then
     fail "libraries without a license text were accepted"
   fi
   diff - <(cut -d: -f2 refusals) << 'END'

@@ -5,14 +5,19 @@ fail() { echo "$*" >&2; exit 1; }
 
 # What Debian cannot do without, and what our package declares to depend on. Made once.
 bare_debian() {
-  [ ! -d "$SCRATCH/bare" ] || return 0
-  [ ! -e "$SCRATCH/bare.log" ] || return 1
-  local ID= VERSION_CODENAME= depends
+  local bare=$SCRATCH/bare-$ARCH ID= VERSION_CODENAME= depends architectures=()
+  [ ! -d "$bare" ] || return 0
+  [ ! -e "$bare.log" ] || return 1
   . /etc/os-release
   [ "$ID" = debian ] || VERSION_CODENAME=stable
-  depends=$(dpkg-deb --field "$PACKAGES"/*.deb Depends | sed 's/([^)]*)//g' | tr -d ' ')
+  depends=$(dpkg-deb --field "$PACKAGES"/*_"$ARCH".deb Depends | sed 's/([^)]*)//g' | tr -d ' ')
+  if [ "$ARCH" != "$OWN_ARCH" ]; then
+    VERSION_CODENAME=$("$CLONE/dist/arm-apt" --release)
+    architectures=(--architectures="$OWN_ARCH,$ARCH")
+    depends=$(sed -E "s/(^|,)z?lib[^,]*/&:$ARCH/g" <<< "$depends")
+  fi
   unshare -m mmdebstrap --variant=essential --include="$depends" --dpkgopt=force-unsafe-io --aptopt='Acquire::Languages "none"' \
-    "$VERSION_CODENAME" "$SCRATCH/bare.new" > "$SCRATCH/bare.log" 2>&1 && mv "$SCRATCH/bare.new" "$SCRATCH/bare"
+    "${architectures[@]}" "$VERSION_CODENAME" "$bare.new" > "$bare.log" 2>&1 && mv "$bare.new" "$bare"
 }
 
 # Gives ROOT what an engine or a boot would.
@@ -23,7 +28,11 @@ boot() {
   printf '127.0.0.1 localhost box\n' > "$ROOT/etc/hosts"
   mount -t proc proc "$ROOT/proc"
   mount -t tmpfs -o mode=755 dev "$ROOT/dev"
-  for each in null zero random urandom; do cp -a "/dev/$each" "$ROOT/dev"; done
+  for each in null zero random urandom; do
+    # In the user namespace of dist/emulate, nobody may create a device.
+    cp -a "/dev/$each" "$ROOT/dev" 2> /dev/null \
+      || { touch "$ROOT/dev/$each" && mount --bind "/dev/$each" "$ROOT/dev/$each"; }
+  done
   ln -s /proc/self/fd "$ROOT/dev/fd"
   install -m 755 "$CLONE/.ci/walk" "$ROOT/tmp/walk"
 }
@@ -40,7 +49,7 @@ spawn() {
 }
 
 await_line() {
-  for _ in $(seq 900); do
+  for _ in $(seq $((${PATIENCE_SECONDS:-90} * 10))); do
     ! grep -aq -- "$1" "$LOG" || return 0
     kill -0 "$NODE" 2> /dev/null || break
     sleep 0.1
@@ -82,6 +91,21 @@ tour() {
 has_the_tours_data() {
   [ "$(moldau consume clicks --from-beginning --exit -f '%v\n' | sort | xargs)" = "one three two" ] \
     || fail "the records of the tour are gone"
+}
+
+# Every program and shared library is for ARCH, as bytes 18 and 19 of its header say.
+has_binaries_of_its_architecture() { # directory
+  local file header found='' machine=3e00
+  [ "$ARCH" != arm64 ] || machine=b700
+  while read -r file; do
+    header=$(od -An -tx1 -w20 -N20 "$file") header=${header// /}
+    [[ $header == 7f454c46* ]] || continue
+    [ "${header:36}" = $machine ] || fail "${file#"$1"/} is not for $ARCH"
+    found+=" ${file##*/} "
+  done < <(find "$1" -xdev -type f \( -perm /111 -o -name '*.so*' -o -name jspawnhelper \))
+  for file in java libjvm.so "libduckdb_java.so_linux_$ARCH"; do
+    [[ $found == *" $file "* ]] || fail "there is no $file"
+  done
 }
 
 # A cache that does not fit is passed over in silence, and costs every start a second.

@@ -77,7 +77,9 @@ class ReleaseCommandTest {
     @Test
     void aChangeRepeatsOnlyTheStepsThatItCanAffect() throws Exception {
         assertEquals(List.of("manual"), affectedBy("echo 'A sentence.' | tee -a README.md docs/*/*.md > docs/new.md"));
-        assertEquals(List.of("packages", "manual"), affectedBy("printf '```sh\\nls\\n```\\n' >> README.md"));
+        boolean emulatesArm = System.getProperty("os.arch").equals("amd64");
+        assertEquals(emulatesArm ? List.of("packages", "arm", "manual") : List.of("packages", "manual"),
+                affectedBy("printf '```sh\\nls\\n```\\n' >> README.md"));
         List<String> byConsole = affectedBy("install -D /dev/null services/console/src/main/resources/home.js");
         assertTrue(byConsole.containsAll(List.of("browser", "soak")), byConsole::toString);
         assertFalse(byConsole.contains("swarm-01") || byConsole.contains("java-17"), byConsole::toString);
