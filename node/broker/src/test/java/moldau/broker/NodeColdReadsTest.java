@@ -189,6 +189,19 @@ class NodeColdReadsTest {
     }
 
     @Test
+    void aBacklogIsNoticedAfterManyCachedReads() {
+        disk.ills().uncached(false);
+        for (int i = 0; i < ColdReads.TRUSTED_AFTER + 1; i++) await(fetch(LONG_WAIT_MS, 1, 1 << 20, 0));
+        disk.ills().uncached(true);
+
+        int unnoticed = 0;
+        while (await(fetch(LONG_WAIT_MS, 1, 1 << 20, 0, 2)).contains(0)) {
+            assertTrue(++unnoticed < ColdReads.SAMPLE_EVERY);
+        }
+        assertEquals(List.of(2), await(fetch(LONG_WAIT_MS, 1, 1 << 20, 1, 2)));
+    }
+
+    @Test
     void aFetchThatDoesNotWaitGetsItsRecords() {
         assertEquals(List.of(0, 1), await(fetch(0, 1, 1 << 20, 0, 1)));
     }

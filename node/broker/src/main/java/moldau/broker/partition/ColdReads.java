@@ -17,12 +17,16 @@ public final class ColdReads {
     /// Each range that waits keeps a file open. Further ones are sent from the disk.
     private static final int LOADING_MAX = 256;
     private static final int LOADED_MAX = 1024;
+    /// Asking costs a tenth of sending. After so many cached ranges in a row, only samples are asked about.
+    public static final int TRUSTED_AFTER = 256;
+    public static final int SAMPLE_EVERY = 7;
 
     private final Shard shard;
     /// The size of each range.
     private final Map<Place, Integer> loading = new HashMap<>();
     /// These are sent without asking again, because a file system with a cache of its own never calls them cached.
     private final LinkedHashSet<Place> loaded = new LinkedHashSet<>();
+    private long cachedInARow;
 
     private record Place(Uuid topicId, int partition, long offset) {
         Place(Partition partition, long offset) {
@@ -42,7 +46,7 @@ public final class ColdReads {
         if (!loading.isEmpty() && loading.containsKey(place)) return loading.get(place);
         Disk.Slice range = partition.log().vicinity(offset, Math.max(bytes, BYTES_MIN), NEWEST_BYTES);
         if (range == null) return 0;
-        if (loaded.remove(place) || loading.size() >= LOADING_MAX || range.isCached()) {
+        if (loaded.remove(place) || loading.size() >= LOADING_MAX || seemsCached(range)) {
             range.release();
             return 0;
         }
@@ -56,5 +60,11 @@ public final class ColdReads {
         });
         loading.put(place, range.bytes());
         return range.bytes();
+    }
+
+    private boolean seemsCached(Disk.Slice range) {
+        boolean isTrusted = cachedInARow >= TRUSTED_AFTER && cachedInARow % SAMPLE_EVERY != 0;
+        cachedInARow = isTrusted || range.isCached() ? cachedInARow + 1 : 0;
+        return cachedInARow > 0;
     }
 }
