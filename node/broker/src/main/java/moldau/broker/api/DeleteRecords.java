@@ -115,7 +115,8 @@ public final class DeleteRecords implements Handler {
         }
 
         private void timeOut() {
-            partition.stopWaitingForStart(this);
+            // A replica can be down for days while clients repeat their requests.
+            partition.startWaiters().remove(this);
             failed(Errors.REQUEST_TIMED_OUT);
         }
 

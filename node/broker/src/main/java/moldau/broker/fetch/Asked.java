@@ -47,6 +47,8 @@ public final class Asked {
     int preferredReplica = -1;
     /// The response should not wait: a follower needs the high watermark, or the records lie in a closed segment.
     boolean isUrgent;
+    /// Whether a deletion of records waits until this follower reports the new start of the log.
+    boolean holdsUpDeletion;
     /// What `records` count for when they are sent; null for nothing.
     Throttle throttle;
     /// Whether the follower is out of sync, so that `throttle` may hold it back.
@@ -80,6 +82,7 @@ public final class Asked {
         leaderEpoch = -1;
         preferredReplica = -1;
         isUrgent = false;
+        holdsUpDeletion = false;
         throttle = null;
         loadingBytes = 0;
         aborted = null;

@@ -88,6 +88,8 @@ final class Lookup {
             }
             asked.isUrgent = terms.reader().servesHighWatermark()
                     && partition.leading().tellHighWatermark(terms.follower());
+            asked.holdsUpDeletion = asked.followerStartOffset < log.earliestOffset()
+                    && !partition.startWaiters().isEmpty();
         }
         asked.highWatermark = log.highWatermark();
         asked.lastStableOffset = log.lastStableOffset();

@@ -23,6 +23,7 @@ final class Part {
     /// The partition that was the first to have records, and whose first batch may therefore exceed all limits.
     private Asked front;
     private boolean gone;
+    private boolean holdsUpDeletion;
 
     Part(Shard shard, Reading reading) {
         this.shard = shard;
@@ -31,6 +32,11 @@ final class Part {
 
     void add(Asked one) {
         asked.add(one);
+    }
+
+    /// Whether a read has found that a deletion of records waits for this follower. Between reads, on the home loop.
+    boolean holdsUpDeletion() {
+        return holdsUpDeletion;
     }
 
     /// @param watch whether to hear of news from now on
@@ -80,6 +86,7 @@ final class Part {
             if (each.abortedCount() > 0) limitAborted(each, abortedCount, first);
             abortedCount += each.abortedCount();
             foundBytes += each.recordBytes();
+            holdsUpDeletion |= each.holdsUpDeletion;
             // No more is loaded from the disk than a response can hold.
             left = Math.max(0, left - each.recordBytes() - each.loadingBytes);
             if (first && (each.hasRecords() || each.loadingBytes > 0)) {

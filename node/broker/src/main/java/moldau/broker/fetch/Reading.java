@@ -3,6 +3,7 @@ package moldau.broker.fetch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import moldau.base.Clock;
 import moldau.base.Guard;
 import moldau.base.Loop;
 import moldau.base.Task;
@@ -20,10 +21,14 @@ import moldau.broker.partition.Waits;
 final class Reading implements Guard {
     /// A fetch that has found more aborted transactions does not wait with them for further records.
     private static final int ABORTED_WAITING_MAX = 128;
+    /// A follower learns the new start of a log from one response, and reports it in a later request, once it is on its
+    /// disk. If both waited for records, DeleteRecords would take up to two `replica.fetch.wait.max.ms`.
+    private static final long DELETION_WAIT_NANOS_MAX = 20_000_000L;
 
     private final Terms terms;
     private final Requester requester;
     private final Loop home;
+    private final Clock clock;
     private final Waits waits;
     private final Collection<Asked> asked;
     private final ArrayList<Part> parts = new ArrayList<>(1);
@@ -35,6 +40,7 @@ final class Reading implements Guard {
     private boolean succeeded;
     private boolean timeUp;
     private Loop.Timer timer;
+    private long deadlineNanos;
     private long chargedBytes;
     /// Null until the reading is abandoned.
     private Task whenReleased;
@@ -75,6 +81,7 @@ final class Reading implements Guard {
         this.home = requester.loop();
         this.asked = asked;
         this.done = done;
+        this.clock = shards.on(home).clock();
         this.waits = shards.on(home).waits();
         for (Asked each : asked) {
             // Nothing is known of an id that no image has: no loop owns it, so we answer ourselves.
@@ -103,8 +110,14 @@ final class Reading implements Guard {
 
     void start() {
         if (terms.mayWait()) waits.readBegins();
-        if (terms.mayWait()) timer = home.at(terms.deadlineNanos(), task(this::onDeadline));
+        if (terms.mayWait()) waitUntil(terms.deadlineNanos());
         read();
+    }
+
+    private void waitUntil(long nanos) {
+        if (timer != null) timer.cancel();
+        deadlineNanos = nanos;
+        timer = home.at(nanos, task(this::onDeadline));
     }
 
     private void read() {
@@ -148,7 +161,13 @@ final class Reading implements Guard {
             return;
         }
         parked = true;
+        for (Part each : parts) if (each.holdsUpDeletion()) shortenWait();
         if (lookAgain) look();
+    }
+
+    private void shortenWait() {
+        long soonNanos = clock.nowNanos() + DELETION_WAIT_NANOS_MAX;
+        if (soonNanos < deadlineNanos) waitUntil(soonNanos);
     }
 
     /// There is news in one of the parts. On the home loop.

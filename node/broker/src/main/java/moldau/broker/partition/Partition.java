@@ -498,9 +498,9 @@ public final class Partition {
         else startWaiters.add(offset, waiter);
     }
 
-    /// Forgets a waiter that has timed out. A replica can be down for days while clients repeat their requests.
-    public void stopWaitingForStart(Waiter waiter) {
-        startWaiters.remove(waiter);
+    /// Those that [#whenStartsAt] has yet to tell.
+    public Waiters startWaiters() {
+        return startWaiters;
     }
 
     /// Whether `offset` is deleted, but a crash or the election of an in-sync replica would undo that.

@@ -8,7 +8,7 @@ import java.util.List;
 /// Offsets are handed out in order, so this is a queue; only a batch that was sent again waits for
 /// where it went the first time, before others that came since. A waiter whose request timed out stays until
 /// its turn comes and is told all the same; it knows that it was answered.
-final class Waiters {
+public final class Waiters {
     private record Waiting(long endOffset, Waiter waiter) {}
 
     private final ArrayDeque<Waiting> queue = new ArrayDeque<>(2);
@@ -29,7 +29,7 @@ final class Waiters {
         queue.addAll(later);
     }
 
-    void remove(Waiter waiter) {
+    public void remove(Waiter waiter) {
         queue.removeIf(each -> each.waiter == waiter);
     }
 
@@ -53,7 +53,7 @@ final class Waiters {
         for (Waiting each : producers) each.waiter.failed(error);
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return queue.isEmpty();
     }
 }

@@ -15,6 +15,7 @@ import moldau.broker.connection.Requester;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.TwoLoops;
+import moldau.broker.partition.Waiter;
 import moldau.broker.storage.AssignedPartitions;
 import moldau.replication.isr.Leading;
 import moldau.wire.Errors;
@@ -34,6 +35,7 @@ class ReadingTest {
     /// A broker that leads all partitions, and who reads them.
     private static final class Broker extends TwoLoops {
         private final List<Asked> asked = new ArrayList<>();
+        private Reading.Reader reader = CONSUMER;
         private int done;
 
         Broker(int seed, Weather weather) {
@@ -52,10 +54,32 @@ class ReadingTest {
         Reading start() {
             Loop home = at[0].loop();
             var terms = new Reading.Terms(1, 1 << 20, world.clock().nowNanos() + PATIENCE_NANOS, false,
-                    CONSUMER, true, false);
+                    reader, true, false);
             var reading = new Reading(terms, Requester.on(home, Assertions::fail), asked, shards, () -> done++);
             reading.start();
             return reading;
+        }
+
+        /// Makes broker 2 an in-sync replica of that partition.
+        void addFollower(int index) {
+            metadata.apply(RegisterBrokerRecord.DEFAULT.withBrokerId(2).withBrokerEpoch(2).withFenced(false));
+            metadata.apply(PartitionChangeRecord.DEFAULT.withTopicId(TOPIC).withPartitionId(index)
+                    .withLeader(SELF).withReplicas(List.of(SELF, 2)).withIsr(List.of(SELF, 2))
+                    .withDirectories(List.of(new Uuid(1, 1), new Uuid(2, 2))));
+            publish();
+            universe.run(SECOND);
+        }
+
+        /// Lets broker 2 fetch that partition from its end, with `startOffset` as the start of its own log.
+        void fetchAsFollower(int index, long startOffset) {
+            reader = new Reading.Reader(2, 2, false, false, null, null, 10_000);
+            var one = new Asked("orders", TOPIC, index);
+            one.fetchOffset = shard(index).partition(TOPIC, index).log().endOffset();
+            one.followerStartOffset = startOffset;
+            asked.clear();
+            asked.add(one);
+            read();
+            universe.run(SECOND / 10);
         }
 
         /// Reads from offset 0, and returns the error of the first partition.
@@ -116,12 +140,7 @@ class ReadingTest {
         for (int i = 0; i < 3; i++) broker.append(0);
         broker.universe.run(SECOND);
         broker.on(shard.loop(), () -> partition.raiseStart(2));
-        broker.metadata.apply(RegisterBrokerRecord.DEFAULT.withBrokerId(2).withBrokerEpoch(2).withFenced(false));
-        broker.metadata.apply(PartitionChangeRecord.DEFAULT.withTopicId(TwoLoops.TOPIC).withPartitionId(0)
-                .withLeader(TwoLoops.SELF).withReplicas(List.of(TwoLoops.SELF, 2)).withIsr(List.of(TwoLoops.SELF, 2))
-                .withDirectories(List.of(new Uuid(1, 1), new Uuid(2, 2))));
-        broker.publish();
-        broker.universe.run(SECOND);
+        broker.addFollower(0);
 
         assertEquals(Errors.NONE, broker.errorOfRead(), "the follower has not fetched from this leader");
         broker.on(shard.loop(), () -> partition.fetchedBy(new Leading.Follower(2, 2, 0), 3));
@@ -129,6 +148,65 @@ class ReadingTest {
         broker.on(shard.loop(), () -> partition.fetchedBy(new Leading.Follower(2, 2, 2), 3));
         broker.universe.run(SECOND);
         assertEquals(Errors.OFFSET_OUT_OF_RANGE, broker.errorOfRead());
+    }
+
+    @Test
+    void aDeletionOfRecordsDoesNotWaitUntilTheFetchesOfAFollowerTimeOut() {
+        for (int index = 0; index < PARTITIONS; index++) {
+            var broker = new Broker(1, Weather.CALM);
+            Partition partition = broker.shard(index).partition(TwoLoops.TOPIC, index);
+            for (int i = 0; i < 3; i++) broker.append(index);
+            broker.universe.run(SECOND);
+            broker.addFollower(index);
+            broker.fetchAsFollower(index, 0);
+            assertEquals(0, broker.done);
+
+            var deletion = new Outcome();
+            broker.on(partition.shard().loop(), () -> {
+                partition.raiseStart(2);
+                partition.whenStartsAt(2, deletion);
+            });
+            broker.universe.run(SECOND / 10);
+            assertEquals(1, broker.done, "the follower hears of the new start");
+            assertEquals(2, broker.asked.getFirst().startOffset);
+
+            broker.fetchAsFollower(index, 0);
+            assertEquals(2, broker.done, "it can fetch again soon, because its checkpoint was not written yet");
+            assertEquals(List.of(), deletion.errors);
+
+            broker.fetchAsFollower(index, 2);
+            assertEquals(List.of(Errors.NONE), deletion.errors);
+            assertEquals(2, broker.done, "now it waits for records again");
+        }
+    }
+
+    @Test
+    void aFollowerWithAnOldStartWaitsForRecordsIfNoDeletionWaitsForIt() {
+        var broker = new Broker(1, Weather.CALM);
+        Shard shard = broker.shard(0);
+        for (int i = 0; i < 3; i++) broker.append(0);
+        broker.universe.run(SECOND);
+        broker.on(shard.loop(), () -> shard.partition(TwoLoops.TOPIC, 0).raiseStart(2));
+        broker.addFollower(0);
+
+        broker.fetchAsFollower(0, 0);
+        broker.universe.run(SECOND);
+
+        assertEquals(0, broker.done);
+    }
+
+    private static final class Outcome implements Waiter {
+        private final List<Short> errors = new ArrayList<>();
+
+        @Override
+        public void committed() {
+            errors.add(Errors.NONE);
+        }
+
+        @Override
+        public void failed(short error) {
+            errors.add(error);
+        }
     }
 
     @Test
