@@ -1,27 +1,30 @@
 package moldau.streams.engine.store;
 
+import java.util.function.Supplier;
 import moldau.client.common.config.ConfigException;
 import moldau.client.common.serialization.Serde;
 
 /// Finds the serde of a store that may have been given none.
 ///
-/// @param keySerde the application's; null if it has none
-/// @param valueSerde the application's; null if it has none
-record Defaults(Serde<?> keySerde, Serde<?> valueSerde, String applicationId) {
+/// The application's serdes are asked for only when they are needed, because a mock context throws if it has none.
+///
+/// @param keySerde gives the application's, or null
+/// @param valueSerde gives the application's, or null
+record Defaults(Supplier<Serde<?>> keySerde, Supplier<Serde<?>> valueSerde, String applicationId) {
     static Defaults of(StoreContext context) {
-        return new Defaults(context.keySerde(), context.valueSerde(), context.applicationId());
+        return new Defaults(context::keySerde, context::valueSerde, context.applicationId());
     }
 
     /// @param given null for the application's
     <T> Serde<T> serde(Serde<T> given, String store, boolean isKey) {
-        Serde<?> serde = given != null ? given : isKey ? keySerde : valueSerde;
+        Serde<?> serde = given != null ? given : isKey ? keySerde.get() : valueSerde.get();
         if (serde == null) {
             String kind = isKey ? "key" : "value";
             throw new ConfigException("Store " + store + " needs a serde for its " + kind + "s:"
                     + " give it one, or set default." + kind + ".serde.");
         }
         if (serde instanceof TakesDefaults wrapping) {
-            wrapping.defaults(keySerde, valueSerde);
+            wrapping.defaults(keySerde.get(), valueSerde.get());
             wrapping.application(applicationId);
         }
         @SuppressWarnings("unchecked")

@@ -42,8 +42,9 @@ public final class Meaning<K, V> {
     public static Meaning<?, ?> of(StoreBuilder<?> store, StreamsConfig config, String changelog) {
         if (!(store.build() instanceof TypedLifecycle.Store typed)) return null;
         return typed.lifecycle().meaning(new Defaults(
-                config.getClass(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG) == null ? null : config.defaultKeySerde(),
-                config.getClass(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG) == null
+                () -> config.getClass(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG) == null
+                        ? null : config.defaultKeySerde(),
+                () -> config.getClass(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG) == null
                         ? null : config.defaultValueSerde(),
                 config.getString(StreamsConfig.APPLICATION_ID_CONFIG)), changelog);
     }
