@@ -31,8 +31,9 @@ import moldau.client.consumer.ConsumerRecord;
 /// Java can be cheaper than that. It leaves out the protocol, the responses and the garbage collector's threads.
 ///
 /// The conditions are the race's. A line's files grow through all its rounds and are deleted only then, so that a write
-/// goes into memory that is fresh: one that reuses the pages of a file just deleted can cost half as much. The files
-/// are in the given directory, which should be on the file system of the race.
+/// goes into memory that is fresh: one that reuses the pages of a file just deleted can cost half as much. Only the
+/// three replicas are emptied between rounds, as often as the race replaces their topic. The files are in the given
+/// directory, which should be on the file system of the race.
 ///
 /// ```text
 /// ./moldau run tests/system/benchmarks/FloorBenchmark.java [DIRECTORY [MEGABYTES_PER_ROUND]]
@@ -42,6 +43,9 @@ final class FloorBenchmark {
     private static final int ROUNDS = 5;
     /// After so long, a virtual machine has returned the memory of deleted files to its host.
     private static final int REST_MS = 3000;
+    /// The race replaces a cluster's topic before a run if it holds more, and then rests.
+    private static final long TOPIC_BYTES_KEPT = 500_000_000;
+    private static final int REPLACED_REST_MS = 1000;
     /// A record's length, attributes, offset, timestamp and the lengths of its parts.
     private static final int RECORD_OVERHEAD = 10;
     private static final int KEY_BYTES = 8;
@@ -64,6 +68,7 @@ final class FloorBenchmark {
     private final ExecutorService threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
     /// The files and sockets of the line that is being measured.
     private final List<AutoCloseable> opened = new ArrayList<>();
+    private final List<Logs> replicas = new ArrayList<>();
     private final Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
     private final Path directory;
     private final long roundBytes;
@@ -104,6 +109,11 @@ final class FloorBenchmark {
                 FileChannel file = files.get((int) (appended++ % files.size()));
                 for (ByteBuffer batch = batches.slice(at, batchBytes); batch.hasRemaining(); ) file.write(batch);
             }
+        }
+
+        void empty() throws IOException {
+            for (FileChannel each : files) each.truncate(0);
+            appended = 0;
         }
 
         /// Sends the batches that were appended last, from the page cache.
@@ -194,19 +204,21 @@ final class FloorBenchmark {
         int requestBytes = CLUSTER_BATCHES * BATCH_BYTES;
         Connection producer = connect(TO_BROKER);
         List<Connection> readers = List.of(connect(TO_READER), connect(TO_READER), connect(TO_READER));
-        var replicas = new ArrayList<Step>();
+        var steps = new ArrayList<Step>();
         var leader = new Logs(CLUSTER_PARTITIONS);
         ByteBuffer request = ByteBuffer.allocateDirect(requestBytes);
-        replicas.add(() -> {
+        replicas.add(leader);
+        steps.add(() -> {
             leader.append(read(producer.to, request), BATCH_BYTES);
             for (Connection each : readers) leader.sendLast(CLUSTER_BATCHES, BATCH_BYTES, each.from);
         });
         for (Connection each : readers.subList(0, 2)) {
             var follower = new Logs(CLUSTER_PARTITIONS);
             ByteBuffer response = ByteBuffer.allocateDirect(requestBytes);
-            replicas.add(() -> follower.append(read(each.to, response), BATCH_BYTES));
+            replicas.add(follower);
+            steps.add(() -> follower.append(read(each.to, response), BATCH_BYTES));
         }
-        return new Work(requestBytes, replicas, List.of(sending(producer, ByteBuffer.allocateDirect(requestBytes)),
+        return new Work(requestBytes, steps, List.of(sending(producer, ByteBuffer.allocateDirect(requestBytes)),
                 receiving(readers.getLast(), requestBytes)));
     }
 
@@ -278,6 +290,10 @@ final class FloorBenchmark {
         Thread.sleep(REST_MS);
         double[] figures = new double[ROUNDS];
         for (int round = -WARM_UPS; round < ROUNDS; round++) {
+            if (!replicas.isEmpty() && replicas.getFirst().appended * BATCH_BYTES > TOPIC_BYTES_KEPT) {
+                for (Logs each : replicas) each.empty();
+                Thread.sleep(REPLACED_REST_MS);
+            }
             double nanosPerByte = round(work);
             if (round >= 0) figures[round] = nanosPerByte * factor;
         }
