@@ -183,6 +183,7 @@ public final class Engine {
     public void start() {
         open();
         if (!lifecycle.go(State.REBALANCING)) return;
+        Refusals.prepare();
         Runnable failing = asOwn(() -> fail(helpers.failure()));
         helpers.watch(clientId + "-FailureThread", _ -> HelperThreads.whenMemoryAllows(failing));
         try {

@@ -77,6 +77,12 @@ final class Refusals {
         return false;
     }
 
+    /// Initializes this class while there is memory. A class whose initializer meets a full heap stays unusable, and no
+    /// failure could be reported any more.
+    static void prepare() {
+        assert !MIGRATIONS.isEmpty();
+    }
+
     /// What the program is told has ended a thread: an error as it is, an exception as one of Streams.
     static Throwable forProgram(Throwable failure) {
         if (failure instanceof Error || failure instanceof StreamsException) return failure;
