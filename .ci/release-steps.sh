@@ -81,8 +81,9 @@ librdkafka() {
 
 # Makes a page of the manual from the report of the step that has just passed.
 report_page() { # NAME TITLE
-  [ -n "$PLAN" ] || [ ! -e "$RESULT/performance.md" ] \
-    || sed "1s/.*/# $2/" "$RESULT/performance.md" > "docs/reference/benchmarks/$1.md"
+  [ -z "$PLAN" ] && [ -e "$RESULT/performance.md" ] || return 0
+  mkdir -p docs/reference/benchmarks
+  sed "1s/.*/# $2/" "$RESULT/performance.md" > "docs/reference/benchmarks/$1.md"
 }
 
 step lint '.ci/run lint' . "$no_manual"
