@@ -79,13 +79,6 @@ librdkafka() {
   [ -z "${MOLDAU_LIBRDKAFKA:-}" ] || LD_LIBRARY_PATH=$MOLDAU_LIBRDKAFKA ./moldau race --only librdkafka --out "$RESULT"
 }
 
-# Makes a page of the manual from the report of the step that has just passed.
-report_page() { # NAME TITLE
-  [ -z "$PLAN" ] && [ -e "$RESULT/performance.md" ] || return 0
-  mkdir -p docs/reference/benchmarks
-  sed "1s/.*/# $2/" "$RESULT/performance.md" > "docs/reference/benchmarks/$1.md"
-}
-
 step lint '.ci/run lint' . "$no_manual"
 step verify '.ci/run verify' "${code[@]}" .ci dist
 for name in long mixed libraries; do step $name ".ci/run $name" "${code[@]}" "${ci[@]}"; done
@@ -136,11 +129,11 @@ step calm '.ci/test system CalmUnderLoad -Dcalm.minutes=30 -Dcalm.busy=6 -Dcalm.
 step values '.ci/test cli ValuesByEveryWayTest -Dvalues.count=10000' "${product[@]}" tools/cli
 step sql-memory '.ci/test cli SqlMemoryTest -Dsql.records=30000000' "${product[@]}" tools/cli
 step console-tabs console_tabs "${product[@]}" "${ci[@]}" tests/system
-step failover failover "${product[@]}" @machine && report_page failover 'Benchmark of failover'
+step failover failover "${product[@]}" @machine
 step failover-partitions 'failover --partitions 3000 --without-peer' "${product[@]}" @machine
 step failover-hosts failover_between_hosts "${product[@]}" tests/system/benchmarks @machine
-step cluster cluster "${product[@]}" @machine && report_page cluster 'Benchmark of three nodes'
-step librdkafka librdkafka "${product[@]}" "${ci[@]}" @machine && report_page librdkafka 'Benchmark beside librdkafka'
+step cluster cluster "${product[@]}" @machine
+step librdkafka librdkafka "${product[@]}" "${ci[@]}" @machine
 if step benchmarks benchmarks "${product[@]}" @machine && [ -z "$PLAN" ]; then
   "$JDK/bin/java" .ci/RaceFigures.java "$RESULT/performance.md" docs/reference/benchmarks.md README.md \
     || failures=$((failures + 1))
