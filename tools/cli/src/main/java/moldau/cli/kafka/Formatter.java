@@ -141,6 +141,6 @@ final class Formatter {
     }
 
     private static Failure notOf(Kind kind) {
-        return Failure.usage("Size of data received by the deserializer is not that of " + kind);
+        return Failure.usage("The record has bytes that the deserializer cannot read as " + kind);
     }
 }
