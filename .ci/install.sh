@@ -71,6 +71,11 @@ install_librdkafka() {
   provide MOLDAU_LIBRDKAFKA "${programs:+${programs%/bin}/lib}"
 }
 
+install_peers() {
+  need rabbitmq-server
+  provide MOLDAU_PEERS "$(rm -rf target/peers && mvn -B -ntp -q -f .ci/peers.xml >&2 && echo "$PWD/target/peers")"
+}
+
 install_serializers() {
   local each
   for each in apicurio2 apicurio3 confluent radar; do

@@ -24,8 +24,6 @@ commands_of_a_move() { grep -hE '^ *\./moldau |^## ' docs/operate/{mirroring,sta
 # These directories lie outside the clone, so git does not know their files.
 files_in() { [ ! -d "$1" ] || (cd "$1" && find . -type f -print0 | LC_ALL=C sort -z | xargs -0 cksum); }
 
-machine() { grep -m 1 'model name' /proc/cpuinfo; nproc; }
-
 # Each swarm takes its first seed from its own hash, so changed code meets new seeds.
 swarm() { # NUMBER SEEDS
   ./moldau simulate swarm --from "0x${HASH:0:14}" --seeds "$2" --threads "$(nproc)"
@@ -60,23 +58,6 @@ keycloak_recipe() { cat docs/operate/single-sign-on.md; }
 
 console_tabs() {
   . .ci/install.sh && install_browser && .ci/test system TabsInBrowserTest -Dconsole.timed=true
-}
-
-failover() { ./moldau race --only failover --out "$RESULT" "$@"; }
-
-failover_between_hosts() {
-  . .ci/install.sh && install_network_tools \
-    && tests/system/benchmarks/failover-between-hosts.sh --without-peer --out "$RESULT"
-}
-
-# The race measures starts too, so the caches for quick starts must be ready before it.
-benchmarks() { find_lib && train && ./moldau race --quick --out "$RESULT"; }
-
-cluster() { find_lib && train && ./moldau race --only cluster --seconds 3 --out "$RESULT"; }
-
-librdkafka() {
-  . .ci/install.sh && install_librdkafka || return
-  [ -z "${MOLDAU_LIBRDKAFKA:-}" ] || LD_LIBRARY_PATH=$MOLDAU_LIBRDKAFKA ./moldau race --only librdkafka --out "$RESULT"
 }
 
 step lint '.ci/run lint' . "$no_manual"
@@ -117,10 +98,6 @@ else
 fi
 step soak "soak $PREVIOUS_RELEASE" "${product[@]}" tests/system
 step month '.ci/test system MonthOfUse' "${product[@]}" tests/system
-step delayed-jobs '.ci/test system DelayedJobsTest -Djobs=200000 -Djobs.partitions=12 -Djobs.seconds=60 -Djobs.late.ms=2000' \
-  "${product[@]}" tests/system
-step deployment '.ci/test system StateBenchmark#deployment -Dkeys=1440000 -Dvalue.bytes=4096 -Dpartitions=12' \
-  "${product[@]}" tests/system
 step move '.ci/test system MoveByTheManual' "${product[@]}" tests/system @commands_of_a_move
 step planted-bugs '.ci/test system PlantedBugsTest -Dplanted.count=200' "${product[@]}" tests/system tests/simulator
 step slow-readers '.ci/test system SlowReadersTest -Dreaders=1000 -Dreaders.seconds=20 -Dreaders.p99.ms=1000' \
@@ -129,13 +106,6 @@ step calm '.ci/test system CalmUnderLoad -Dcalm.minutes=30 -Dcalm.busy=6 -Dcalm.
 step values '.ci/test cli ValuesByEveryWayTest -Dvalues.count=10000' "${product[@]}" tools/cli
 step sql-memory '.ci/test cli SqlMemoryTest -Dsql.records=30000000' "${product[@]}" tools/cli
 step console-tabs console_tabs "${product[@]}" "${ci[@]}" tests/system
-step failover failover "${product[@]}" @machine
-step failover-partitions 'failover --partitions 3000 --without-peer' "${product[@]}" @machine
-step failover-hosts failover_between_hosts "${product[@]}" tests/system/benchmarks @machine
-step cluster cluster "${product[@]}" @machine
-step librdkafka librdkafka "${product[@]}" "${ci[@]}" @machine
-if step benchmarks benchmarks "${product[@]}" @machine && [ -z "$PLAN" ]; then
-  "$JDK/bin/java" .ci/RaceFigures.java "$RESULT/performance.md" docs/reference/benchmarks.md README.md \
-    || failures=$((failures + 1))
-fi
+# shellcheck source=.ci/release-benchmarks.sh
+. .ci/release-benchmarks.sh
 step manual '.ci/run manual' .

@@ -3,17 +3,9 @@
 #
 #   tests/system/benchmarks/sql.sh [RECORDS [PORT]]
 set -euo pipefail
-moldau=$(cd -P "$(dirname "$0")/../../.." && pwd)/moldau
 records=${1:-10000000}
-port=${2:-19700}
-export MOLDAU_BROKERS=127.0.0.1:$port
-work=$(mktemp -d)
-cd "$work"
-
-"$moldau" --port "$port" --set moldau.http.listeners= > node.out 2>&1 &
-node=$!
-trap 'kill "$node"; wait "$node" || true; rm -rf "$work"' EXIT
-until grep -qs 'ready in' node.out; do kill -0 "$node"; sleep 0.2; done
+# shellcheck source=tests/system/benchmarks/lone-node.sh
+. "$(dirname "$0")/lone-node.sh" "${2:-19700}"
 
 "$moldau" topic create orders -p 4 > /dev/null
 awk -v count="$records" 'BEGIN {

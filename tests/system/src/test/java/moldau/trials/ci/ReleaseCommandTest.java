@@ -23,9 +23,10 @@ class ReleaseCommandTest {
 
     @BeforeEach
     void begin(@TempDir Path home) throws Exception {
-        clone = new ScratchClone(home, ".ci/release", STEPS, ".ci/RaceFigures.java", ".ci/install.sh", "bin/launch.sh",
-                "bin/memory.sh", "README.md", "docs/get-started/quickstart.md", "docs/get-started/install.md",
-                "docs/reference/benchmarks.md", "docs/develop/kafka-connect.md");
+        clone = new ScratchClone(home, ".ci/release", STEPS, ".ci/release-benchmarks.sh", ".ci/release-pages.sh",
+                ".ci/RaceFigures.java", ".ci/install.sh", "bin/launch.sh", "bin/memory.sh", "README.md",
+                "docs/get-started/quickstart.md", "docs/get-started/install.md", "docs/reference/benchmarks.md",
+                "docs/develop/kafka-connect.md");
         clone.commit("");
     }
 
@@ -117,6 +118,30 @@ class ReleaseCommandTest {
         clone.write("../race.md", race.replace("100 | 400", "1 | 4") + "\n## Unknown\n\n" + head);
         clone.run(1, write);
         assertEquals(page, clone.read("docs/reference/benchmarks.md"));
+    }
+
+    @Test
+    void onlyABenchmarkThatHasPassedReplacesItsPage() throws Exception {
+        String page = "docs/reference/benchmarks/speed.md";
+        clone.write(STEPS, """
+                . .ci/release-pages.sh
+                speed() { printed '^took' 'cat ../figures; test ! -e ../broken'; }
+                benchmark speed 'How fast' speed README.md
+                """);
+        clone.run(0, "printf '#!/bin/sh\\necho Moldau 9.9\\n' > moldau && chmod +x moldau");
+        clone.write("../figures", "starting\ntook 3 s\n");
+        clone.run(0, ".ci/release --plan && test ! -e " + page);
+        assertEquals(List.of("speed passed"), table(0, ".ci/release"));
+        String written = clone.read(page);
+        assertTrue(written.startsWith("# How fast\n") && written.contains("Moldau 9.9"), written);
+        assertTrue(written.endsWith("```text\ntook 3 s\n```\n"), written);
+
+        assertEquals(List.of("speed kept"), table(0, "rm " + page + " && .ci/release"));
+        clone.write("../figures", "no figure\n");
+        assertEquals(List.of("speed FAILED"), table(1, "echo >> README.md && .ci/release"));
+        clone.write("../figures", "took 1 s\n");
+        assertEquals(List.of("speed FAILED"), table(1, "touch ../broken && .ci/release"));
+        assertEquals(written, clone.read(page));
     }
 
     /// Returns the steps whose hash the command changes.

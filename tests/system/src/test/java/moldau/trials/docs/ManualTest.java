@@ -30,7 +30,8 @@ class ManualTest {
     private static final int WORDS_OF_ALL_GUIDES = 20_000;
     private static final int WORDS_OF_README = 700;
     private static final int WORDS_OF_ALL_HAND_WRITTEN_PAGES = 72_000;
-    private static final Pattern GENERATED = Pattern.compile("docs/reference/(settings/.*|cli|metrics|errors)\\.md");
+    private static final Pattern GENERATED =
+            Pattern.compile("docs/reference/(settings/.*|benchmarks/.*|cli|metrics|errors)\\.md");
 
     private static final List<Page> GUIDES = Page.below("docs/get-started", "docs/develop", "docs/operate");
 

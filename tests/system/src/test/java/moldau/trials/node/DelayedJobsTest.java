@@ -37,7 +37,9 @@ class DelayedJobsTest {
                     Integer.getInteger("jobs.partitions", 4), groups, spreadMs / 2, spreadMs, LOAD).run();
             long logBytes = logBytes(home, "delayed");
             double reads = (double) bytesRead(node) / groups / logBytes;
-            System.out.printf("A log of %d bytes was read %.1f times for each group: %s%n", logBytes, reads, outcomes);
+            System.out.printf("A log of %d bytes was read %.1f times for each group.%n", logBytes, reads);
+            outcomes.forEach(each -> System.out.printf("A group got %d jobs, %d ms late on average and %d ms at most.%n",
+                    each.delivered(), each.lateMsMean(), each.lateMsMax()));
 
             for (DelayedJobsBenchmark.Outcome each : outcomes) {
                 assertEquals(jobs, each.delivered());

@@ -1,0 +1,77 @@
+# Sourced by .ci/release-steps.sh: the steps that measure, and whose figures go into the manual.
+# That file names the inputs: `product`, `simulated` and `ci`.
+# shellcheck disable=SC2154
+
+# shellcheck source=.ci/release-pages.sh
+. .ci/release-pages.sh
+
+SCRIPTS=tests/system/benchmarks
+TEST_OUTPUT=tests/system/target/surefire-reports
+
+delayed_jobs() {
+  printed '^A (log|group) ' \
+    '.ci/test system DelayedJobsTest -Djobs=200000 -Djobs.partitions=12 -Djobs.seconds=60 -Djobs.late.ms=2000' \
+    $TEST_OUTPUT/moldau.trials.node.DelayedJobsTest-output.txt
+}
+
+deployment() {
+  printed ' MB on disk$|longest pause' \
+    '.ci/test system StateBenchmark#deployment -Dkeys=1440000 -Dvalue.bytes=4096 -Dpartitions=12' \
+    $TEST_OUTPUT/moldau.trials.streams.StateBenchmark-output.txt
+}
+
+embedded() { printed ': first start ' $SCRIPTS/embedded.sh; }
+
+sql() { . .ci/install.sh && need jq && need /usr/bin/time time && printed 'peak memory' $SCRIPTS/sql.sh; }
+
+parallel_consumer() { printed '^one at a time ' $SCRIPTS/parallel-consumer.sh; }
+
+memory() { find_lib && train && printed ' MB resident$' "./moldau run $SCRIPTS/machine/MachineBenchmark.java load"; }
+
+floors() { printed ' of CPU per ' "./moldau run $SCRIPTS/FloorBenchmark.java target"; }
+
+simulated_cluster() { # BROKERS
+  printed '^\|' "KAFKA_HEAP_OPTS='-Xmx10g -Xmn1g' ./moldau simulate scale --brokers $1 --partitions ${1}000 --restarts 1"
+}
+
+simulated_loops() { printed '^\|' './moldau simulate scale --clients 256 --loops 1,16'; }
+
+failover() { ./moldau race --only failover --out "$RESULT" "$@"; }
+
+failover_between_hosts() {
+  . .ci/install.sh && install_network_tools && $SCRIPTS/failover-between-hosts.sh --without-peer --out "$RESULT"
+}
+
+cluster() { find_lib && train && ./moldau race --only cluster --seconds 3 --out "$RESULT"; }
+
+librdkafka() {
+  . .ci/install.sh && install_librdkafka || return
+  [ -z "${MOLDAU_LIBRDKAFKA:-}" ] || LD_LIBRARY_PATH=$MOLDAU_LIBRDKAFKA ./moldau race --only librdkafka --out "$RESULT"
+}
+
+# The race measures starts too, so the caches for quick starts must be ready before it.
+race() {
+  . .ci/install.sh && install_peers && find_lib && train \
+    && ./moldau race ${MOLDAU_PEERS:+--kafka "$MOLDAU_PEERS"} --out "$RESULT"
+}
+
+benchmark delayed-jobs 'Delayed jobs' delayed_jobs "${product[@]}" tests/system
+benchmark deployment 'Deploying a Streams application' deployment "${product[@]}" tests/system
+benchmark embedded 'Embedded broker' embedded "${product[@]}" $SCRIPTS libraries/embedded
+benchmark sql-speed SQL sql "${product[@]}" $SCRIPTS
+benchmark parallel-consumer 'Parallel consumer' parallel_consumer "${product[@]}" $SCRIPTS
+benchmark memory 'Memory under load' memory "${product[@]}" $SCRIPTS
+benchmark floors 'Floors: the kernel and the JDK alone' floors "${product[@]}" $SCRIPTS
+for brokers in 10 50; do
+  benchmark "scale-$brokers" "A simulated cluster of $brokers brokers" "simulated_cluster $brokers" "${simulated[@]}"
+done
+benchmark scale-loops 'Simulated event loops' simulated_loops "${simulated[@]}"
+benchmark failover Failover failover "${product[@]}"
+benchmark failover-partitions 'Failover with many partitions' 'failover --partitions 3000 --without-peer' "${product[@]}"
+benchmark failover-hosts 'Failover between hosts' failover_between_hosts "${product[@]}" $SCRIPTS
+benchmark cluster 'Three nodes' cluster "${product[@]}"
+benchmark librdkafka 'The client beside librdkafka' librdkafka "${product[@]}" "${ci[@]}"
+if step benchmarks race "${product[@]}" "${ci[@]}" .ci/peers.xml @machine && [ -z "$PLAN" ]; then
+  "$JDK/bin/java" .ci/RaceFigures.java "$RESULT/performance.md" docs/reference/benchmarks.md README.md \
+    || failures=$((failures + 1))
+fi

@@ -1,0 +1,32 @@
+# Sourced by .ci/release-benchmarks.sh: turns the report of a benchmark into a page of the manual.
+
+PAGES=docs/reference/benchmarks
+
+machine() { grep -m 1 'model name' /proc/cpuinfo; nproc; }
+
+# Runs a benchmark that writes no report, and makes one of the lines that match. It fails if none does.
+printed() { # PATTERN COMMAND [FILE_THAT_TAKES_ITS_OUTPUT]
+  local figures
+  (eval "$2") 2>&1 | tee "$RESULT/printed" && figures=$(grep -E "$1" "${3:-$RESULT/printed}") || return
+  cat > "$RESULT/performance.md" << END
+# Performance
+
+$(./moldau --version) on $(nproc) cores of $(machine | sed -n 's/.*: //p') printed this for \`$2\`:
+
+\`\`\`text
+$figures
+\`\`\`
+END
+}
+
+# Runs a step that leaves `performance.md` in RESULT. A result that was kept writes its page too, since it may come
+# from another clone.
+benchmark() { # NAME TITLE COMMAND INPUT...
+  step "$1" "${@:3}" @machine && [ -z "$PLAN" ] || return 0
+  mkdir -p $PAGES && {
+    echo "# $2"
+    echo
+    echo "\`.ci/release $1\` writes this page. [Benchmarks](../benchmarks.md) explains what it measures."
+    tail -n +2 "$RESULT/performance.md"
+  } > "$PAGES/$1.md" || failures=$((failures + 1))
+}
