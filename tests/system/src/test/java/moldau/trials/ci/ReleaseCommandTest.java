@@ -68,7 +68,9 @@ class ReleaseCommandTest {
 
     @Test
     void aStepThatLacksAProgramDoesNotPass() throws Exception {
-        clone.write(STEPS, "step browser '. .ci/install.sh; test -e ../installed || missing chromium' bin\n");
+        clone.write(STEPS, """
+                step browser '. .ci/install.sh; printf "\\e[0m"; test -e ../installed || missing chromium' bin
+                """);
         assertEquals(List.of("browser PARTIAL"), table(1, ".ci/release"));
         assertEquals(List.of("browser PARTIAL"), table(1, "touch ../installed && .ci/release"));
         assertEquals(List.of("browser passed"), table(0, ".ci/release browser"));
