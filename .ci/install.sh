@@ -72,7 +72,8 @@ install_librdkafka() {
 }
 
 install_peers() {
-  need rabbitmq-server
+  # Debian's package would start a service, which would disturb the benchmarks.
+  command -v rabbitmq-server > /dev/null || missing rabbitmq-server
   provide MOLDAU_PEERS "$(rm -rf target/peers && mvn -B -ntp -q -f .ci/peers.xml >&2 && echo "$PWD/target/peers")"
 }
 

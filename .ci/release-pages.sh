@@ -20,9 +20,9 @@ END
 }
 
 # Runs a step that leaves `performance.md` in RESULT. A result that was kept writes its page too, since it may come
-# from another clone.
+# from another clone. A step that lacked its peer has no report, and leaves the page as it is.
 benchmark() { # NAME TITLE COMMAND INPUT...
-  step "$1" "${@:3}" @machine && [ -z "$PLAN" ] || return 0
+  step "$1" "${@:3}" @machine && [ -z "$PLAN" ] && [ -s "$RESULT/performance.md" ] || return 0
   mkdir -p $PAGES && {
     echo "# $2"
     echo

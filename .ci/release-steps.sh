@@ -1,6 +1,6 @@
 # Sourced by .ci/release: the proofs of a release, in the order in which they run, each with all that it depends on.
 
-# The soak test upgrades from this commit.
+# The soak test and the test of Streams' state upgrade from this commit.
 PREVIOUS_RELEASE=2b48c5b8
 SWARMS=10
 SEEDS_IN_A_SWARM=500
@@ -12,6 +12,7 @@ product=("${build[@]}" config examples ':(glob)**/pom.xml' ':(glob)'{core,node,s
 # An exclusion of git beats every other input of its step, so only the manual is left out in that way.
 code=("${build[@]}" config examples core node services libraries tools tests)
 ci=(.ci/run .ci/install.sh)
+earlier_data='@files_in ../shared/promises'
 simulated=("${build[@]}" {core/*,node/{log,replication,state,broker},libraries/client,tests/simulator}/{pom.xml,src/main})
 
 # The tests of the packages run the commands of these pages, and read nothing else of the manual.
@@ -37,11 +38,16 @@ operator() { # SEEDS
   .ci/test system RandomOperatorTest "-Doperator.from=$((0x${HASH:0:14}))" "-Doperator.seeds=$1"
 }
 
-soak() { # PREVIOUS_COMMIT
-  local previous=$RESULTS/previous-$1
+build_release() { # COMMIT: builds it in the directory that `previous` then names
+  previous=$RESULTS/previous-$1
   [ -d "$previous" ] || git clone --quiet --no-checkout . "$previous" || return
-  git -C "$previous" checkout --quiet --force "$1" && "$previous/moldau" --version \
-    && tests/system/benchmarks/soak.sh "$previous"
+  git -C "$previous" checkout --quiet --force "$1" && "$previous/moldau" --version
+}
+
+soak() { build_release "$1" && tests/system/benchmarks/soak.sh "$previous"; }
+
+released_state() {
+  build_release "$1" && .ci/test system ReleasedStateTest "-Dmoldau.released=$previous/tools/cli/target/dist/lib"
 }
 
 faults() { # GROUP
@@ -62,22 +68,23 @@ console_tabs() {
 
 step lint '.ci/run lint' . "$no_manual"
 step verify '.ci/run verify' "${code[@]}" .ci dist
-for name in long mixed libraries; do step $name ".ci/run $name" "${code[@]}" "${ci[@]}"; done
-step services '.ci/run services' "${code[@]}" .ci dist
+for name in long mixed libraries; do step $name ".ci/run $name" "${code[@]}" "${ci[@]}" "$earlier_data"; done
+step services '.ci/run services' "${code[@]}" .ci dist "$earlier_data"
 step browser '.ci/run browser' "${product[@]}" "${ci[@]}" tests/system
 step connect '.ci/run connect' "${product[@]}" "${ci[@]}" tests/system dist/connect
 step iceberg iceberg "${product[@]}" "${ci[@]}" tests/system dist/connect @iceberg_recipe
 step keycloak keycloak "${product[@]}" "${ci[@]}" tests/system @keycloak_recipe
 step java-17 '.ci/run java-17' "${build[@]}" "${ci[@]}" core libraries node/{log,replication,state,broker} tests/apache
-step packages '.ci/run packages' "${product[@]}" "${ci[@]}" dist LICENSE .ci/tour .ci/walk @commands_in_the_manual
+step packages '.ci/run packages' "${product[@]}" "${ci[@]}" dist LICENSE .ci/tour .ci/walk @commands_in_the_manual \
+  "$earlier_data"
 if [ "$(uname -m)" = x86_64 ]; then
-  step arm '.ci/run arm' "${product[@]}" "${ci[@]}" dist .ci/walk @commands_in_the_manual
+  step arm '.ci/run arm' "${product[@]}" "${ci[@]}" dist .ci/walk @commands_in_the_manual "$earlier_data"
 else
   skip arm 'the step packages has tried this architecture'
 fi
 step chart '.ci/run chart' "${product[@]}" "${ci[@]}" dist
 if [ -x ../shared/promises/check ]; then
-  step promises '.ci/run promises' "${product[@]}" "${ci[@]}" '@files_in ../shared/promises'
+  step promises '.ci/run promises' "${product[@]}" "${ci[@]}" "$earlier_data"
 else
   skip promises 'there is no ../shared/promises'
 fi
@@ -96,6 +103,7 @@ if [ -x $FAULTS/run ]; then
 else
   skip faults "there is no $FAULTS"
 fi
+step released-state "released_state $PREVIOUS_RELEASE" "${product[@]}" tests/system
 step soak "soak $PREVIOUS_RELEASE" "${product[@]}" tests/system
 step month '.ci/test system MonthOfUse' "${product[@]}" tests/system
 step move '.ci/test system MoveByTheManual' "${product[@]}" tests/system @commands_of_a_move

@@ -35,7 +35,8 @@ class ReleaseCommandTest {
         clone.run(0, "mkfifo ../began");
         clone.write(STEPS, """
                 step first 'echo first >> ../ran' README.md
-                step second 'test -e ../resumed || { sleep 600 & echo $! > ../began; wait; }' README.md
+                second() { trap 'echo cleaned >> ../ran' EXIT; sleep 600 & echo $! > ../began; wait; }
+                step second 'test -e ../resumed || second' README.md
                 step third 'echo third >> ../ran' README.md
                 """);
         Process release = clone.start("exec .ci/release");
@@ -45,7 +46,7 @@ class ReleaseCommandTest {
 
         assertEquals(List.of("first kept", "second passed", "third passed"),
                 table(0, "touch ../resumed && .ci/release"));
-        assertEquals("first\nthird\n", clone.read("../ran"));
+        assertEquals("first\ncleaned\nthird\n", clone.read("../ran"));
         // Where nobody adopts orphans, a killed process stays as a zombie.
         clone.run(0, "for _ in $(seq 100); do grep -qs '^State:.[^Z]' /proc/" + sleeper
                 + "/status || exit 0; sleep 0.1; done; exit 1");
@@ -75,6 +76,15 @@ class ReleaseCommandTest {
         assertEquals(List.of("browser PARTIAL"), table(1, "touch ../installed && .ci/release"));
         assertEquals(List.of("browser passed"), table(0, ".ci/release browser"));
         assertEquals(List.of("browser kept"), table(0, ".ci/release"));
+    }
+
+    @Test
+    void aSkippedTestCountsUnlessItIsMeantForAnotherStep() throws Exception {
+        clone.write(STEPS, """
+                step nightly 'echo "skipped a.SlowTest#all: System property [rounds] does not exist"' bin
+                step rootless 'echo "skipped a.PowerCutTest#cut: needs root"' bin
+                """);
+        assertEquals(List.of("nightly passed", "rootless PARTIAL"), table(1, ".ci/release"));
     }
 
     @Test
@@ -143,6 +153,8 @@ class ReleaseCommandTest {
         assertEquals(List.of("speed FAILED"), table(1, "echo >> README.md && .ci/release"));
         clone.write("../figures", "took 1 s\n");
         assertEquals(List.of("speed FAILED"), table(1, "touch ../broken && .ci/release"));
+        clone.write(STEPS, ". .ci/release-pages.sh; benchmark speed Title '. .ci/install.sh; missing peer' bin\n");
+        assertEquals(List.of("speed PARTIAL"), table(1, ".ci/release"));
         assertEquals(written, clone.read(page));
     }
 
