@@ -51,7 +51,8 @@ released_state() {
 }
 
 faults() { # GROUP
-  mvn -B -ntp -q -DskipTests install && "$FAULTS/run" "$1"
+  . .ci/install.sh && need kcat && need chromium && install_kubernetes && mvn -B -ntp -q -DskipTests install \
+    && PATH=$PATH${KUBERNETES_TOOLS:+:$KUBERNETES_TOOLS} "$FAULTS/run" "$1"
 }
 
 iceberg() { . .ci/install.sh && install_iceberg && find_lib && .ci/test system IcebergRecipe; }
