@@ -38,7 +38,8 @@ class DelayedJobsTest {
             long logBytes = logBytes(home, "delayed");
             double reads = (double) bytesRead(node) / groups / logBytes;
             System.out.printf("A log of %d bytes was read %.1f times for each group.%n", logBytes, reads);
-            outcomes.forEach(each -> System.out.printf("A group got %d jobs, %d ms late on average and %d ms at most.%n",
+            outcomes.forEach(each -> System.out.printf(
+                    "A group got %d jobs, %d ms late on average and %d ms at most.%n",
                     each.delivered(), each.lateMsMean(), each.lateMsMax()));
 
             for (DelayedJobsBenchmark.Outcome each : outcomes) {
