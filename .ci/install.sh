@@ -71,9 +71,12 @@ install_librdkafka() {
   provide MOLDAU_LIBRDKAFKA "${programs:+${programs%/bin}/lib}"
 }
 
-install_peers() {
+find_rabbitmq() {
   # Debian's package would start a service, which would disturb the benchmarks.
   command -v rabbitmq-server > /dev/null || missing rabbitmq-server
+}
+
+install_mirror_maker() {
   provide MOLDAU_PEERS "$(rm -rf target/peers && mvn -B -ntp -q -f .ci/peers.xml >&2 && echo "$PWD/target/peers")"
 }
 

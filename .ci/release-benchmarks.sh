@@ -49,11 +49,13 @@ librdkafka() {
   [ -z "${MOLDAU_LIBRDKAFKA:-}" ] || LD_LIBRARY_PATH=$MOLDAU_LIBRDKAFKA ./moldau race --only librdkafka --out "$RESULT"
 }
 
-# The race measures starts too, so the caches for quick starts must be ready before it.
-race() {
-  . .ci/install.sh && install_peers && find_lib && train \
-    && ./moldau race ${MOLDAU_PEERS:+--kafka "$MOLDAU_PEERS"} --out "$RESULT"
+mirror() {
+  . .ci/install.sh && install_mirror_maker || return
+  [ -z "${MOLDAU_PEERS:-}" ] || ./moldau race --quick --only mirror --kafka "$MOLDAU_PEERS" --out "$RESULT"
 }
+
+# The race measures starts too, so the caches for quick starts must be ready before it.
+race() { . .ci/install.sh && find_rabbitmq && find_lib && train && ./moldau race --out "$RESULT"; }
 
 benchmark delayed-jobs 'Delayed jobs' delayed_jobs "${product[@]}" tests/system
 benchmark deployment 'Deploying a Streams application' deployment "${product[@]}" tests/system
@@ -71,7 +73,8 @@ benchmark failover-partitions 'Failover with many partitions' 'failover --partit
 benchmark failover-hosts 'Failover between hosts' failover_between_hosts "${product[@]}" $SCRIPTS
 benchmark cluster 'Three nodes' cluster "${product[@]}"
 benchmark librdkafka 'The client beside librdkafka' librdkafka "${product[@]}" "${ci[@]}"
-if step benchmarks race "${product[@]}" "${ci[@]}" .ci/peers.xml @machine && [ -z "$PLAN" ]; then
+benchmark mirror 'A mirror beside MirrorMaker 2' mirror "${product[@]}" "${ci[@]}" .ci/peers.xml
+if step benchmarks race "${product[@]}" "${ci[@]}" @machine && [ -z "$PLAN" ]; then
   "$JDK/bin/java" .ci/RaceFigures.java "$RESULT/performance.md" docs/reference/benchmarks.md README.md \
     || failures=$((failures + 1))
 fi
