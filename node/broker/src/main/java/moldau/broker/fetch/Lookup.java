@@ -48,6 +48,9 @@ final class Lookup {
                 partition, asked.currentLeaderEpoch, terms.reader().mayAskFollowers());
         if (asked.error != Errors.NONE) {
             if (!partition.isGone()) hint(shard, asked);
+            if (asked.error == Errors.UNKNOWN_LEADER_EPOCH && partition.isLeader()) {
+                partition.leading().newerEpochNamedBy(terms.follower());
+            }
             return;
         }
         look(shard, partition, asked, terms, bytesLeft, first);

@@ -40,6 +40,7 @@ final class Fetcher {
     private final Task send;
     /// The leader cannot be reached, or refuses all.
     private final Hindrance hindrance = new Hindrance();
+    private final EpochNotice notice;
     private final Lane[] lanes = new Lane[LANES];
     /// Null until a partition is throttled.
     private Lane throttledLane;
@@ -56,6 +57,7 @@ final class Fetcher {
         this.clock = all.shard().clock();
         this.guard = all.job(leader);
         this.send = guard.task(this::send);
+        this.notice = new EpochNotice(all, leader);
         for (int i = 0; i < LANES; i++) lanes[i] = new Lane(all, this);
     }
 
@@ -112,6 +114,7 @@ final class Fetcher {
                 isOneSyncing |= !each.isAsked;
             }
         }
+        if (current.size() < followed.size()) notice.send(followed, all.endpoint(leader), nowMs);
         followed = current;
         if (followed.isEmpty()) {
             // Perhaps for good: an answer under way is for partitions that follow no more.
@@ -205,12 +208,14 @@ final class Fetcher {
 
     /// The leader answers.
     void answered() {
+        notice.leaderAnswered(clock.nowMs());
         hindrance.isOver("This broker's data", leader);
     }
 
     /// The leader could not be asked, or cannot serve.
     void failed(List<Followed> some, String why) {
         long nowMs = clock.nowMs();
+        notice.leaderFailed();
         hindrance.met("This broker's data (" + followed.size() + " partitions)", leader, why, nowMs);
         for (Followed each : some) {
             each.isAsked = false;
@@ -224,6 +229,7 @@ final class Fetcher {
         closed = true;
         if (timer != null) timer.cancel();
         timer = null;
+        notice.close();
         closeLanes();
     }
 

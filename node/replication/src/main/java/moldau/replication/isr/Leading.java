@@ -244,8 +244,13 @@ public final class Leading {
         if (progressOf(id) instanceof Progress it) it.asks(request, waitMs);
     }
 
-    /// Whether there are in-sync followers, and none of them is known to have followed us for `silenceMs`. One of them
-    /// may be the leader by now.
+    /// A fetch has named a newer leader epoch. If it is a follower's, that follower has left us for good.
+    public void newerEpochNamedBy(int id) {
+        if (progressOf(id) instanceof Progress it) it.isInNewerEpoch = true;
+    }
+
+    /// Whether there are in-sync followers, and each of them is in a newer epoch, or is not known to have followed us
+    /// for `silenceMs`. One of them may be the leader by now.
     public boolean isDeserted(long nowMs, long silenceMs) {
         for (Progress each : progress) {
             if (each.counts && each.id != replicas.self() && !each.hasLeft(nowMs, silenceMs)) return false;

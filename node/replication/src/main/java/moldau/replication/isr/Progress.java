@@ -22,6 +22,8 @@ final class Progress {
     long caughtUpMs;
     /// Whether a fetch has shown it level since it was last away.
     boolean hasCaughtUp;
+    /// Whether it has named a newer leader epoch than this leader's.
+    boolean isInNewerEpoch;
     /// When it was last known to follow this leader.
     private long followedMs;
     /// How long its fetches may wait for records.
@@ -52,7 +54,7 @@ final class Progress {
 
     /// The follower of a quiet partition confirms one long poll with the next, and is given the time for that.
     boolean hasLeft(long nowMs, long silenceMs) {
-        return nowMs - followedMs >= Math.max(silenceMs, 3L * waitMs);
+        return isInNewerEpoch || nowMs - followedMs >= Math.max(silenceMs, 3L * waitMs);
     }
 
     /// When its latest fetch was read; [CopyTime#NEVER] before the first.

@@ -92,6 +92,21 @@ class LeadingTest {
     }
 
     @Test
+    void aFollowerThatNamesANewerEpochHasLeftAtOnce() {
+        Leading leading = three(THREE);
+        ask(leading, 2, 1, 100);
+        ask(leading, 2, 2, 200);
+
+        leading.newerEpochNamedBy(-1);
+        leading.newerEpochNamedBy(3);
+        assertFalse(leading.isDeserted(200, 1_500));
+
+        leading.newerEpochNamedBy(2);
+        ask(leading, 2, 3, 210);
+        assertTrue(leading.isDeserted(210, 1_500));
+    }
+
+    @Test
     void onlyAnInSyncReplicaCouldHaveTakenOver() {
         Leading leading = three(THREE);
         ask(leading, 3, 1, 9_000);

@@ -192,6 +192,30 @@ class SlowNodesTest {
         assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, answer(waiting));
     }
 
+    @Test
+    void aLeaderThatCannotReachTheControllerServesForItsSessionAndThenSendsProducersAwayAtOnce() {
+        start();
+        fabric.cutBothWays(leader.host(), cluster.president().host());
+        servesUntilItsSessionEnds();
+    }
+
+    @Test
+    void aLeaderWhoseControllerLoopHangsServesForItsSessionAndThenSendsProducersAwayAtOnce() {
+        start();
+        leader.host().stallLoop(leader.host().life().loops().count(), 20 * SECOND);
+        servesUntilItsSessionEnds();
+    }
+
+    private void servesUntilItsSessionEnds() {
+        assertTrue(longestWaitMs(0, 8) < 100);
+        assertEquals(leader.id(), partition(0).leader());
+
+        await(() -> partition(0).leader() != leader.id());
+        universe.run(50 * MILLISECOND);
+
+        assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, answer(produce(leader, 0, 1)));
+    }
+
     /// The isolated broker answers at once, but with metadata that still names it as the leader.
     @Test
     void aProducerFindsTheSuccessorOfAnIsolatedLeaderThatItAsksFirst() {
