@@ -122,6 +122,27 @@ final class FullDiskTest {
         assertEquals(1, Written.reopened(disk, SMALL, OpeningHints.clean(NOW)).abortedTransactions(0, 3).size());
     }
 
+    /// A closed segment is not recovered, so consumers would read the aborted record after a restart.
+    @Test
+    void aSegmentIsClosedOnlyWhenItsAbortedTransactionsAreIndexed() {
+        append(log, Written.transactional(2, 0, 0, "aborted"));
+        leave(0);
+        log.appendAsLeader(Written.marker(false, 2, 0), 0, Origin.COORDINATOR, NOW);
+        leave(Written.marker(false, 2, 0).remaining());
+        assertTrue(log.write());
+        // Without its time index, the segment would have all of its indexes rebuilt.
+        leave(TimeIndex.ENTRY_BYTES);
+        assertFalse(log.roll(NOW));
+
+        disk.ills().sizeBytes(TEBIBYTE);
+        assertTrue(log.roll(NOW));
+        append(log, "later");
+        Written.close(log);
+
+        Log again = Written.reopened(disk, SMALL, new OpeningHints(true, 3, 0, 3, NOW));
+        assertEquals(List.of(new AbortedTransaction(2, 0, 1, 2)), again.abortedTransactions(0, 3));
+    }
+
     @Test
     void aSegmentThatWasClosedOnAFullDiskKeepsItsNewestTimestamp() {
         for (int i = 0; i < 3; i++) append(log, batch("old"));

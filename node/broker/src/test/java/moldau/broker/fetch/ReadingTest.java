@@ -11,15 +11,19 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.Loop;
 import moldau.base.sim.Weather;
+import moldau.broker.config.ThrottledSet;
+import moldau.broker.config.TopicTuning;
 import moldau.broker.connection.Requester;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.TwoLoops;
 import moldau.broker.partition.Waiter;
 import moldau.broker.storage.AssignedPartitions;
+import moldau.log.LogSettings;
 import moldau.replication.isr.Leading;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.batch.Rules;
 import moldau.wire.record.PartitionChangeRecord;
 import moldau.wire.record.RegisterBrokerRecord;
 import org.junit.jupiter.api.Assertions;
@@ -193,6 +197,27 @@ class ReadingTest {
         broker.universe.run(SECOND);
 
         assertEquals(0, broker.done);
+    }
+
+    /// The throttle's rate is set together with the reassignment, and the new replica may learn of both first (I94).
+    @Test
+    void aThrottledPartitionIsServedOnlyToReplicasThatTheLeaderKnows() {
+        var broker = new Broker(1, Weather.CALM);
+        Partition partition = broker.shard(0).partition(TwoLoops.TOPIC, 0);
+        var throttled = new TopicTuning(
+                LogSettings.DEFAULT, Rules.DEFAULT, 1, ThrottledSet.of(List.of("*")), ThrottledSet.NONE);
+        broker.on(partition.shard().loop(), () -> partition.tune(throttled, TwoLoops.SELF));
+        broker.append(0);
+        broker.universe.run(SECOND);
+        broker.reader = new Reading.Reader(2, 2, false, false, null, null, 10_000);
+
+        assertEquals(Errors.NONE, broker.errorOfRead());
+        assertEquals(0, broker.asked.getFirst().recordBytes());
+
+        broker.addFollower(0);
+        assertTrue(partition.isLeadingThrottled());
+        assertEquals(Errors.NONE, broker.errorOfRead());
+        assertTrue(broker.asked.getFirst().recordBytes() > 0);
     }
 
     private static final class Outcome implements Waiter {

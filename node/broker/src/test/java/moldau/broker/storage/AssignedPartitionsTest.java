@@ -4,6 +4,7 @@ import static moldau.broker.partition.TwoLoops.BEFORE;
 import static moldau.broker.partition.TwoLoops.DIR;
 import static moldau.broker.partition.TwoLoops.SELF;
 import static moldau.broker.partition.TwoLoops.TOPIC;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
@@ -11,12 +12,20 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import moldau.base.Disk;
 import moldau.base.LogDir;
 import moldau.base.sim.Weather;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.TwoLoops;
+import moldau.log.Log;
+import moldau.log.LogSettings;
+import moldau.log.Logs;
+import moldau.log.OpeningHints;
+import moldau.log.TopicPartition;
 import moldau.state.cluster.Directories;
+import moldau.state.cluster.KeptTopics;
 import moldau.wire.Uuid;
+import moldau.wire.record.ConfigRecord;
 import moldau.wire.record.PartitionChangeRecord;
 import moldau.wire.record.PartitionRecord;
 import moldau.wire.record.RemoveTopicRecord;
@@ -89,16 +98,42 @@ class AssignedPartitionsTest {
     @Test
     void nothingInAFailedDirectoryIsLedAgainBeforeTheControllerHasHeardOfIt() {
         var broker = new TwoLoops(1, Weather.CALM);
-        for (int i = 0; i < 2; i++) {
-            AssignedPartitions each = broker.assigned[i];
-            broker.on(broker.at[i].loop(), () -> each.offline(DIR));
-        }
-        broker.universe.run(SECOND);
+        takeOffline(broker);
 
         broker.metadata.apply(PartitionChangeRecord.DEFAULT.withTopicId(TOPIC).withPartitionId(0).withLeader(SELF));
         broker.publish();
         broker.universe.run(SECOND);
 
         assertFalse(broker.shard(0).partition(TOPIC, 0).isLeader());
+    }
+
+    /// The directory may work again after a restart, and an undelete may have no other complete replica.
+    @Test
+    void aKeptTopicsLogStaysInADirectoryThatIsOffline() {
+        var broker = new TwoLoops(1, Weather.CALM);
+        broker.append(0);
+        takeOffline(broker);
+
+        broker.metadata.apply(ConfigRecord.DEFAULT.withResourceType(KeptTopics.RESOURCE.type())
+                .withResourceName(KeptTopics.RESOURCE.name()).withName("topic/" + TOPIC)
+                .withValue("orders 0 " + Long.MAX_VALUE + " " + TwoLoops.PARTITIONS + " 1 1"));
+        broker.metadata.apply(new RemoveTopicRecord(TOPIC));
+        broker.publish();
+        broker.universe.run(SECOND);
+        assertNull(broker.shard(0).held(TOPIC, 0));
+
+        Disk disk = broker.host.disk(DIR);
+        var name = new TopicPartition("orders", 0);
+        assertTrue(new Logs(disk).takeInventory().live().contains(name), "the next start finds the log");
+        assertEquals(1, Log.open(disk, name, LogSettings.DEFAULT, OpeningHints.unclean(0)).endOffset());
+    }
+
+    private static void takeOffline(TwoLoops broker) {
+        broker.universe.run(SECOND);
+        for (int i = 0; i < 2; i++) {
+            AssignedPartitions each = broker.assigned[i];
+            broker.on(broker.at[i].loop(), () -> each.offline(DIR));
+        }
+        broker.universe.run(SECOND);
     }
 }

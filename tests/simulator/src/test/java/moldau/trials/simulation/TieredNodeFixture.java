@@ -31,10 +31,11 @@ import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 import org.junit.jupiter.api.BeforeAll;
 
-/// A simulated node with remote storage, and one topic that keeps its records on the disk for five seconds.
+/// A simulated node with remote storage, and one tiered topic.
 abstract class TieredNodeFixture {
     static final long SECOND = 1_000_000_000L;
     static final String TOPIC = "orders";
+    static final CreateTopicsRequest.Config TIERED = new CreateTopicsRequest.Config("remote.storage.enable", "true");
     private static final LogDir DATA = new LogDir("/data");
 
     final Universe universe = new Universe(17, Weather.CALM);
@@ -52,28 +53,45 @@ abstract class TieredNodeFixture {
     }
 
     void start(int cacheBytes) {
-        var all = new TreeMap<String, String>(Map.of("process.roles", "broker,controller", "node.id", "1",
-                "log.dirs", DATA.path(), "listeners", "PLAINTEXT://node:9092,CONTROLLER://node:9093",
+        launch("node", 1, Map.of("process.roles", "broker,controller",
+                "listeners", "PLAINTEXT://node:9092,CONTROLLER://node:9093",
+                "moldau.remote.cache.bytes", "" + cacheBytes));
+    }
+
+    /// Adds broker 2, which shares the object store.
+    void startSecondBroker(Map<String, String> settings) {
+        var all = new TreeMap<>(settings);
+        all.putAll(Map.of("process.roles", "broker", "listeners", "PLAINTEXT://second:9092"));
+        launch("second", 2, all);
+    }
+
+    private void launch(String name, int id, Map<String, String> settings) {
+        var all = new TreeMap<>(settings);
+        all.putAll(Map.of("node.id", "" + id, "log.dirs", DATA.path(),
                 "controller.listener.names", "CONTROLLER", "controller.quorum.voters", "1@node:9093",
                 "offsets.topic.replication.factor", "1", "share.coordinator.state.topic.replication.factor", "1",
                 "share.coordinator.state.topic.min.isr", "1"));
         all.putAll(Map.of("remote.log.storage.system.enable", "true", "rsm.config.storage.s3.bucket.name", "simulated",
                 "rsm.config.storage.s3.region", "nowhere", "rlmm.config.remote.log.metadata.topic.num.partitions", "1",
-                "remote.log.manager.task.interval.ms", "1000", "moldau.remote.cache.bytes", "" + cacheBytes));
-        SimHost host = universe.host("node");
+                "remote.log.manager.task.interval.ms", "1000"));
+        NodeSettings read = ((NodeSettings.Read.Good) NodeSettings.read(all)).node();
+        SimHost host = universe.host(name);
         host.use(store);
         SimWorld world = host.boot(1);
-        new Format(world, new Format.Wish(Machine.CLUSTER, 1, true, Format.Quorum.None.FIXED,
+        new Format(world, new Format.Wish(Machine.CLUSTER, id, read.isController(), Format.Quorum.None.FIXED,
                 Bootstrap.atFormat(Features.METADATA_LATEST), true)).run(new Directories(world, List.of(DATA), DATA));
-        await(Node.launch(world, ((NodeSettings.Read.Good) NodeSettings.read(all)).node(), "").ready()::isDone);
+        await(Node.launch(world, read, "").ready()::isDone);
+    }
+
+    /// Creates the topic so that it keeps its records on the disk for five seconds.
+    Producer createTopic(int partitions) {
+        return createTopic(CreateTopicsRequest.Topic.DEFAULT.withName(TOPIC).withNumPartitions(partitions)
+                .withReplicationFactor((short) 1)
+                .withConfigs(List.of(TIERED, new CreateTopicsRequest.Config("local.retention.ms", "5000"))));
     }
 
     /// @return a producer that writes one record to a batch
-    Producer createTopic(int partitions) {
-        var topic = CreateTopicsRequest.Topic.DEFAULT.withName(TOPIC).withNumPartitions(partitions)
-                .withReplicationFactor((short) 1)
-                .withConfigs(List.of(new CreateTopicsRequest.Config("remote.storage.enable", "true"),
-                        new CreateTopicsRequest.Config("local.retention.ms", "5000")));
+    Producer createTopic(CreateTopicsRequest.Topic topic) {
         var created = (CreateTopicsResponse) ask(
                 CreateTopicsRequest.DEFAULT.withTopics(List.of(topic)).withTimeoutMs(10_000));
         topicId = created.topics().getFirst().topicId();
