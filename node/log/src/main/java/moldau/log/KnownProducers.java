@@ -10,6 +10,9 @@ final class KnownProducers {
     private Producers producers;
     private boolean inSnapshot;
     private long expiredMs = Long.MIN_VALUE;
+    /// How far [#lastStableOffset] has got in a mirrored log. It stays there when a transaction that it has passed gets
+    /// another record or its marker.
+    private long stableReached;
 
     KnownProducers(Log log) {
         this.log = log;
@@ -24,12 +27,12 @@ final class KnownProducers {
     void are(Producers producers) {
         this.producers = producers;
         inSnapshot = false;
+        stableReached = 0;
     }
 
     /// The log is empty.
     void areGone() {
-        producers = null;
-        inSnapshot = false;
+        are(null);
     }
 
     /// Whether there may be some.
@@ -63,6 +66,21 @@ final class KnownProducers {
     void reload() {
         are(new Producers());
         Opening.loadProducers(log, log.bench(), producers, log.endOffset());
+    }
+
+    /// In a log that is or was mirrored, an open transaction holds nobody up once all its records are deleted. It has
+    /// nothing left to hide, and its marker may never come: a failover aborts only the transactions that its leader
+    /// knows, which are not those whose records were deleted before it copied the log. Another replica may know them,
+    /// and so does the old cluster in a failback.
+    ///
+    /// In any other log the coordinator sends the marker, and readers wait for it as they do in Apache Kafka.
+    long lastStableOffset() {
+        Transactions transactions = all().transactions;
+        long start = log.earliestOffset();
+        long end = log.highWatermark();
+        if (!log.settings().isOrWasMirrored()) return Math.clamp(transactions.firstUnstable(), start, end);
+        stableReached = Math.max(stableReached, Math.min(transactions.firstUnstableWithRecordsFrom(start), end));
+        return Math.clamp(stableReached, start, end);
     }
 
     /// Transactions that ended below `highWatermark` hold nobody up any more.

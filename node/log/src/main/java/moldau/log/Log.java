@@ -200,8 +200,7 @@ public final class Log {
     /// First offset that readers of committed data may not see (KIP-98). Never before the start, which
     /// retention and DeleteRecords move past the beginning of an open transaction.
     public long lastStableOffset() {
-        if (!producers.isAny()) return highWatermark;
-        return Math.clamp(producers.all().transactions.firstUnstable(), earliestOffset(), highWatermark);
+        return producers.isAny() ? producers.lastStableOffset() : highWatermark;
     }
 
     /// All below is on the platter. Moved by [#flushed].

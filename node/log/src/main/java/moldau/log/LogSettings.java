@@ -24,6 +24,7 @@ package moldau.log;
 /// @param preallocates a new segment takes the room for all of it at once
 /// @param tiering whether closed segments go to a remote tier, and how long they stay here
 /// @param producerExpirationMs the broker's `producer.id.expiration.ms`
+/// @param isOrWasMirrored the log may have transactions that no coordinator of this cluster can end
 public record LogSettings(
         int segmentBytes,
         long segmentMs,
@@ -45,13 +46,14 @@ public record LogSettings(
         Compaction compaction,
         boolean preallocates,
         Tiering tiering,
-        long producerExpirationMs) {
+        long producerExpirationMs,
+        boolean isOrWasMirrored) {
     private static final long DAY_MS = 24 * 3_600_000L;
 
     public static final LogSettings DEFAULT = new LogSettings(
         1 << 30, 7 * DAY_MS, 0, 10 << 20, 4096, 1_048_588, 7 * DAY_MS, -1, 60_000,
         true, false, false, Long.MAX_VALUE, 3_600_000, Long.MAX_VALUE, Long.MAX_VALUE,
-        Durability.REPLICATED, Compaction.DEFAULT, false, Tiering.OFF, DAY_MS);
+        Durability.REPLICATED, Compaction.DEFAULT, false, Tiering.OFF, DAY_MS, false);
 
     public LogSettings {
         assert segmentBytes > 0 : segmentBytes;
@@ -97,42 +99,42 @@ public record LogSettings(
         return new LogSettings(bytes, segmentMs, segmentJitterMs, indexBytesMax, indexIntervalBytes,
             maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs, deletes, compacts,
             appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages, flushMs,
-            durability, compaction, preallocates, tiering, producerExpirationMs);
+            durability, compaction, preallocates, tiering, producerExpirationMs, isOrWasMirrored);
     }
 
     public LogSettings withSegmentMs(long ms, long jitterMs) {
         return new LogSettings(segmentBytes, ms, jitterMs, indexBytesMax, indexIntervalBytes,
             maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs, deletes, compacts,
             appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages, flushMs,
-            durability, compaction, preallocates, tiering, producerExpirationMs);
+            durability, compaction, preallocates, tiering, producerExpirationMs, isOrWasMirrored);
     }
 
     public LogSettings withIndex(int bytesMax, int intervalBytes) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, bytesMax, intervalBytes,
             maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs, deletes, compacts,
             appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages, flushMs,
-            durability, compaction, preallocates, tiering, producerExpirationMs);
+            durability, compaction, preallocates, tiering, producerExpirationMs, isOrWasMirrored);
     }
 
     public LogSettings withMaxMessageBytes(int bytes) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, bytes, retentionMs, retentionBytes, fileDeleteDelayMs, deletes,
             compacts, appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages, flushMs,
-            durability, compaction, preallocates, tiering, producerExpirationMs);
+            durability, compaction, preallocates, tiering, producerExpirationMs, isOrWasMirrored);
     }
 
     public LogSettings withRetention(long ms, long bytes) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, ms, bytes, fileDeleteDelayMs, deletes, compacts,
             appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages, flushMs,
-            durability, compaction, preallocates, tiering, producerExpirationMs);
+            durability, compaction, preallocates, tiering, producerExpirationMs, isOrWasMirrored);
     }
 
     public LogSettings withFileDeleteDelayMs(long ms) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, ms, deletes, compacts,
             appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages, flushMs,
-            durability, compaction, preallocates, tiering, producerExpirationMs);
+            durability, compaction, preallocates, tiering, producerExpirationMs, isOrWasMirrored);
     }
 
     /// `cleanup.policy`; neither is legal and means that nothing is ever removed.
@@ -140,7 +142,7 @@ public record LogSettings(
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs,
             deletes, compacts, appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages,
-            flushMs, durability, compaction, preallocates, tiering, producerExpirationMs);
+            flushMs, durability, compaction, preallocates, tiering, producerExpirationMs, isOrWasMirrored);
     }
 
     /// `message.timestamp.*`.
@@ -148,41 +150,48 @@ public record LogSettings(
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs,
             deletes, compacts, appendTime, beforeMaxMs, afterMaxMs, flushMessages, flushMs,
-            durability, compaction, preallocates, tiering, producerExpirationMs);
+            durability, compaction, preallocates, tiering, producerExpirationMs, isOrWasMirrored);
     }
 
     public LogSettings withFlush(long messages, long ms, Durability durability) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs,
             deletes, compacts, appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, messages, ms,
-            durability, compaction, preallocates, tiering, producerExpirationMs);
+            durability, compaction, preallocates, tiering, producerExpirationMs, isOrWasMirrored);
     }
 
     public LogSettings withCompaction(Compaction compaction) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs,
             deletes, compacts, appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages,
-            flushMs, durability, compaction, preallocates, tiering, producerExpirationMs);
+            flushMs, durability, compaction, preallocates, tiering, producerExpirationMs, isOrWasMirrored);
     }
 
     public LogSettings withPreallocation(boolean preallocates) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs,
             deletes, compacts, appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages,
-            flushMs, durability, compaction, preallocates, tiering, producerExpirationMs);
+            flushMs, durability, compaction, preallocates, tiering, producerExpirationMs, isOrWasMirrored);
     }
 
     public LogSettings withTiering(Tiering tiering) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs,
             deletes, compacts, appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages,
-            flushMs, durability, compaction, preallocates, tiering, producerExpirationMs);
+            flushMs, durability, compaction, preallocates, tiering, producerExpirationMs, isOrWasMirrored);
     }
 
     public LogSettings withProducerExpirationMs(long ms) {
         return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
             indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs,
             deletes, compacts, appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages,
-            flushMs, durability, compaction, preallocates, tiering, ms);
+            flushMs, durability, compaction, preallocates, tiering, ms, isOrWasMirrored);
+    }
+
+    public LogSettings withMirroring(boolean isOrWasMirrored) {
+        return new LogSettings(segmentBytes, segmentMs, segmentJitterMs, indexBytesMax,
+            indexIntervalBytes, maxMessageBytes, retentionMs, retentionBytes, fileDeleteDelayMs,
+            deletes, compacts, appendTime, timestampBeforeMaxMs, timestampAfterMaxMs, flushMessages,
+            flushMs, durability, compaction, preallocates, tiering, producerExpirationMs, isOrWasMirrored);
     }
 }

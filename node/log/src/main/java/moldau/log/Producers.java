@@ -176,6 +176,9 @@ public final class Producers {
         // A bare header is what compaction left of a transaction that has ended; its marker may be gone.
         boolean begins = batch.isTransactional() && batch.recordCount() > 0 && producer.transactionStart < 0;
         if (begins) opened(producer, batch.baseOffset());
+        // A leader refuses such a batch, unless it never had the transaction's records. After a failover, the batch
+        // can be that of another producer with the same id, and then no marker follows.
+        if (!batch.isTransactional() && producer.transactionStart >= 0) ended(producer, batch);
         return null;
     }
 
@@ -202,8 +205,7 @@ public final class Producers {
         producer.lastTimestampMs = batch.maxTimestamp();
         long start = producer.transactionStart;
         if (start < 0) return null;
-        producer.transactionStart = Producer.NONE;
-        long stable = transactions.end(start, batch.lastOffset());
+        long stable = ended(producer, batch);
         if (marker.committed()) return null;
         return new AbortedTransaction(producer.id, start, batch.lastOffset(), stable);
     }
@@ -227,7 +229,14 @@ public final class Producers {
 
     void opened(Producer producer, long start) {
         producer.transactionStart = start;
-        transactions.open(start);
+        transactions.open(producer);
+    }
+
+    /// @return as [Transactions#end]
+    private long ended(Producer producer, Batch by) {
+        long start = producer.transactionStart;
+        producer.transactionStart = Producer.NONE;
+        return transactions.end(start, by.lastOffset());
     }
 
     /// The transactions that are open have ended, without a marker that could say so.
@@ -252,9 +261,7 @@ public final class Producers {
         keep();
         transactions.revert(endOffset);
         for (Producer producer : slots) {
-            if (producer != null && producer.transactionStart >= 0) {
-                transactions.open(producer.transactionStart);
-            }
+            if (producer != null && producer.transactionStart >= 0) transactions.open(producer);
         }
     }
 

@@ -10,24 +10,29 @@ final class Transactions {
     private long[] starts = new long[2];
     /// Offset of the marker, or [#OPEN].
     private long[] ends = new long[2];
+    private Producer[] owners = new Producer[2];
     private int count;
 
     int count() {
         return count;
     }
 
-    void open(long start) {
+    void open(Producer owner) {
+        long start = owner.transactionStart;
         int at = count;
         while (at > 0 && starts[at - 1] > start) at--;
         if (at > 0 && starts[at - 1] == start) return;
         if (count == starts.length) {
             starts = Arrays.copyOf(starts, 2 * count);
             ends = Arrays.copyOf(ends, 2 * count);
+            owners = Arrays.copyOf(owners, 2 * count);
         }
         System.arraycopy(starts, at, starts, at + 1, count - at);
         System.arraycopy(ends, at, ends, at + 1, count - at);
+        System.arraycopy(owners, at, owners, at + 1, count - at);
         starts[at] = start;
         ends[at] = OPEN;
+        owners[at] = owner;
         count++;
     }
 
@@ -47,10 +52,7 @@ final class Transactions {
     void committed(long highWatermark) {
         int kept = 0;
         for (int i = 0; i < count; i++) {
-            if (ends[i] != OPEN && ends[i] < highWatermark) continue;
-            starts[kept] = starts[i];
-            ends[kept] = ends[i];
-            kept++;
+            if (ends[i] == OPEN || ends[i] >= highWatermark) move(i, kept++);
         }
         count = kept;
     }
@@ -59,12 +61,15 @@ final class Transactions {
     void revert(long endOffset) {
         int kept = 0;
         for (int i = 0; i < count; i++) {
-            if (ends[i] == OPEN || ends[i] >= endOffset) continue;
-            starts[kept] = starts[i];
-            ends[kept] = ends[i];
-            kept++;
+            if (ends[i] != OPEN && ends[i] < endOffset) move(i, kept++);
         }
         count = kept;
+    }
+
+    private void move(int from, int to) {
+        starts[to] = starts[from];
+        ends[to] = ends[from];
+        owners[to] = owners[from];
     }
 
     void clear() {
@@ -74,5 +79,14 @@ final class Transactions {
     /// First offset of the oldest; `Long.MAX_VALUE` if there is none.
     long firstUnstable() {
         return count == 0 ? Long.MAX_VALUE : starts[0];
+    }
+
+    /// As [#firstUnstable], without the open transactions whose records are all below `offset`.
+    long firstUnstableWithRecordsFrom(long offset) {
+        for (int i = 0; i < count; i++) {
+            boolean isBelow = ends[i] == OPEN && owners[i].hasBatches() && owners[i].lastOffset() < offset;
+            if (!isBelow) return starts[i];
+        }
+        return Long.MAX_VALUE;
     }
 }

@@ -17,6 +17,7 @@ import moldau.wire.batch.Codec;
 import moldau.wire.batch.Compression;
 import moldau.wire.batch.Rules;
 import moldau.wire.batch.SchemaMark;
+import moldau.wire.mirror.TopicMirror;
 
 /// All configs in effect under one image, each worked out once. One per loop: topics without own
 /// configs share one [TopicTuning].
@@ -83,7 +84,9 @@ public final class Configs implements TopicTuning.Source {
 
     private static TopicTuning tuning(ConfigLayers layers, Map<String, String> overrides) {
         Settings topic = TopicConfigs.effective(layers, overrides);
-        LogSettings log = TopicConfigs.log(topic)
+        boolean isOrWasMirrored = TopicMirror.of(overrides::get) != null
+                || TopicMirror.firstOwnEpoch(overrides.get(TopicMirror.PROMOTED_AT)) >= 0;
+        LogSettings log = TopicConfigs.log(topic).withMirroring(isOrWasMirrored)
                 .withProducerExpirationMs(layers.effective().get(BrokerLogSettings.PRODUCER_ID_EXPIRATION_MS));
         // Without a tier no segment would ever be copied, and so none would expire.
         if (log.tiering().isOn() && TierStoreSettings.place(layers.effective()) == TierStoreSettings.Place.NOWHERE) {

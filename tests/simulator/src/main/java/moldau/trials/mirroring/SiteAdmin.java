@@ -35,6 +35,8 @@ import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
 import moldau.wire.message.IncrementalAlterConfigsResponse;
+import moldau.wire.message.InitProducerIdRequest;
+import moldau.wire.message.InitProducerIdResponse;
 import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
 import moldau.wire.message.OffsetCommitRequest;
@@ -59,6 +61,7 @@ final class SiteAdmin {
     private static final int NEWEST = Short.MAX_VALUE;
     private static final int BY_NAME = 12;
     private static final int ONE_GROUP = 7;
+    private static final int WITHOUT_2PC = 5;
 
     final Site site;
     private final SiteClient client;
@@ -176,11 +179,27 @@ final class SiteAdmin {
 
     /// As above, from the producer in `head`, whose clock is `aheadMs` fast.
     long write(TopicPartition partition, String key, String value, Head head, long aheadMs) {
+        return write(null, partition, key, value, head, aheadMs);
+    }
+
+    private long write(
+            String transactionalId, TopicPartition partition, String key, String value, Head head, long aheadMs) {
         var builder = new BatchBuilder();
         builder.append(site.host(1).clock().wallMs() + aheadMs, SiteWriter.bytes(key), SiteWriter.bytes(value));
-        return SiteWriter.row(call(() -> site.leader(partition), SiteWriter.request(null, partition,
+        return SiteWriter.row(call(() -> site.leader(partition), SiteWriter.request(transactionalId, partition,
                 builder.build(head)), BY_NAME, ProduceResponse.class,
                 answer -> SiteWriter.row(answer).errorCode() == Errors.NONE)).baseOffset();
+    }
+
+    /// Writes one record in a transaction, which stays open until the coordinator aborts it after `timeoutMs`.
+    void leaveTransactionOpen(TopicPartition partition, String key, String value, int timeoutMs) {
+        String id = site + "-unfinished";
+        var init = InitProducerIdRequest.DEFAULT.withTransactionalId(id).withTransactionTimeoutMs(timeoutMs);
+        InitProducerIdResponse producer = await("for a producer id", then -> client.askCoordinator(1, id, init,
+                WITHOUT_2PC, InitProducerIdResponse.class, it -> it.errorCode() == Errors.NONE, then));
+        write(id, partition, key, value,
+                Head.DEFAULT.withProducer(producer.producerId(), producer.producerEpoch(), 0).withTransactional(true),
+                0);
     }
 
     /// @param which -2 for the start, -1 for the end
