@@ -42,7 +42,14 @@ failover_between_hosts() {
   . .ci/install.sh && install_network_tools && $SCRIPTS/failover-between-hosts.sh --without-peer --out "$RESULT"
 }
 
-cluster() { find_lib && train && ./moldau race --only cluster --seconds 3 --out "$RESULT"; }
+cluster() { find_lib && train && ./moldau race --out "$RESULT" "$@"; }
+
+# Short runs would also shorten the minute after a restart, so that load is a step of its own.
+warm_cluster() {
+  local load only=()
+  for load in rate latency flush lz4 zstd backlog connections; do only+=(--only "cluster-$load"); done
+  cluster "${only[@]}" --seconds 3
+}
 
 librdkafka() {
   . .ci/install.sh && install_librdkafka || return
@@ -71,7 +78,8 @@ benchmark scale-loops 'Simulated event loops' simulated_loops "${simulated[@]}"
 benchmark failover Failover failover "${product[@]}"
 benchmark failover-partitions 'Failover with many partitions' 'failover --partitions 3000 --without-peer' "${product[@]}"
 benchmark failover-hosts 'Failover between hosts' failover_between_hosts "${product[@]}" $SCRIPTS
-benchmark cluster 'Three nodes' cluster "${product[@]}"
+benchmark cluster 'Three nodes' warm_cluster "${product[@]}"
+benchmark restart 'Three nodes after a restart' 'cluster --only cluster-cold' "${product[@]}"
 benchmark librdkafka 'The client beside librdkafka' librdkafka "${product[@]}" "${ci[@]}"
 benchmark mirror 'A mirror beside MirrorMaker 2' mirror "${product[@]}" "${ci[@]}" .ci/peers.xml
 if step benchmarks race "${product[@]}" "${ci[@]}" @machine && [ -z "$PLAN" ]; then

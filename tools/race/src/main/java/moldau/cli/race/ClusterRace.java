@@ -18,14 +18,12 @@ import moldau.wire.batch.Codec;
 /// Measures clusters under what production runs: three replicas, `acks=all`, idempotent producers, and a consumer that
 /// reads along. The last cluster is the reference, and fixed rates are parts of its highest rate.
 final class ClusterRace {
-    /// The first minute after a start is so many runs of the default length.
+    /// The first minute after a restart is so many runs of the default length.
     private static final int COLD_RUNS = 6;
 
     private interface Opener {
         LoadedCluster open() throws IOException, InterruptedException;
     }
-
-    private record Contender(String name, Opener opener) {}
 
     private interface Step {
         void run() throws IOException, InterruptedException;
@@ -35,7 +33,7 @@ final class ClusterRace {
         ClusterRun run(L load, long nanos) throws IOException, InterruptedException;
     }
 
-    private final List<Contender> contenders;
+    private final List<Opener> contenders;
     private final ClusterOptions options;
     private final RaceResults results;
     private final ClusterRounds rounds;
@@ -43,7 +41,7 @@ final class ClusterRace {
     /// The reference's highest rate in MB/s, by whether the brokers flush.
     private final Map<Boolean, Double> highestRates = new HashMap<>();
 
-    private ClusterRace(List<Contender> contenders, Race.Size size, ClusterOptions options, RaceResults results) {
+    private ClusterRace(List<Opener> contenders, Race.Size size, ClusterOptions options, RaceResults results) {
         this.contenders = contenders;
         this.options = options;
         this.results = results;
@@ -57,14 +55,14 @@ final class ClusterRace {
                 starting(Heat.Rival.BROKER.peer, folder, NodeSoftware.apache(peers))), size, options, results);
     }
 
-    private static Contender starting(String name, RaceFolder folder, NodeSoftware software) {
-        return new Contender(name, () -> LoadedCluster.started(name, folder, software));
+    private static Opener starting(String name, RaceFolder folder, NodeSoftware software) {
+        return () -> LoadedCluster.started(name, folder, software);
     }
 
     /// Loads the clusters that `--brokers` names.
     static ClusterRace ofBrokers(Race.Size size, ClusterOptions options, RaceResults results) {
         return new ClusterRace(options.brokers().stream()
-                .map(each -> new Contender(each, () -> LoadedCluster.at(each))).toList(), size, options, results);
+                .<Opener>map(each -> () -> LoadedCluster.at(each)).toList(), size, options, results);
     }
 
     void run() throws IOException, InterruptedException {
@@ -88,7 +86,7 @@ final class ClusterRace {
     }
 
     private void openClusters() throws IOException, InterruptedException {
-        for (Contender each : contenders) clusters.add(each.opener.open());
+        for (Opener each : contenders) clusters.add(each.open());
     }
 
     private void closeClusters() throws IOException {
@@ -150,22 +148,20 @@ final class ClusterRace {
                 (load, nanos) -> load.run(rate * 1e6, nanos));
     }
 
-    /// Each run has new processes, and the machine to itself.
     private void cold() throws IOException, InterruptedException {
         if (!options.startsClusters()) {
             results.leaveOut(ClusterLoad.COLD.id, "the race restarts no cluster that --brokers names");
             return;
         }
         double rate = highestRate(false) / 4;
-        closeClusters();
-        List<Side> sides = contenders.stream().map(each -> side(each.name, each, (contender, nanos) -> {
-            try (LoadedCluster cluster = contender.opener.open();
-                    var load = new TopicLoad(cluster, Traffic.KILOBYTES, false)) {
+        List<Side> sides = clusters.stream().map(each -> side(each.name(), each, (cluster, nanos) -> {
+            try (var load = new TopicLoad(cluster, Traffic.KILOBYTES, false)) {
+                load.restartBrokers();
                 return ClusterRun.ofColdBrokers(load.run(rate * 1e6, nanos));
             }
         })).toList();
         int seconds = COLD_RUNS * options.seconds();
-        rounds.measureCold("the first " + seconds + " s after a start, " + at(rate), sides, seconds * 1_000_000_000L);
+        rounds.measureCold("the first " + seconds + " s after a restart, " + at(rate), sides, seconds * 1_000_000_000L);
     }
 
     private <L extends Closeable> List<RaceLine> measure(String name, Function<LoadedCluster, L> loadOf,

@@ -94,10 +94,21 @@ final class LoadedCluster implements AutoCloseable {
         var settings = new HashMap<>(Map.of("min.insync.replicas", "2"));
         if (flushes) settings.putAll(isMoldau(topic) ? MOLDAU_FLUSHES : KAFKA_FLUSHES);
         create(new Admin.NewTopic(topic, partitions, (short) RacedCluster.NODES, settings));
+        awaitLeaders(topic);
+        return topic;
+    }
+
+    /// Restarts the nodes that the race has started, and returns once the topic's leaders serve again.
+    void restart(String topic) throws IOException, InterruptedException {
+        nodes.restartOneByOne();
+        awaitLeaders(topic);
+    }
+
+    private void awaitLeaders(String topic) throws InterruptedException {
         for (long began = System.nanoTime(); ; Thread.sleep(PROBE_MS)) {
             try {
                 admin.offsets(admin.partitions(topic), Admin.LATEST);
-                return topic;
+                return;
             } catch (Refused e) {
                 if (!Errors.retriable(e.code()) || System.nanoTime() - began > PATIENCE_NANOS) throw e;
             }

@@ -55,8 +55,8 @@ final class RaceMethod {
                 "Fixed rates are a quarter or half of the last cluster's highest rate, and latency counts from when a"
                         + " batch was due.",
                 "A topic is replaced before it exceeds about 1 GB. Creating it, its first writes and deleting it are"
-                        + " not measured, not even in the lines on a start, whose runs have new clusters and no other"
-                        + " warm-up.");
+                        + " not measured. The lines on a restart have no warm-up: before each run, the nodes restart"
+                        + " one by one under a topic that holds records.");
     }
 
     private static String writtenBy(Arguments given) {

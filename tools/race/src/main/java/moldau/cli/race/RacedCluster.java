@@ -7,12 +7,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import moldau.client.Admin;
 import moldau.client.Refused;
 import moldau.client.Unreachable;
+import moldau.wire.message.MetadataResponse;
 
 /// Three nodes of Moldau or of Apache Kafka, each broker and controller, with default settings. Their ids are 1 to 3.
 final class RacedCluster implements AutoCloseable {
@@ -57,10 +60,39 @@ final class RacedCluster implements AutoCloseable {
             writeSettings(each, hasRelays ? relays.getLast().address() : each.at(each.replicationPort));
             software.format(folder, name(each), settings(each));
         }
-        for (Node each : nodes) processes.add(software.start(folder, name(each), settings(each), each.host.prefix()));
+        for (Node each : nodes) processes.add(launch(each));
         try (Admin admin = admin()) {
             await("start", () -> admin.describeCluster().brokers().size() == NODES);
         }
+    }
+
+    private Process launch(Node node) throws IOException {
+        return software.start(folder, name(node), settings(node), node.host.prefix());
+    }
+
+    /// Stops and starts each node as in an upgrade, and returns when every partition has its preferred leader again.
+    void restartOneByOne() throws IOException, InterruptedException {
+        for (Node each : nodes) {
+            Process old = processes.get(each.id - 1);
+            old.destroy();
+            if (!old.waitFor(PATIENCE_NANOS, TimeUnit.NANOSECONDS)) throw folder.failed(name(each), "did not stop");
+            processes.set(each.id - 1, launch(each));
+            // The other nodes may not have heard yet that it was gone, so it is asked itself.
+            try (Admin admin = Admin.open(Map.of("bootstrap.servers", each.at(each.port)))) {
+                await("take node " + each.id + " back", () -> admin.describeCluster().brokers().size() == NODES);
+            }
+            awaitInSync();
+        }
+        try (Admin admin = admin()) {
+            await("elect the preferred leaders", () -> {
+                admin.replicas().elect(null, false);
+                return partitions(admin).allMatch(each -> each.leaderId() == each.replicaNodes().getFirst());
+            });
+        }
+    }
+
+    private static Stream<MetadataResponse.Partition> partitions(Admin admin) {
+        return admin.topics().stream().flatMap(topic -> topic.partitions().stream());
     }
 
     private void writeSettings(Node node, String forBrokers) throws IOException {
@@ -117,8 +149,8 @@ final class RacedCluster implements AutoCloseable {
     /// Returns when every replica is in sync, so that a fault is the only one.
     void awaitInSync() throws IOException, InterruptedException {
         try (Admin admin = admin()) {
-            await("bring all replicas in sync", () -> admin.topics().stream()
-                    .flatMap(topic -> topic.partitions().stream()).allMatch(each -> each.isrNodes().size() == NODES));
+            await("bring all replicas in sync",
+                    () -> partitions(admin).allMatch(each -> each.isrNodes().size() == NODES));
         }
     }
 

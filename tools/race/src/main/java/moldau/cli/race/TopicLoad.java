@@ -49,6 +49,15 @@ final class TopicLoad implements Closeable {
         topicBytes = generator.run(LoadGenerator.HIGHEST_RATE, bytes, () -> false).bytes();
     }
 
+    /// Restarts the brokers under a topic that holds records. The next run has the first writes that they see.
+    void restartBrokers() throws IOException, InterruptedException {
+        prepare();
+        generator.close();
+        generator = null;
+        cluster.restart(topic);
+        generator = new LoadGenerator(cluster.admin(), topic, traffic);
+    }
+
     /// Runs on the topic that [#prepare] has left, and ends early if that is full.
     ClusterUsage runUntil(double bytesPerSecond, BooleanSupplier isOver) throws IOException, InterruptedException {
         // The buffers of closed connections could otherwise force a full collection, and so a pause, within the run.

@@ -3,6 +3,7 @@ package moldau.cli.race.generator;
 import java.io.IOException;
 import java.nio.channels.Selector;
 import java.util.List;
+import java.util.function.IntToLongFunction;
 import moldau.wire.Errors;
 import moldau.wire.WireReader;
 import moldau.wire.batch.Batch;
@@ -12,8 +13,8 @@ import moldau.wire.message.Api;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
 
-/// Reads a leader's partitions from offset 0 in a fetch session, as Kafka's consumer does. It checks each batch's
-/// offset and checksum, and does not unpack the records.
+/// Reads a leader's partitions in a fetch session, as Kafka's consumer does. It checks each batch's offset and
+/// checksum, and does not unpack the records.
 final class ConsumerConnection {
     private static final int PARTITION_BYTES = 1 << 20;
     /// The limit is below the consumer's default of 50 MB, so that the buffers fit a command's memory.
@@ -59,6 +60,12 @@ final class ConsumerConnection {
         positions = leader.partitions().stream().map(each -> new Position(leader, each)).toList();
         socket = new BrokerSocket(selector, leader.endpoint(), Api.FETCH,
                 leader.version(Api.FETCH, FetchRequest.VERSION_MAX), this::fetched);
+    }
+
+    /// Begins at the offset that `ofPartition` names for each partition, instead of at 0.
+    void fetchFrom(IntToLongFunction ofPartition) throws IOException {
+        for (Position each : positions) each.offset = ofPartition.applyAsLong(each.partition());
+        fetch();
     }
 
     /// Sends the first fetch. Each response is followed by the next.

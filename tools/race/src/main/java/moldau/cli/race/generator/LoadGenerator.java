@@ -8,9 +8,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import moldau.client.Admin;
+import moldau.client.TopicPartition;
 import moldau.wire.batch.Batch;
 
-/// The producers and the consumer of one new topic, all on the calling thread. They stay connected between runs. A run
+/// The producers and the consumer of one topic, all on the calling thread. They stay connected between runs. A run
 /// ends only when every batch was acknowledged without an error and has reached the consumer.
 public final class LoadGenerator implements AutoCloseable {
     public static final double HIGHEST_RATE = Double.POSITIVE_INFINITY;
@@ -32,14 +33,15 @@ public final class LoadGenerator implements AutoCloseable {
         batches = new PreparedBatches(traffic);
         ledger = new DeliveryLedger(traffic.recordsPerBatch());
         try {
-            connect(admin, TopicLeader.of(admin, topic));
+            connect(admin, topic);
         } catch (IOException | InterruptedException | RuntimeException e) {
             close();
             throw e;
         }
     }
 
-    private void connect(Admin admin, List<TopicLeader> leaders) throws IOException, InterruptedException {
+    private void connect(Admin admin, String topic) throws IOException, InterruptedException {
+        List<TopicLeader> leaders = TopicLeader.of(admin, topic);
         var shared = new ProducerConnection.Shared(selector, traffic, batches, ledger);
         int count = Math.max(traffic.connections(), leaders.size());
         for (int i = 0; i < count; i++) {
@@ -51,7 +53,11 @@ public final class LoadGenerator implements AutoCloseable {
                     .mapToObj(each -> led.get((first + each) % led.size())).toList();
             producers.add(new ProducerConnection(shared, leader, partitions, ProducerId.from(admin)));
         }
-        for (TopicLeader each : leaders) new ConsumerConnection(selector, each, this::consumed).fetch();
+        var ends = admin.offsets(admin.partitions(topic), Admin.LATEST);
+        for (TopicLeader each : leaders) {
+            new ConsumerConnection(selector, each, this::consumed)
+                    .fetchFrom(partition -> ends.get(new TopicPartition(topic, partition)));
+        }
     }
 
     /// Produces until `isOver` or until `bytesMax` are sent, and then waits for what is due or under way. A generator
