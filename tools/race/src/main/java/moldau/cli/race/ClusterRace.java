@@ -153,14 +153,15 @@ final class ClusterRace {
             results.leaveOut(ClusterLoad.COLD.id, "the race restarts no cluster that --brokers names");
             return;
         }
-        double rate = highestRate(false) / 4;
+        int seconds = COLD_RUNS * options.seconds();
+        // The run must fit into one topic, because the compilers would work unmeasured while that is replaced.
+        double rate = Math.min(highestRate(false) / 4, 0.9 * TopicLoad.TOPIC_BYTES_MAX / 1e6 / seconds);
         List<Side> sides = clusters.stream().map(each -> side(each.name(), each, (cluster, nanos) -> {
             try (var load = new TopicLoad(cluster, Traffic.KILOBYTES, false)) {
                 load.restartBrokers();
                 return ClusterRun.ofColdBrokers(load.run(rate * 1e6, nanos));
             }
         })).toList();
-        int seconds = COLD_RUNS * options.seconds();
         rounds.measureCold("the first " + seconds + " s after a restart, " + at(rate), sides, seconds * 1_000_000_000L);
     }
 

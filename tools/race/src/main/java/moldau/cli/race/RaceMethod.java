@@ -56,7 +56,7 @@ final class RaceMethod {
                         + " batch was due.",
                 "A topic is replaced before it exceeds about 1 GB. Creating it, its first writes and deleting it are"
                         + " not measured. The lines on a restart have no warm-up: before each run, the nodes restart"
-                        + " one by one under a topic that holds records.");
+                        + " one by one under a topic that holds records. Their rate is capped by the topic's size.");
     }
 
     private static String writtenBy(Arguments given) {
