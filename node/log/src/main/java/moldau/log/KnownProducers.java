@@ -83,6 +83,11 @@ final class KnownProducers {
         return Math.clamp(stableReached, start, end);
     }
 
+    /// [#lastStableOffset] passes an open transaction whose records are all below this offset.
+    long passedBefore() {
+        return log.settings().isOrWasMirrored() ? log.tier().deletedBefore() : 0;
+    }
+
     /// Transactions that ended below `highWatermark` hold nobody up any more.
     void committed(long highWatermark) {
         if (producers != null) producers.transactions.committed(highWatermark);

@@ -232,7 +232,15 @@ final class Opening {
                 || segment.txnIndex.isPlausible(bench, segment.baseOffset, endOffset));
     }
 
+    /// A recovery rewrites the index of aborted transactions, which depends on [KnownProducers#passedBefore]. The exact
+    /// start is known only afterwards, so it works with one that cannot be too high.
+    private void assumeLowestStart() {
+        long stored = TierStartFile.read(disk, directory, names);
+        log.tier().opened(stored == TierStartFile.NONE ? Math.max(0, hints.startOffset()) : stored, stored);
+    }
+
     private void recover() {
+        if (settings.isOrWasMirrored()) assumeLowestStart();
         int from = segments.recoveredFrom(recoveryPoint);
         for (int i = 0; i < from; i++) {
             if (!hasPlausibleIndexes(segments.get(i), segments.get(i + 1).baseOffset)) rebuild(i);
@@ -349,7 +357,7 @@ final class Opening {
             && (batch.baseOffset() > endOffset || batch.recordCount() <= batch.lastOffsetDelta());
         segment.note(bench, batch, settings.indexIntervalBytes());
         // Control batches are small: they fit the window that isIntact left them in.
-        AbortedTransaction aborted = producers.take(batch);
+        AbortedTransaction aborted = producers.take(batch, log.knownProducers().passedBefore());
         producers.replayed(batch, log.knownProducers().expiredMs());
         if (aborted != null) segment.noteAborted(bench, aborted);
         noteEpoch(batch);
@@ -433,7 +441,7 @@ final class Opening {
             Batch batch = scan.batch();
             end = batch.nextOffset();
             segment.note(bench, batch, settings.indexIntervalBytes());
-            AbortedTransaction aborted = before.take(batch);
+            AbortedTransaction aborted = before.take(batch, log.knownProducers().passedBefore());
             before.keep();
             if (aborted != null) segment.noteAborted(bench, aborted);
         }
@@ -509,7 +517,7 @@ final class Opening {
             while (scan.next() && scan.batch().baseOffset() < upTo) {
                 if (!scan.batch().hasProducerId() && !ProducerReset.is(scan.batch())) continue;
                 if (scan.batch().isControl()) scan.load();
-                producers.take(scan.batch());
+                producers.take(scan.batch(), log.knownProducers().passedBefore());
                 producers.replayed(scan.batch(), log.knownProducers().expiredMs());
             }
         }

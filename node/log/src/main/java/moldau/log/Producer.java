@@ -49,6 +49,11 @@ final class Producer {
         return count == 0 ? NONE : lastOffsets[slot(count - 1)];
     }
 
+    /// Whether all its batches are known to be below `offset`.
+    boolean isBelow(long offset) {
+        return count > 0 && lastOffset() < offset;
+    }
+
     int lastOffsetDelta() {
         return count == 0 ? 0 : offsetDeltas[slot(count - 1)];
     }

@@ -2,6 +2,8 @@ package moldau.log;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Set;
 import moldau.base.fault.Malformed;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.ControlType;
@@ -86,6 +88,15 @@ public final class Producers {
         return producer != null && producer.transactionStart >= 0 && producer.epoch == epoch;
     }
 
+    /// The ids of the producers whose open transaction has a record at or above `offset`.
+    public Set<Long> withOpenRecordsFrom(long offset) {
+        var ids = new HashSet<Long>();
+        for (Producer producer : slots) {
+            if (producer != null && producer.transactionStart >= 0 && !producer.isBelow(offset)) ids.add(producer.id);
+        }
+        return ids;
+    }
+
     /// The newest epoch of `producerId` seen here; -1 if it is not known.
     public short epoch(long producerId) {
         Producer producer = find(producerId);
@@ -163,12 +174,19 @@ public final class Producers {
     /// Notes `batch`, whose offsets are final and which may have a producer id. Checks nothing: it
     /// is part of the log.
     ///
+    /// @param passedBefore see [KnownProducers#passedBefore]
     /// @return the transaction it aborted, or null
-    AbortedTransaction take(Batch batch) {
+    AbortedTransaction take(Batch batch, long passedBefore) {
         if (ProducerReset.is(batch)) forgetAll();
         if (!batch.hasProducerId()) return null;
-        if (batch.isControl()) return takeMarker(batch);
+        if (batch.isControl()) return takeMarker(batch, passedBefore);
         Producer producer = changing(batch.producerId());
+        if (!batch.isTransactional() && producer.transactionStart >= 0) {
+            // Only a leader that does not know the transaction accepts this batch. After a failover it can come from
+            // another producer with the same id, so it neither belongs to the transaction nor tells its outcome.
+            if (!producer.isBelow(passedBefore)) return null;
+            ended(producer, batch, passedBefore);
+        }
         producer.epoch(batch.producerEpoch());
         int lastSequence = batch.baseSequence() < 0 ? Producer.NONE : batch.lastSequence();
         producer.add(lastSequence, batch.lastOffset(), batch.lastOffsetDelta(),
@@ -176,9 +194,6 @@ public final class Producers {
         // A bare header is what compaction left of a transaction that has ended; its marker may be gone.
         boolean begins = batch.isTransactional() && batch.recordCount() > 0 && producer.transactionStart < 0;
         if (begins) opened(producer, batch.baseOffset());
-        // A leader refuses such a batch, unless it never had the transaction's records. After a failover, the batch
-        // can be that of another producer with the same id, and then no marker follows.
-        if (!batch.isTransactional() && producer.transactionStart >= 0) ended(producer, batch);
         return null;
     }
 
@@ -196,7 +211,7 @@ public final class Producers {
         return isResetGathered;
     }
 
-    private AbortedTransaction takeMarker(Batch batch) {
+    private AbortedTransaction takeMarker(Batch batch, long passedBefore) {
         EndMarker marker = markerOrNull(batch);
         if (marker == null) return null;
         Producer producer = changing(batch.producerId());
@@ -205,7 +220,7 @@ public final class Producers {
         producer.lastTimestampMs = batch.maxTimestamp();
         long start = producer.transactionStart;
         if (start < 0) return null;
-        long stable = ended(producer, batch);
+        long stable = ended(producer, batch, passedBefore);
         if (marker.committed()) return null;
         return new AbortedTransaction(producer.id, start, batch.lastOffset(), stable);
     }
@@ -233,10 +248,10 @@ public final class Producers {
     }
 
     /// @return as [Transactions#end]
-    private long ended(Producer producer, Batch by) {
+    private long ended(Producer producer, Batch by, long passedBefore) {
         long start = producer.transactionStart;
         producer.transactionStart = Producer.NONE;
-        return transactions.end(start, by.lastOffset());
+        return transactions.end(start, by.lastOffset(), passedBefore);
     }
 
     /// The transactions that are open have ended, without a marker that could say so.

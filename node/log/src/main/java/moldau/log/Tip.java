@@ -225,7 +225,7 @@ final class Tip {
         active.note(log.bench(), batch, log.settings().indexIntervalBytes());
         followsReset = isReset;
         if (producers != null) {
-            AbortedTransaction aborted = producers.take(batch);
+            AbortedTransaction aborted = producers.take(batch, log.knownProducers().passedBefore());
             if (aborted != null) active.noteAborted(log.bench(), aborted);
         }
         nextOffset = batch.nextOffset();

@@ -38,12 +38,13 @@ final class Transactions {
 
     /// Ends the transaction that began at `start` with the marker at `end`.
     ///
+    /// @param passedBefore open transactions whose records are all below it do not count for the result
     /// @return the last stable offset as it will be once the marker is committed
-    long end(long start, long end) {
+    long end(long start, long end, long passedBefore) {
         long stable = end + 1;
         for (int i = count - 1; i >= 0; i--) {
             if (starts[i] == start) ends[i] = end;
-            else if (ends[i] == OPEN) stable = starts[i];
+            else if (ends[i] == OPEN && !owners[i].isBelow(passedBefore)) stable = starts[i];
         }
         return stable;
     }
@@ -84,8 +85,7 @@ final class Transactions {
     /// As [#firstUnstable], without the open transactions whose records are all below `offset`.
     long firstUnstableWithRecordsFrom(long offset) {
         for (int i = 0; i < count; i++) {
-            boolean isBelow = ends[i] == OPEN && owners[i].hasBatches() && owners[i].lastOffset() < offset;
-            if (!isBelow) return starts[i];
+            if (ends[i] != OPEN || !owners[i].isBelow(offset)) return starts[i];
         }
         return Long.MAX_VALUE;
     }

@@ -121,4 +121,30 @@ final class MirroredTransactionsTest {
         assertFalse(log.producers().hasOpenTransaction(1, (short) 0));
         assertEquals(4, log.lastStableOffset());
     }
+
+    @Test
+    void anotherProducerWithTheSameIdNeitherExposesTheRecordsNorAddsToThem() {
+        copy(from(1, 0, 0, "idempotent"));
+        assertEquals(0, log.lastStableOffset());
+        Written.close(log);
+
+        Log again = Written.reopened(disk, MIRRORED, new OpeningHints(true, 4, 0, 4, NOW));
+        assertEquals(0, again.lastStableOffset());
+
+        again.raiseStart(1);
+        assertEquals(4, again.lastStableOffset());
+    }
+
+    /// A fetch stops reading the index of aborted transactions by that offset.
+    @Test
+    void laterAbortsHaveTheStableOffsetThatReadersSeeAlsoAfterARecovery() {
+        log.raiseStart(1);
+        copy(transactional(2, 0, 0, "aborted"));
+        copy(marker(false, 2, 0));
+        var expected = List.of(new AbortedTransaction(2, 3, 4, 5));
+        assertEquals(expected, log.abortedTransactions(1, 5));
+
+        Log again = Written.reopened(disk, MIRRORED, new OpeningHints(false, 0, 1, 5, NOW));
+        assertEquals(expected, again.abortedTransactions(1, 5));
+    }
 }

@@ -187,7 +187,7 @@ final class MirroredPartition {
                 return -1;
             }
             if (compares && !continuesThisLog(records)) return -1;
-            int epoch = records.hasRemaining() ? append(records) : copied();
+            int epoch = records.hasRemaining() ? append(records, row.logStartOffset()) : copied();
             if (state == State.COPYING && isCurrent()) followStart(row.logStartOffset());
             return epoch;
         } catch (Malformed wrong) {
@@ -227,7 +227,7 @@ final class MirroredPartition {
         return !isInDoubt;
     }
 
-    private int append(ByteBuffer records) {
+    private int append(ByteBuffer records, long sourceStart) {
         assert probe == null : partition + " appends while it looks for the end of what both logs have";
         Log log = partition.log();
         long end = log.endOffset();
@@ -235,11 +235,13 @@ final class MirroredPartition {
         long count = 0;
         int epoch = -1;
         boolean isCompacted = false;
+        boolean hasReset = false;
         for (Batches batches = new Batches().over(records); batches.next(); ) {
             Batch batch = batches.batch();
             if (batch.lastOffset() < end) continue;
             isCompacted |= batch.baseOffset() > next
                     || batch.recordCount() <= batch.lastOffsetDelta() && !ProducerReset.is(batch);
+            hasReset |= ProducerReset.is(batch);
             next = Math.max(next, batch.nextOffset());
             count += Math.max(0, batch.recordCount());
             epoch = Math.max(epoch, batch.leaderEpoch());
@@ -249,6 +251,7 @@ final class MirroredPartition {
             return epoch;
         }
         if (!hasAllTombstones(isCompacted)) return -1;
+        if (hasReset && !mayReset(records, sourceStart)) return -1;
         int bytes = records.remaining();
         Appended outcome = partition.appendForeign(records.duplicate());
         partition.shard().writeGathered();
@@ -298,6 +301,18 @@ final class MirroredPartition {
         stops(skip, "The source has compacted the partition while the mirror was behind for longer than"
                 + " delete.retention.ms. Deleted keys may stay here. If a new copy stops too, raise that setting at"
                 + " the source." + COPY_AGAIN);
+        return false;
+    }
+
+    private boolean mayReset(ByteBuffer records, long sourceStart) {
+        if (!ResetGuard.exposesRecords(partition.log(), records)) return true;
+        if (sourceStart > partition.log().earliestOffset()) {
+            // The source may have deleted the transaction's records.
+            followStart(sourceStart);
+            waits("the records that the source has deleted are being deleted here");
+        } else {
+            stops("", "A transaction is open here, and the source has lost the marker that ended it." + COPY_AGAIN);
+        }
         return false;
     }
 
