@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -102,13 +104,29 @@ public record RestorePlan(
         var topics = new TreeMap<String, Topic>();
         before.topics().forEach(each -> topics.put(each.name(), each));
         after.topics().forEach(each -> topics.merge(each.name(), each, RestorePlan::continued));
-        ClusterState state = before.state();
+        var gaps = new ArrayList<>(gaps(before, after));
+        Set<String> unmatched = withUnmatchedOffsets(before, after);
+        for (String each : unmatched) {
+            gaps.add(new Gap(each, "Groups get no offsets in topic " + each + ", because backup "
+                    + before.summary().id() + " does not have the topic, and its offsets may be those of an earlier"
+                    + " topic of that name."));
+        }
+        ClusterState state = before.state().withoutOffsetsOf(unmatched);
         for (Topic each : before.topics()) {
             int count = topics.get(each.name()).partitions().size();
             state = state.withPartitions(each.name(), each.partitions().size(), count);
         }
         return of(new Manifest(before.summary(), before.topics(), state), source, List.copyOf(topics.values()), untilMs,
-                gaps(before, after));
+                gaps);
+    }
+
+    /// A backup of some topics has the groups' offsets in all topics, but the ids only of its own.
+    private static Set<String> withUnmatchedOffsets(Manifest before, Manifest after) {
+        var names = new TreeSet<String>();
+        before.state().groups().forEach(group -> group.offsets().forEach(each -> names.add(each.topic())));
+        before.topics().forEach(each -> names.remove(each.name()));
+        names.retainAll(after.topics().stream().map(Topic::name).collect(Collectors.toSet()));
+        return names;
     }
 
     private static List<Gap> gaps(Manifest before, Manifest after) {

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import moldau.backup.ClusterState.GroupOffsets;
+import moldau.backup.ClusterState.Offset;
 import moldau.backup.Manifest.Partition;
 import moldau.backup.Manifest.Topic;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,20 @@ final class RestorePlanTest {
         assertEquals(List.of(), notes(plan, "continued|new"));
         assertEquals(List.of("Topic expired may lack records that came after backup A, because backup B does not"
                 + " continue partition 0 at offset 5."), notes(plan, "expired"));
+    }
+
+    @Test
+    void offsetsInATopicThatOnlyTheNextBackupHasAreLeftOut() {
+        var known = new Offset("continued", 0, 3, "");
+        var before = new Manifest(BEFORE.summary(), BEFORE.topics(), new ClusterState(
+                List.of(new GroupOffsets("app", false, List.of(known, new Offset("new", 0, 1000, "")))),
+                List.of(), List.of(), List.of(), List.of()));
+
+        RestorePlan plan = RestorePlan.between(before, AFTER, 0);
+
+        assertEquals(List.of(new GroupOffsets("app", false, List.of(known))), plan.state().groups());
+        assertEquals(List.of("Groups get no offsets in topic new, because backup A does not have the topic, and its"
+                + " offsets may be those of an earlier topic of that name."), notes(plan, "continued|new"));
     }
 
     @Test
