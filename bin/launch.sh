@@ -74,22 +74,22 @@ build() {
       mvn -B -Dstyle.color=never -Dmaven.test.skip=true -pl tools/cli,node/plugins -am package 2>&1 9>&- | progress 9>&-
     [ "${PIPESTATUS[0]}" = 0 ] || exit 1
     rm -f "$LIB"/*.aot
-    step "preparing quick starts"
+    build_step "preparing quick starts"
     train 9>&-
-    step built
+    build_step built
   ) || { say "moldau: the build failed, see above"; exit 1; }
 }
 
-step() { printf '  %3d s  %s\n' "$SECONDS" "$*" >&2; }
+build_step() { printf '  %3d s  %s\n' "$SECONDS" "$*" >&2; }
 
 # Of Maven's lines: which module it is at, that it still fetches, and all that is not mere information.
 progress() {
   local line modules=0 fetched=0 module='^\[INFO\] Building ([^ ]+) .*\[[0-9]+/([0-9]+)\]$'
   while IFS= read -r line; do
     if [[ $line =~ $module ]]; then
-      step "$((++modules))/${BASH_REMATCH[2]} ${BASH_REMATCH[1]}"
+      build_step "$((++modules))/${BASH_REMATCH[2]} ${BASH_REMATCH[1]}"
     elif [[ $line == *"Downloaded from "* ]]; then
-      if ((++fetched % 50 == 1)); then step "fetching libraries and Maven's plug-ins: $fetched so far"; fi
+      if ((++fetched % 50 == 1)); then build_step "fetching libraries and Maven's plug-ins: $fetched so far"; fi
     elif [[ $line == *[A-Za-z][A-Za-z]* && $line != *"[INFO]"* && $line != *"[WARNING]"* ]]; then
       say "$line"
     fi
