@@ -43,7 +43,7 @@ final class TopicReading implements AutoCloseable {
         Map<TopicPartition, Long> written = admin.offsets(partitions, Admin.LATEST);
         ends = admin.offsets(partitions.stream().collect(Collectors.toMap(each -> each, _ -> Admin.LATEST)), COMMITTED);
         heldBack = partitions.stream().mapToLong(it -> Math.max(0, written.get(it) - ends.get(it).offset())).sum();
-        begin(admin, partitions, from);
+        begin(call, partitions, from);
         reader = new RecordReader(call.http().memory(), call.consumerSettings(Map.of("isolation.level",
                 "read_committed", "auto.offset.reset", "earliest", "metadata.max.age.ms", "30000")));
         try {
@@ -75,7 +75,8 @@ final class TopicReading implements AutoCloseable {
                 + " with partition=0,1,2");
     }
 
-    private void begin(Admin admin, List<TopicPartition> partitions, String from) {
+    private void begin(ProxyCall call, List<TopicPartition> partitions, String from) {
+        Admin admin = call.caller().admin();
         if (from.equals("latest")) {
             for (TopicPartition each : partitions) next.put(each.partition(), ends.get(each).offset());
             return;
@@ -87,10 +88,20 @@ final class TopicReading implements AutoCloseable {
             long offset = isOffset ? Long.parseLong(from) : cursor.getOrDefault(each.partition(), 0L);
             // Between the last stable offset and the end of the log are the records of open transactions.
             if (offset > ends.get(each).offset() && offset > admin.offsets(List.of(each), Admin.LATEST).get(each)) {
-                throw new ProxyError(416, "offset " + offset + " is beyond the end of " + each);
+                throw beyondTheEnd(call, each, offset);
             }
             next.put(each.partition(), Math.max(offset, firsts.get(each)));
         }
+    }
+
+    /// A client gives up its cursor after status 416, so it gets that only if no in-sync replica has come that far.
+    private static ProxyError beyondTheEnd(ProxyCall call, TopicPartition partition, long offset) {
+        List<Integer> isr = MetadataRoutes.partition(call, partition.partition()).isrNodes();
+        if (!isr.isEmpty() && offset > ReplicaEnds.highest(call.caller().admin().links(), partition, isr)) {
+            return new ProxyError(416, "offset " + offset + " is beyond the end of " + partition);
+        }
+        return new ProxyError(ProxyError.UNAVAILABLE, "the leader of " + partition + " does not serve offset " + offset
+                + " yet; try again");
     }
 
     private static Map<Integer, Long> parse(String cursor) {

@@ -1,0 +1,88 @@
+package moldau.trials.proxy;
+
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import javax.net.SocketFactory;
+import moldau.client.Admin;
+import moldau.client.Event;
+import moldau.client.Producer;
+import moldau.http.CallerClients;
+import moldau.http.HttpListener;
+import moldau.http.Logins;
+import moldau.proxy.BrowserOrigins;
+import moldau.proxy.ProxyDialect;
+import moldau.proxy.RestProxy;
+import moldau.test.Moldau;
+import moldau.test.MoldauCluster;
+import moldau.test.RequestKind;
+import moldau.trials.nodes.FreePort;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/// The REST proxy calls a cursor wrong only if every in-sync replica ends before it.
+@Timeout(180)
+class CursorOnReplicasTest {
+    private static MoldauCluster cluster;
+    private static RestProxy proxy;
+    private static ProxyUser user;
+
+    @BeforeAll
+    static void start() throws IOException {
+        // A follower must stay in sync however slow the machine is.
+        cluster = Moldau.builder().setting("replica.lag.time.max.ms", 600_000)
+                .setting("broker.session.timeout.ms", 600_000).startCluster(2);
+        user = new ProxyUser(SocketFactory.getDefault(), FreePort.next(), "127.0.0.1", null);
+        proxy = new RestProxy(new HttpListener.Place("127.0.0.1", user.port(), false, null),
+                new Logins.Access(new OneAddress(), null, _ -> new CallerClients(() -> settings(), null)),
+                new RestProxy.Setup(new BrowserOrigins(List.of(), false), ProxyDialect.CONFLUENT, () -> "c", false,
+                        ""));
+    }
+
+    @AfterAll
+    static void stop() {
+        proxy.close();
+        cluster.close();
+    }
+
+    private static Map<String, String> settings() {
+        return Map.of("bootstrap.servers", cluster.bootstrapServers());
+    }
+
+    /// @return the leader, and then the follower
+    private static List<Moldau> createTopic(String name) {
+        try (Admin admin = Admin.open(settings())) {
+            cluster.createTopic(name, 1);
+            return admin.topic(name).partitions().getFirst().replicaNodes().stream().map(cluster::node).toList();
+        }
+    }
+
+    @Test
+    void theLeaderAloneDoesNotDecide() throws IOException {
+        Moldau follower = createTopic("quiet").get(1);
+
+        try (var _ = follower.refuse(RequestKind.LIST_OFFSETS, "KAFKA_STORAGE_ERROR")) {
+            user.get("/topics/quiet/records?offset=0:1").expect(503);
+        }
+        user.get("/topics/quiet/records?offset=0:1").expect(416);
+    }
+
+    @Test
+    void anOffsetThatOneReplicaHasReachedIsNotWrong() throws IOException {
+        Moldau leader = createTopic("ahead").getFirst();
+
+        try (var _ = leader.refuse(RequestKind.FETCH, "KAFKA_STORAGE_ERROR");
+                Producer producer = Producer.open(Map.of("bootstrap.servers", cluster.bootstrapServers(), "acks", "1",
+                        "enable.idempotence", "false"))) {
+            // A fetch that was already waiting may still copy the first record.
+            for (int i = 0; i < 2; i++) producer.send(Event.of("ahead", null, new byte[1])).join();
+
+            assertNotEquals(416, user.get("/topics/ahead/records?offset=0:2").status());
+            user.get("/topics/ahead/records?offset=0:3").expect(416);
+        }
+    }
+}
