@@ -59,7 +59,13 @@ public final class Proposals implements Shard.Joins, Component {
         this.brokerEpoch = self.brokerEpoch();
         this.lagMsMax = lagMsMax;
         this.slow = slow;
-        this.job = new GuardedJob(shard, "ISR changes", () -> underWay = false, this::proposeAgain);
+        this.job = new GuardedJob(shard, "ISR changes", this::forgetRequest, this::proposeAgain);
+    }
+
+    /// A bug may have struck before a request was sent, or before its response was handled.
+    private void forgetRequest() {
+        willSend = false;
+        underWay = false;
     }
 
     /// The leaders know which of their proposals are open. Each is carried out at most once.
