@@ -2,6 +2,7 @@ package moldau.proxy;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -13,6 +14,7 @@ import moldau.client.Received;
 import moldau.client.TopicPartition;
 import moldau.http.RecordReader;
 import moldau.http.RecordReader.Read;
+import moldau.wire.Uuid;
 import moldau.wire.acl.AclOperation;
 
 /// Reads the committed records of a topic without a group, and keeps a cursor from which another request, on any node,
@@ -22,8 +24,11 @@ final class TopicReading implements AutoCloseable {
     private static final int PARTITIONS_MAX = 256;
     private static final byte COMMITTED = 1;
 
+    private final ProxyCall call;
     private final String topic;
+    private final Uuid topicId;
     private final SortedMap<Integer, Long> next = new TreeMap<>();
+    private final Map<Integer, Long> began;
     private final Map<TopicPartition, Admin.Position> ends;
     private final long heldBack;
     private final RecordReader reader;
@@ -31,9 +36,12 @@ final class TopicReading implements AutoCloseable {
     /// @param wanted numbers of partitions, separated by commas; null for all
     /// @param from `earliest`, `latest`, an offset or a cursor
     TopicReading(ProxyCall call, String wanted, String from) {
+        this.call = call;
         topic = call.topic();
         Admin admin = call.caller().admin();
-        List<TopicPartition> partitions = partitions(call, wanted);
+        var known = MetadataRoutes.topic(call);
+        topicId = known.topicId();
+        List<TopicPartition> partitions = partitions(known.partitions().size(), wanted);
         // Brokers refuse the fetch in any case. Asking first gives a stream the right status.
         int operations = admin.describeTopics(List.of(topic)).getFirst().topicAuthorizedOperations();
         if (operations >= 0 && (operations & 1 << AclOperation.READ.code()) == 0) {
@@ -43,7 +51,8 @@ final class TopicReading implements AutoCloseable {
         Map<TopicPartition, Long> written = admin.offsets(partitions, Admin.LATEST);
         ends = admin.offsets(partitions.stream().collect(Collectors.toMap(each -> each, _ -> Admin.LATEST)), COMMITTED);
         heldBack = partitions.stream().mapToLong(it -> Math.max(0, written.get(it) - ends.get(it).offset())).sum();
-        begin(call, partitions, from);
+        begin(partitions, from);
+        began = new HashMap<>(next);
         reader = new RecordReader(call.http().memory(), call.consumerSettings(Map.of("isolation.level",
                 "read_committed", "auto.offset.reset", "earliest", "metadata.max.age.ms", "30000")));
         try {
@@ -57,8 +66,7 @@ final class TopicReading implements AutoCloseable {
         }
     }
 
-    private static List<TopicPartition> partitions(ProxyCall call, String wanted) {
-        int count = MetadataRoutes.topic(call).partitions().size();
+    private List<TopicPartition> partitions(int count, String wanted) {
         var partitions = new ArrayList<TopicPartition>();
         if (wanted == null) {
             for (int i = 0; i < count; i++) partitions.add(new TopicPartition(call.topic(), i));
@@ -75,7 +83,7 @@ final class TopicReading implements AutoCloseable {
                 + " with partition=0,1,2");
     }
 
-    private void begin(ProxyCall call, List<TopicPartition> partitions, String from) {
+    private void begin(List<TopicPartition> partitions, String from) {
         Admin admin = call.caller().admin();
         if (from.equals("latest")) {
             for (TopicPartition each : partitions) next.put(each.partition(), ends.get(each).offset());
@@ -88,18 +96,25 @@ final class TopicReading implements AutoCloseable {
             long offset = isOffset ? Long.parseLong(from) : cursor.getOrDefault(each.partition(), 0L);
             // Between the last stable offset and the end of the log are the records of open transactions.
             if (offset > ends.get(each).offset() && offset > admin.offsets(List.of(each), Admin.LATEST).get(each)) {
-                throw beyondTheEnd(call, each, offset);
+                throw beyondTheEnd(each, offset);
             }
             next.put(each.partition(), Math.max(offset, firsts.get(each)));
         }
     }
 
-    /// A client gives up its cursor after status 416, so it gets that only if no in-sync replica has come that far.
-    private static ProxyError beyondTheEnd(ProxyCall call, TopicPartition partition, long offset) {
-        List<Integer> isr = MetadataRoutes.partition(call, partition.partition()).isrNodes();
-        if (!isr.isEmpty() && offset > ReplicaEnds.highest(call.caller().admin().links(), partition, isr)) {
+    /// A client gives up its cursor after status 416, so it gets that only if no in-sync replica has come that far. If
+    /// those are no majority, they may be cut off together while the others have gone on, so all replicas are asked.
+    private ProxyError beyondTheEnd(TopicPartition partition, long offset) {
+        var known = MetadataRoutes.partition(call, partition.partition());
+        boolean isMajority = 2 * known.isrNodes().size() > known.replicaNodes().size();
+        List<Integer> asked = isMajority ? known.isrNodes() : known.replicaNodes();
+        if (offset > ReplicaEnds.highest(call.caller().admin().links(), partition, asked)) {
             return new ProxyError(416, "offset " + offset + " is beyond the end of " + partition);
         }
+        return notServed(partition, offset);
+    }
+
+    private static ProxyError notServed(TopicPartition partition, long offset) {
         return new ProxyError(ProxyError.UNAVAILABLE, "the leader of " + partition + " does not serve offset " + offset
                 + " yet; try again");
     }
@@ -120,10 +135,25 @@ final class TopicReading implements AutoCloseable {
     /// Returns the next record, or null if none comes in time. Call [#pass] when the record is dealt with.
     Read poll(Duration timeout) {
         Read read = reader.next(timeout);
-        if (read != null) return read;
+        if (read != null) {
+            checkNotRewound(new TopicPartition(topic, read.record().partition()), read.record().offset());
+            return read;
+        }
         // The consumer also moves over transaction markers and aborted records.
-        reader.consumer().positions().forEach((partition, at) -> next.put(partition.partition(), at.offset()));
+        reader.consumer().positions().forEach((partition, at) -> {
+            checkNotRewound(partition, at.offset());
+            next.put(partition.partition(), at.offset());
+        });
         return null;
+    }
+
+    /// A leader that was cut off calls a newer offset out of range, and the consumer then begins again at the start.
+    /// That is right only if the topic was deleted and created again.
+    private void checkNotRewound(TopicPartition partition, long offset) {
+        long first = began.getOrDefault(partition.partition(), 0L);
+        if (offset >= first) return;
+        if (MetadataRoutes.topic(call).topicId().equals(topicId)) throw notServed(partition, first);
+        began.clear();
     }
 
     /// Charges what is made of the record that was polled last.

@@ -1,6 +1,8 @@
 package moldau.trials.proxy;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.List;
@@ -19,12 +21,13 @@ import moldau.test.Moldau;
 import moldau.test.MoldauCluster;
 import moldau.test.RequestKind;
 import moldau.trials.nodes.FreePort;
+import moldau.trials.proxy.ProxyUser.Reply;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// The REST proxy calls a cursor wrong only if every in-sync replica ends before it.
+/// The REST proxy neither refuses nor rewinds a cursor on the word of one node, which may be behind the others.
 @Timeout(180)
 class CursorOnReplicasTest {
     private static MoldauCluster cluster;
@@ -35,7 +38,7 @@ class CursorOnReplicasTest {
     static void start() throws IOException {
         // A follower must stay in sync however slow the machine is.
         cluster = Moldau.builder().setting("replica.lag.time.max.ms", 600_000)
-                .setting("broker.session.timeout.ms", 600_000).startCluster(2);
+                .setting("broker.session.timeout.ms", 600_000).startCluster(3);
         user = new ProxyUser(SocketFactory.getDefault(), FreePort.next(), "127.0.0.1", null);
         proxy = new RestProxy(new HttpListener.Place("127.0.0.1", user.port(), false, null),
                 new Logins.Access(new OneAddress(), null, _ -> new CallerClients(() -> settings(), null)),
@@ -53,7 +56,7 @@ class CursorOnReplicasTest {
         return Map.of("bootstrap.servers", cluster.bootstrapServers());
     }
 
-    /// @return the leader, and then the follower
+    /// @return the leader, and then the followers
     private static List<Moldau> createTopic(String name) {
         try (Admin admin = Admin.open(settings())) {
             cluster.createTopic(name, 1);
@@ -69,6 +72,63 @@ class CursorOnReplicasTest {
             user.get("/topics/quiet/records?offset=0:1").expect(503);
         }
         user.get("/topics/quiet/records?offset=0:1").expect(416);
+    }
+
+    @Test
+    void aMinorityOfTheReplicasDoesNotDecide() throws IOException {
+        try (Admin admin = Admin.open(settings())) {
+            admin.createTopic(new Admin.NewTopic("pair", 1, (short) 2, Map.of()), false);
+        }
+        Reply partition = untilStatus(200, "/topics/pair/partitions/0");
+        Moldau follower = cluster.node(((Number) partition.at("replicas", 1, "broker")).intValue());
+        follower.stop();
+        try {
+            user.await("GET", "/topics/pair/partitions/0", "\"in_sync\":false");
+            user.get("/topics/pair/records?offset=0:1").expect(503);
+        } finally {
+            follower.restart();
+        }
+        untilStatus(416, "/topics/pair/records?offset=0:1");
+    }
+
+    /// The test's timeout ends the wait.
+    private static Reply untilStatus(int status, String path) throws IOException {
+        while (true) {
+            Reply reply = user.get(path);
+            if (reply.status() == status) return reply;
+        }
+    }
+
+    @Test
+    void aLeaderThatDoesNotKnowTheOffsetRewindsNoCursor() throws IOException {
+        Moldau leader = createTopic("behind").getFirst();
+        try (Producer producer = Producer.open(settings())) {
+            for (int i = 0; i < 3; i++) producer.send(Event.of("behind", null, new byte[1])).join();
+        }
+
+        try (var _ = leader.refuse(RequestKind.FETCH, "OFFSET_OUT_OF_RANGE")) {
+            user.get("/topics/behind/records?offset=0:2").expect(503);
+        }
+        assertEquals("[2]", user.get("/topics/behind/records?offset=0:2").expect(200).column("offset", "records"));
+    }
+
+    @Test
+    void aStreamBeginsAgainInATopicThatIsCreatedAgain() throws IOException {
+        createTopic("twice");
+        user.post("/topics/twice", "1\n2\n3").expect(200);
+
+        try (var stream = user.begin("GET /topics/twice/events?offset=0:2 HTTP/1.0");
+                Admin admin = Admin.open(settings())) {
+            assertTrue(stream.next("data: ").endsWith("'value':3}"));
+            admin.deleteTopic("twice");
+            createTopic("twice");
+            try (Producer producer = Producer.open(settings())) {
+                producer.send(Event.of("twice", null, new byte[] {'4'})).join();
+            }
+
+            assertTrue(stream.next("data: ").endsWith("'value':4}"));
+            assertEquals("0:1", stream.next("id: "));
+        }
     }
 
     @Test
