@@ -37,7 +37,12 @@ public record RestorePlan(
 
     /// @param topic null for all topics
     /// @param note a sentence for the operator
-    public record Gap(String topic, String note) {}
+    /// @param isOfOffsets whether groups' offsets are lacking, and not records
+    public record Gap(String topic, String note, boolean isOfOffsets) {
+        Gap(String topic, String note) {
+            this(topic, note, false);
+        }
+    }
 
     /// @param id null for the newest backup
     public static RestorePlan of(BackupStore store, String id) {
@@ -109,7 +114,7 @@ public record RestorePlan(
         for (String each : unmatched) {
             gaps.add(new Gap(each, "Groups get no offsets in topic " + each + ", because backup "
                     + before.summary().id() + " does not have the topic, and its offsets may be those of an earlier"
-                    + " topic of that name."));
+                    + " topic of that name.", true));
         }
         ClusterState state = before.state().withoutOffsetsOf(unmatched);
         for (Topic each : before.topics()) {

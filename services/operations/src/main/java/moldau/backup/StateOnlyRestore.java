@@ -51,6 +51,7 @@ public final class StateOnlyRestore {
             Admin admin, RestorePlan plan, String newName, Pattern groups, Consumer<String> notes) {
         checkTime(plan);
         plan.checkNewName(newName);
+        plan.gaps().stream().filter(RestorePlan.Gap::isOfOffsets).forEach(each -> notes.accept(each.note()));
         Map<String, String> names = plan.topics().stream()
                 .collect(Collectors.toMap(Topic::name, it -> newName == null ? it.name() : newName));
         var offsets = GroupRestore.of(admin,

@@ -55,6 +55,8 @@ final class RestorePlanTest {
         assertEquals(List.of(new GroupOffsets("app", false, List.of(known))), plan.state().groups());
         assertEquals(List.of("Groups get no offsets in topic new, because backup A does not have the topic, and its"
                 + " offsets may be those of an earlier topic of that name."), notes(plan, "continued|new"));
+        assertEquals(List.of("new"),
+                plan.gaps().stream().filter(RestorePlan.Gap::isOfOffsets).map(RestorePlan.Gap::topic).toList());
     }
 
     @Test
