@@ -161,6 +161,7 @@ public final class MarkerSender {
         open.clear();
         for (Lane each : lanes.values()) each.sent = null;
         lanes.clear();
+        missed.forgetRequest();
     }
 
     /// A newer epoch of the producer is in the partition already: what is told is long over there.

@@ -89,6 +89,11 @@ public final class MissedMarkers implements Component {
         return areStored;
     }
 
+    /// A bug may have struck before the request was sent. An outcome that is reported twice does no harm.
+    void forgetRequest() {
+        isAsking = false;
+    }
+
     private void send() {
         if (isAsking || unsent.isEmpty()) return;
         isAsking = true;

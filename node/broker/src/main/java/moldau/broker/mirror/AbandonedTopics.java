@@ -43,6 +43,17 @@ final class AbandonedTopics {
         closing.removeIf(each -> !isClosing(delta.after(), each));
     }
 
+    /// Looks at all topics, for when a change may have been missed.
+    void findClosing(ClusterImage image) {
+        closing.clear();
+        for (var each : image.topics()) if (isClosing(image, each.getKey())) closing.add(each.getKey());
+    }
+
+    /// After a bug, the round that is under way may never end.
+    void forgetRound() {
+        isBusy = false;
+    }
+
     private static boolean isClosing(ClusterImage image, String topic) {
         TopicMirror mirror = TopicMirror.of(image.config(ConfigResource.topic(topic))::get);
         return mirror != null && mirror.isClosing() && image.topic(topic) != null;

@@ -61,6 +61,11 @@ final class CredentialFiles {
                 }));
     }
 
+    /// After a bug, the read that is under way may never end.
+    void forgetRead() {
+        isReading = false;
+    }
+
     private static Set<String> namesIn(Collection<MirrorDefinition> mirrors) {
         var names = new TreeSet<String>();
         for (MirrorDefinition each : mirrors) {

@@ -65,7 +65,7 @@ public final class MirrorLoop implements Component {
         this.parts = parts;
         this.shard = shard;
         this.assigned = assigned;
-        this.job = new GuardedJob(shard, "mirroring", this::forget, () -> tickIn(0));
+        this.job = new GuardedJob(shard, "mirroring", this::forget, this::resume);
         this.abandoned = new AbandonedTopics(shard, job);
         this.files = new CredentialFiles(parts.world(), shard, parts.node());
     }
@@ -76,6 +76,15 @@ public final class MirrorLoop implements Component {
         fetchers.clear();
         managers.values().forEach(MirrorManager::close);
         managers.clear();
+        files.forgetRead();
+        abandoned.forgetRound();
+    }
+
+    /// The bug may have struck while a change of the metadata or of a credentials file was applied.
+    private void resume() {
+        define(shard.image().config(ConfigResource.ALL_BROKERS));
+        if (parts.managesHere()) abandoned.findClosing(shard.image());
+        tickIn(0);
     }
 
     @Override
@@ -101,16 +110,18 @@ public final class MirrorLoop implements Component {
 
     private void apply(ClusterDelta delta) {
         Sorted<String, String> now = delta.after().config(ConfigResource.ALL_BROKERS);
-        if (now != settings) {
-            stored = MirrorDefinition.all(now.toMap());
-            settings = now;
-            parts.board().keepThrottles(stored.keySet());
-            if (parts.managesHere()) parts.board().postRegistries(stored.values());
-            redefine();
-        }
+        if (now != settings) define(now);
         if (!delta.configs().isEmpty()) led.values().forEach(MirroredPartition::wake);
         if (parts.managesHere()) abandoned.applied(delta);
         if (!mirrors.isEmpty() || abandoned.needsTicks()) tickIn(0);
+    }
+
+    private void define(Sorted<String, String> now) {
+        stored = MirrorDefinition.all(now.toMap());
+        settings = now;
+        parts.board().keepThrottles(stored.keySet());
+        if (parts.managesHere()) parts.board().postRegistries(stored.values());
+        redefine();
     }
 
     /// After a change of the metadata or of a credentials file.

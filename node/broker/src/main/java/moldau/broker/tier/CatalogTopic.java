@@ -89,8 +89,9 @@ final class CatalogTopic {
     private void take(CatalogPost.News news) {
         switch (news) {
             case CatalogPost.Begun(int index, Uuid topicId) -> {
-                Feed before = feeds.put(index, new Feed(topicId));
-                if (before != null) before.giveUp();
+                // The feed stays known until its writers are told, so that they are told after a bug too.
+                if (feeds.get(index) instanceof Feed before) before.giveUp();
+                feeds.put(index, new Feed(topicId));
             }
             case CatalogPost.Read read -> {
                 Feed feed = feeds.get(read.partition());

@@ -38,14 +38,20 @@ final class DeletedTopics {
     private boolean isBusy;
     private long nextMs = Long.MIN_VALUE;
     private int failures;
+    private int bugs;
 
     DeletedTopics(ShardTier all, ControllerChannel controller) {
         this.all = all;
         this.controller = controller;
-        this.job = new GuardedJob(all.shard, "removal of deleted topics from remote storage", () -> {
-            isBusy = false;
-            doubted.clear();
-        }, () -> {});
+        this.job = new GuardedJob(all.shard, "removal of deleted topics from remote storage", this::forget, () -> {});
+    }
+
+    /// A barrier proves nothing about topics that are doubted later, so it goes too, even if it is still under way.
+    private void forget() {
+        isBusy = false;
+        doubted.clear();
+        barrierId = Long.MAX_VALUE;
+        bugs++;
     }
 
     void went(Uuid topicId) {
@@ -90,7 +96,9 @@ final class DeletedTopics {
         if (self == null) return;
         doubted.addAll(topics);
         var request = AllocateProducerIdsRequest.DEFAULT.withBrokerId(self.id()).withBrokerEpoch(self.epoch());
+        int bugsBefore = bugs;
         controller.ask(request, 0, all.shard.loop(), response -> {
+            if (bugs != bugsBefore) return;
             if (response instanceof AllocateProducerIdsResponse it && it.errorCode() == Errors.NONE) {
                 barrierId = it.producerIdStart();
             } else {

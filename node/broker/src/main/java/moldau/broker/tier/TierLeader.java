@@ -222,14 +222,16 @@ final class TierLeader {
         List<AbortedTransaction> aborts = log.abortedTransactions(log.earliestOffset(), compaction.end());
         NavigableMap<Long, Integer> history = log.tier().history();
         var groups = new ArrayDeque<TierCompaction.Group>();
+        Guard guard = guardOf(compaction);
         // Only now, because a disk that fails above would leave the whole node without compactions.
         if (!all.tier.isCompacting.compareAndSet(false, true)) return;
         compacting = compaction;
-        all.tier.copiers.run(null, () -> groups.addAll(compaction.plan(limits, aborts, history, wallMs)),
-                all.shard.loop(), guardOf(compaction).done(failure -> {
+        guard.run(() -> all.tier.copiers.run(null,
+                () -> groups.addAll(compaction.plan(limits, aborts, history, wallMs)), all.shard.loop(),
+                guard.done(failure -> {
                     if (failure != null) all.steps.warn("compact", tiered.id, failure);
                     rewrite(compaction, groups, failure == null);
-                }));
+                })));
     }
 
     /// The node has one compaction of remote storage at a time, and a bug must not keep that place.

@@ -71,12 +71,14 @@ final class TieredPartition implements Tier {
         Log log = partition.log();
         boolean isSameHistory = log == mappedLog && log.tier().historyVersion() == mappedHistory;
         if (isSameHistory && catalog == mappedCatalog && catalog.version(id) == mappedVersion) return map;
-        mappedCatalog = catalog;
-        mappedVersion = catalog.version(id);
-        mappedLog = log;
-        mappedHistory = log.tier().historyVersion();
-        return map = isSameHistory ? map.updated(catalog.segments(id), log.tier().history())
+        // The map comes first, so that a bug does not leave an old one that counts as current.
+        map = isSameHistory ? map.updated(catalog.segments(id), log.tier().history())
                 : new TierMap(catalog.segments(id), log.tier().history());
+        mappedVersion = catalog.version(id);
+        mappedCatalog = catalog;
+        mappedHistory = log.tier().historyVersion();
+        mappedLog = log;
+        return map;
     }
 
     /// Whether the metadata makes this broker the leader, which it may not have become yet.

@@ -1,6 +1,8 @@
 package moldau.broker.upkeep;
 
-import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Set;
 import moldau.base.Loop;
 import moldau.base.Task;
 import moldau.base.settings.Settings;
@@ -10,11 +12,9 @@ import moldau.log.Cleaning;
 /// Which shards compact now: as many at a time as there are cleaners, since each has a table of
 /// keys. In the order in which they asked. On any thread.
 public final class CleanerSlots {
-    private record Turn(Loop loop, Task begin) {}
-
-    private final ArrayDeque<Turn> waiting = new ArrayDeque<>();
+    private final LinkedHashMap<Loop, Task> waiting = new LinkedHashMap<>();
+    private final Set<Loop> busy = new HashSet<>();
     private int count;
-    private int busy;
 
     /// What the broker's settings say of compaction.
     ///
@@ -48,14 +48,15 @@ public final class CleanerSlots {
         }
     }
 
-    /// Runs `begin` on `loop` when there is a cleaner for it, which is given back by [#leave].
+    /// Runs `begin` on `loop` when there is a cleaner for it, which is given back by [#leave]. A loop has at most one
+    /// turn, so it can repeat both calls after a bug.
     synchronized void enter(Loop loop, Task begin) {
-        waiting.add(new Turn(loop, begin));
+        if (!busy.contains(loop)) waiting.putIfAbsent(loop, begin);
         next();
     }
 
-    synchronized void leave() {
-        busy--;
+    synchronized void leave(Loop loop) {
+        busy.remove(loop);
         next();
     }
 
@@ -66,14 +67,14 @@ public final class CleanerSlots {
     }
 
     synchronized int busy() {
-        return busy;
+        return busy.size();
     }
 
     private void next() {
-        while (busy < count && !waiting.isEmpty()) {
-            busy++;
-            Turn turn = waiting.poll();
-            turn.loop().insist(turn.begin());
+        while (busy.size() < count && !waiting.isEmpty()) {
+            var turn = waiting.firstEntry();
+            turn.getKey().insist(turn.getValue());
+            busy.add(waiting.pollFirstEntry().getKey());
         }
     }
 }

@@ -126,10 +126,10 @@ public final class Compactor {
         };
     }
 
+    /// The cleaner is given back first, because a guard ends only a cleaning that the shard still knows.
     private void end() {
-        if (!underWay) return;
+        cleaners.leave(shard.loop());
         shard.compacting(null);
-        cleaners.leave();
         underWay = false;
     }
 
