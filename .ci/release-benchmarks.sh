@@ -51,6 +51,9 @@ warm_cluster() {
   cluster "${only[@]}" --seconds 3
 }
 
+# This race first measures the highest rate, to take its own rate from it. The step `cluster` reports that figure.
+restart() { cluster --only cluster-cold && sed -i '/1 KB records on 100 partitions: /d' "$RESULT/performance.md"; }
+
 librdkafka() {
   . .ci/install.sh && install_librdkafka || return
   [ -z "${MOLDAU_LIBRDKAFKA:-}" ] || LD_LIBRARY_PATH=$MOLDAU_LIBRDKAFKA ./moldau race --only librdkafka --out "$RESULT"
@@ -79,10 +82,10 @@ benchmark failover Failover failover "${product[@]}"
 benchmark failover-partitions 'Failover with many partitions' 'failover --partitions 3000 --without-peer' "${product[@]}"
 benchmark failover-hosts 'Failover between hosts' failover_between_hosts "${product[@]}" $SCRIPTS
 benchmark cluster 'Three nodes' warm_cluster "${product[@]}"
-benchmark restart 'Three nodes after a restart' 'cluster --only cluster-cold' "${product[@]}"
+benchmark restart 'Three nodes after a restart' restart "${product[@]}" '@declare -f cluster'
 benchmark librdkafka 'The client beside librdkafka' librdkafka "${product[@]}" "${ci[@]}"
 benchmark mirror 'A mirror beside MirrorMaker 2' mirror "${product[@]}" "${ci[@]}" .ci/peers.xml
-if step benchmarks race "${product[@]}" "${ci[@]}" @machine && [ -z "$PLAN" ]; then
+if step benchmarks race "${product[@]}" "${ci[@]}" @machine && has_report; then
   "$JDK/bin/java" .ci/RaceFigures.java "$RESULT/performance.md" docs/reference/benchmarks.md README.md \
-    || failures=$((failures + 1))
+    || not_written benchmarks
 fi

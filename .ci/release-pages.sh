@@ -19,14 +19,22 @@ $figures
 END
 }
 
+has_report() { [ -z "$PLAN" ] && [ -s "$RESULT/performance.md" ]; }
+
+# Another machine does not have the report, and so must measure again.
+not_written() { # NAME
+  failures=$((failures + 1))
+  unlist "$1"
+}
+
 # Runs a step that leaves `performance.md` in RESULT. A result that was kept writes its page too, since it may come
 # from another clone. A step that lacked its peer has no report, and leaves the page as it is.
 benchmark() { # NAME TITLE COMMAND INPUT...
-  step "$1" "${@:3}" @machine && [ -z "$PLAN" ] && [ -s "$RESULT/performance.md" ] || return 0
+  step "$1" "${@:3}" @machine && has_report || return 0
   mkdir -p $PAGES && {
     echo "# $2"
     echo
     echo "\`.ci/release $1\` writes this page. [Benchmarks](../benchmarks.md) explains what it measures."
     tail -n +2 "$RESULT/performance.md"
-  } > "$PAGES/$1.md" || failures=$((failures + 1))
+  } > "$PAGES/$1.md" || not_written "$1"
 }

@@ -68,6 +68,23 @@ class ReleaseCommandTest {
     }
 
     @Test
+    void anotherMachineGoesOnFromTheListOfPassedSteps() throws Exception {
+        clone.write(STEPS, """
+                step all 'echo all >> ../ran' .
+                step page 'echo page >> ../ran' README.md
+                step partial '. .ci/install.sh; missing chromium' bin
+                step fails false bin
+                """);
+        assertEquals(List.of("all passed", "page passed", "partial PARTIAL", "fails FAILED"), table(1, ".ci/release"));
+        clone.commit("");
+        assertEquals(List.of("all kept", "page kept", "partial due", "fails due"),
+                table(0, "rm -r ../cache && .ci/release --plan"));
+        assertEquals(List.of("all passed", "page kept"), table(0, "echo >> bin/memory.sh && .ci/release all page"));
+        assertEquals("all\npage\nall\n", clone.read("../ran"));
+        assertEquals(2, clone.read(".ci/release-passed").lines().count());
+    }
+
+    @Test
     void aStepThatLacksAProgramDoesNotPass() throws Exception {
         clone.write(STEPS, """
                 step browser '. .ci/install.sh; printf "\\e[0m"; test -e ../installed || missing chromium' bin
