@@ -30,8 +30,10 @@ not_written() { # NAME
 # Runs a step that leaves `performance.md` in RESULT. A result that was kept writes its page too, since it may come
 # from another clone. A step that lacked its peer has no report, and leaves the page as it is.
 benchmark() { # NAME TITLE COMMAND INPUT...
-  step "$1" "${@:3}" @machine && has_report || return 0
-  mkdir -p $PAGES && {
+  step "$1" "${@:3}" @machine || return 0
+  has_report || return 0
+  mkdir -p $PAGES
+  {
     echo "# $2"
     echo
     echo "\`.ci/release $1\` writes this page. [Benchmarks](../benchmarks.md) explains what it measures."
