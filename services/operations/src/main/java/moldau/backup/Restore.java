@@ -16,13 +16,11 @@ import moldau.backup.Manifest.RecordFile;
 import moldau.backup.Manifest.Topic;
 import moldau.base.Printable;
 import moldau.client.Admin;
-import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.net.PartitionLeader;
 import moldau.client.net.StoredBatches;
 import moldau.registry.store.ReservedIds;
 import moldau.status.MirrorStatus;
-import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.message.DescribeClusterResponse;
@@ -366,17 +364,8 @@ public final class Restore {
                 + ", because this cluster has other defaults than the one that was backed up.");
     }
 
-    /// The broker that answers may not have heard of a new topic yet.
     private List<DescribeConfigsResponse.Config> configsOf(String topic) {
-        long deadlineMs = admin.links().nowMs() + admin.links().timeoutMs();
-        while (true) {
-            try {
-                return admin.configs(Admin.TOPIC, topic, null);
-            } catch (Refused e) {
-                boolean mayPass = e.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION;
-                if (!mayPass || admin.links().nowMs() >= deadlineMs || !admin.links().pause()) throw e;
-            }
-        }
+        return new TopicArrival(admin.links()).call(() -> admin.configs(Admin.TOPIC, topic, null));
     }
 
     private <A> A atLeader(Job job, Function<PartitionRestore, A> work) {
@@ -396,8 +385,7 @@ public final class Restore {
     /// Records keep their timestamps, so retention may delete them minutes after they are back.
     private void warnOfRetention(String topic, long oldestMs) {
         var configs = new HashMap<String, String>();
-        admin.configs(Admin.TOPIC, topic, List.of("retention.ms", "cleanup.policy"))
-                .forEach(each -> configs.put(each.name(), each.value()));
+        configsOf(topic).forEach(each -> configs.put(each.name(), each.value()));
         long retentionMs = Long.parseLong(configs.get("retention.ms"));
         boolean deletes = configs.get("cleanup.policy").contains("delete") && retentionMs >= 0;
         if (!deletes || admin.links().wallMs() - oldestMs <= retentionMs) return;

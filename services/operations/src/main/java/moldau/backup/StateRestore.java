@@ -44,6 +44,7 @@ final class StateRestore {
     /// @return how many groups got offsets
     int groups(List<GroupOffsets> groups, Map<TopicPartition, Long> ends) {
         int count = 0;
+        var arrival = new TopicArrival(admin.links());
         for (GroupOffsets group : groups) {
             var offsets = new TreeMap<TopicPartition, OffsetAndMetadata>();
             for (Offset each : group.offsets()) {
@@ -54,7 +55,9 @@ final class StateRestore {
                         new OffsetAndMetadata(Math.min(each.offset(), ends.get(partition)), each.metadata()));
             }
             if (offsets.isEmpty()) continue;
-            if (attempt("The offsets of group " + group.group(), () -> commit(group, offsets))) count++;
+            if (attempt("The offsets of group " + group.group(), () -> arrival.run(() -> commit(group, offsets)))) {
+                count++;
+            }
         }
         return count;
     }
