@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 /// Every timer of a node fires in some shape, or timers.txt says why it does not. A job that is never due in a
 /// simulation has never met a request or a fault there.
 class TimersTest {
-    private static final int SEEDS_MAX = 140;
+    /// So many runs fit into the time limit of a test, so that a failure names the silent timers.
+    private static final int SEEDS_MAX = 70;
     /// The other shapes have no timer that these lack.
     private static final List<NamedShape> SHAPES = List.of(NamedShape.WILD, NamedShape.OLD, NamedShape.UNDELETING,
             NamedShape.MIRRORING, NamedShape.CHANGING, NamedShape.FILLING, NamedShape.EVERYTHING);
