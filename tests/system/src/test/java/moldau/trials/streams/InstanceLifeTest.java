@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import moldau.client.TopicPartition;
 import moldau.client.common.metrics.Sensor;
 import moldau.client.common.metrics.Sensor.RecordingLevel;
@@ -53,6 +54,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What an instance does when its cluster changes, its program fails, or its program wants a say.
 class InstanceLifeTest {
@@ -134,6 +137,34 @@ class InstanceLifeTest {
 
         Lab.until("reading the new partitions", () -> activeTasks(grown) == 3);
         assertInstanceOf(MissingSourceTopicException.class, failure.get(Lab.PATIENCE.toSeconds(), TimeUnit.SECONDS));
+    }
+
+    /// A supplied consumer matches the pattern itself, and revokes the topic's partitions before the group rebalances.
+    /// One task loses one of its two inputs, and the other task its only one.
+    @ParameterizedTest
+    @CsvSource({"at_least_once, 600000", "exactly_once_v2, 100"})
+    void tasksGoOnWithoutADeletedTopicThatASuppliedConsumerHadMatched(String guarantee, String commitMs)
+            throws Exception {
+        lab.create(guarantee + "-in-deleted", 2);
+        lab.create(guarantee + "-in-kept", 1);
+        lab.create(guarantee + "-out", 1);
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.stream(Pattern.compile(guarantee + "-in-.*")).to(guarantee + "-out");
+        Properties settings = settings(guarantee, "processing.guarantee", guarantee, "commit.interval.ms", commitMs,
+                "metadata.max.age.ms", "100");
+        KafkaStreams streams = made(new KafkaStreams(builder.build(), settings, new DefaultKafkaClientSupplier() { }));
+        streams.start();
+        lab.write(guarantee + "-in-deleted", "a=1");
+        lab.write(guarantee + "-in-kept", "b=1");
+        lab.read(guarantee + "-out", 2);
+
+        lab.admin().deleteTopic(guarantee + "-in-deleted");
+
+        Lab.until("without the topic", () -> failure.isDone() || activeTasks(streams) == 1);
+        assertNull(failure.getNow(null));
+        lab.write(guarantee + "-in-kept", "b=2", "c=1");
+        assertEquals(List.of("a=1", "b=1", "b=2", "c=1"), lab.read(guarantee + "-out", 4).stream().sorted().toList());
+        assertNull(failure.getNow(null));
     }
 
     @Test

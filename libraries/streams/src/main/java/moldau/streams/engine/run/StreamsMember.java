@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import moldau.base.fault.Malformed;
 import moldau.client.Assignor;
@@ -127,6 +128,18 @@ final class StreamsMember implements Assignor {
             active.computeIfAbsent(assignment.active().get(index), _ -> new TreeSet<>())
                     .add(partitions.get(index));
         }
+    }
+
+    /// Takes from the tasks the partitions that the consumer does not read, whatever the last assignment said. A
+    /// supplied consumer gives up by itself those of topics that it no longer subscribes to, such as deleted ones.
+    void dropInputs(Predicate<TopicPartition> isUnread) {
+        active.replaceAll((_, inputs) -> {
+            // A running task still holds the former set.
+            Set<TopicPartition> kept = new TreeSet<>(inputs);
+            kept.removeIf(isUnread);
+            return kept;
+        });
+        active.values().removeIf(Set::isEmpty);
     }
 
     /// Throws why the leader gave nobody anything. Who leads knows it; others look for themselves.

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import moldau.base.Clock;
 import moldau.base.settings.Settings;
@@ -180,6 +181,7 @@ final class TaskLoop implements Runnable {
         public void revoked(Collection<TopicPartition> partitions) {
             if (isClosed) return;
             watch.changed(TaskLoop.this, ThreadState.PARTITIONS_REVOKED);
+            member.dropInputs(partitions::contains);
             callbacks.run(() -> letGo(partitions));
         }
 
@@ -187,6 +189,7 @@ final class TaskLoop implements Runnable {
         public void assigned(Collection<TopicPartition> partitions) {
             if (isClosed) return;
             watch.changed(TaskLoop.this, ThreadState.PARTITIONS_ASSIGNED);
+            member.dropInputs(Predicate.not(consumer.assignment()::contains));
             // They wait for their tasks, which say where to begin. Until then the consumer is not to choose.
             consumer.pause(partitions);
             for (TopicPartition each : partitions) consumer.seek(each, 0);
