@@ -24,9 +24,9 @@ final class FetchRelay implements AutoCloseable {
     /// How the client ids of the late follower's fetchers begin, in Apache Kafka and in Moldau. Null if none is late.
     private volatile String lateClient;
 
-    FetchRelay(InetAddress local, InetSocketAddress broker) throws IOException {
+    FetchRelay(InetAddress local, int port, InetSocketAddress broker) throws IOException {
         this.broker = broker;
-        listener = new ServerSocket(0, 0, local);
+        listener = new ServerSocket(port, 0, local);
         Thread.ofPlatform().daemon().start(this::accept);
     }
 

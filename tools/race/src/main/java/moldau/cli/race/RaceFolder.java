@@ -6,10 +6,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /// Where a race keeps its data, and the processes that it has started. Both end with it, also after Ctrl-C; what the
@@ -19,6 +21,7 @@ final class RaceFolder implements AutoCloseable {
     private final Path logs;
     private final List<Process> started = new CopyOnWriteArrayList<>();
     private final Thread onSignal = new Thread(this::clear, "end the race");
+    private final AtomicInteger failures = new AtomicInteger();
     private volatile boolean isOver;
 
     RaceFolder(Path out) throws IOException {
@@ -76,8 +79,16 @@ final class RaceFolder implements AutoCloseable {
         return Files.readAllLines(log(name));
     }
 
+    /// Names a copy of the log, because the race goes on, and the next process of that name overwrites the log itself.
     IOException failed(String name, String how) {
-        return new IOException(name + " " + how + "; see " + log(name));
+        Path kept = log(name + "-failure-" + failures.incrementAndGet());
+        try {
+            Files.copy(log(name), kept, StandardCopyOption.REPLACE_EXISTING);
+        } catch (IOException _) {
+            // A full disk may be the reason for the failure, which must still be told.
+            kept = log(name);
+        }
+        return new IOException(name + " " + how + "; see " + kept);
     }
 
     static void kill(Process process) {

@@ -24,7 +24,7 @@ final class RacedCluster implements AutoCloseable {
     private static final long PATIENCE_NANOS = 180_000_000_000L;
     private static final int PROBE_MS = 200;
 
-    private record Node(int id, NodeHost host, int port, int replicationPort, int controllerPort) {
+    private record Node(int id, NodeHost host, int port, int replicationPort, int controllerPort, int relayPort) {
         String at(int number) {
             return host.address() + ":" + number;
         }
@@ -42,9 +42,11 @@ final class RacedCluster implements AutoCloseable {
         this.folder = folder;
         this.software = software;
         moreSettings = String.join("\n", more);
-        int[] ports = RaceFolder.freePorts(3 * NODES);
+        // A relay that took any free port could take one on which a node is about to listen.
+        int[] ports = RaceFolder.freePorts(4 * NODES);
         for (int i = 0; i < NODES; i++) {
-            nodes.add(new Node(i + 1, hosts.get(i), ports[3 * i], ports[3 * i + 1], ports[3 * i + 2]));
+            nodes.add(new Node(i + 1, hosts.get(i), ports[4 * i], ports[4 * i + 1], ports[4 * i + 2],
+                    ports[4 * i + 3]));
         }
     }
 
@@ -54,7 +56,7 @@ final class RacedCluster implements AutoCloseable {
     void start(boolean hasRelays) throws IOException, InterruptedException {
         for (Node each : nodes) {
             if (hasRelays) {
-                relays.add(new FetchRelay(each.host.addressOfRace(),
+                relays.add(new FetchRelay(each.host.addressOfRace(), each.relayPort,
                         new InetSocketAddress(each.host.address(), each.replicationPort)));
             }
             writeSettings(each, hasRelays ? relays.getLast().address() : each.at(each.replicationPort));
@@ -157,7 +159,8 @@ final class RacedCluster implements AutoCloseable {
     private void await(String what, BooleanSupplier condition) throws IOException, InterruptedException {
         for (long began = System.nanoTime(); System.nanoTime() - began < PATIENCE_NANOS; Thread.sleep(PROBE_MS)) {
             for (Node each : nodes) {
-                if (!processes.get(each.id - 1).isAlive()) throw folder.failed(name(each), "has exited");
+                Process process = processes.get(each.id - 1);
+                if (!process.isAlive()) throw folder.failed(name(each), "exited with status " + process.exitValue());
             }
             try {
                 if (condition.getAsBoolean()) return;
