@@ -26,6 +26,9 @@ public final class SlowBrokers {
     private static final long RELAPSE_MS = 1_800_000;
     /// One pause of the leader, however long, does not make it slow.
     private static final long PAUSE_MS_MAX = 800;
+    /// Over a slow network, writes arrive in bursts that are several round trips apart. A complaint that ended between
+    /// two of them would be gone before a second heartbeat, which is slow too, could confirm it.
+    private static final long BETWEEN_BURSTS_MS = 5_000;
 
     private final Limits limits;
     private final Map<Integer, Slowness> brokers = new TreeMap<>();
@@ -202,6 +205,10 @@ public final class SlowBrokers {
     public synchronized Complaint complaint(long nowMs) {
         Slowness disk = slowness(limits.self());
         if (disk.isSlow(nowMs)) return new Complaint(true, disk.holdup().waitedMs());
-        return serving.isSlow(nowMs) ? new Complaint(false, serving.holdup().waitedMs()) : null;
+        long waitedMs = serving.holdup().waitedMs();
+        // One wait that fills the debt by itself is a standstill, perhaps of the followers, and no series of bursts.
+        boolean isSlow = waitedMs < Slowness.DEBT_MS_MAX
+                ? serving.wasSlowWithin(BETWEEN_BURSTS_MS, nowMs) : serving.isSlow(nowMs);
+        return isSlow ? new Complaint(false, waitedMs) : null;
     }
 }

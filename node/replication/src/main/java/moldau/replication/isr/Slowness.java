@@ -60,7 +60,12 @@ final class Slowness {
 
     /// Whether it has been late for long enough, still was a moment ago, and has held up a write.
     boolean isSlow(long nowMs) {
-        return debtMs == DEBT_MS_MAX && isAiling(nowMs) && holdup != CopySurvey.Holdup.NONE;
+        return wasSlowWithin(DEBT_MS_MAX, nowMs);
+    }
+
+    /// Whether it was slow at most `spanMs` ago, and no prompt write has spoken for it since.
+    boolean wasSlowWithin(long spanMs, long nowMs) {
+        return debtMs == DEBT_MS_MAX && nowMs - ailingMs <= spanMs && holdup != CopySurvey.Holdup.NONE;
     }
 
     /// Whether it is slow, or at least half way there.

@@ -4,6 +4,7 @@ import static moldau.replication.isr.PacedLeader.NEVER;
 import static moldau.replication.isr.PacedLeader.SELF;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -243,6 +244,30 @@ class SlowBrokersTest {
         leader.delayMs = (_, _) -> 0;
         leader.run(2_000);
         assertNull(leader.slow.complaint(leader.nowMs));
+    }
+
+    @Test
+    void aLeaderWithASlowNetworkStillComplainsBetweenTwoBurstsOfWrites() {
+        PacedLeader leader = warm();
+
+        leader.delay(2, 1_000);
+        leader.delay(3, 1_000);
+        leader.run(4_000);
+
+        assertNotNull(leader.slow.complaint(leader.nowMs + 4_200));
+        assertNull(leader.slow.complaint(leader.nowMs + 5_001));
+    }
+
+    @Test
+    void aLeaderWhoseFollowersHaveStoodStillStopsComplainingSooner() {
+        PacedLeader leader = warm();
+
+        leader.delay(2, 5_000);
+        leader.delay(3, 5_000);
+        leader.run(4_000);
+
+        assertNotNull(leader.slow.complaint(leader.nowMs));
+        assertNull(leader.slow.complaint(leader.nowMs + 2_501));
     }
 
     @Test

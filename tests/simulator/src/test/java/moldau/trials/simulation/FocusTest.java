@@ -59,6 +59,12 @@ class FocusTest {
     }
 
     @Test
+    void aLeaderWithASlowNetworkIsReplacedAlthoughItsWritesArriveInBursts() {
+        assertHolds(Focus.FAILOVER, 0x319dfee784be70L, "fault " + FaultKind.DELAY.code());
+        assertHolds(Focus.FAILOVER, 0x319dfee784bef2L, "fault " + FaultKind.DELAY.code());
+    }
+
+    @Test
     void hiccupsChangeNoLeader() {
         assertHolds(Focus.JITTERY, 0, "fault " + FaultKind.PAUSE.code());
     }
