@@ -1,6 +1,7 @@
 package moldau.broker.coordinator;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
@@ -18,6 +19,9 @@ import moldau.wire.Uuid;
 /// The cluster's topics as a shard has them now.
 final class TopicsOfShard implements Topics {
     private final Shard shard;
+    /// The kept topics by name, as of `keptVersion`. One request can name thousands, and the image has no such index.
+    private Map<String, Uuid> keptIds = Map.of();
+    private long keptVersion = Long.MIN_VALUE;
 
     TopicsOfShard(Shard shard) {
         this.shard = shard;
@@ -45,6 +49,18 @@ final class TopicsOfShard implements Topics {
     public Kept kept(Uuid id) {
         KeptTopic topic = KeptTopics.get(shard.image(), id);
         return topic == null ? null : new Kept(topic.name(), topic.partitionCount());
+    }
+
+    @Override
+    public Uuid lastId(String name) {
+        Uuid id = id(name);
+        if (!id.isZero()) return id;
+        if (keptVersion != version()) {
+            keptVersion = version();
+            keptIds = new HashMap<>();
+            for (KeptTopic each : KeptTopics.all(shard.image())) keptIds.put(each.name(), each.id());
+        }
+        return keptIds.getOrDefault(name, Uuid.ZERO);
     }
 
     @Override

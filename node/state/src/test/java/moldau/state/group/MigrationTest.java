@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Topics;
 import moldau.state.group.consumer.ConsumerLimits;
@@ -82,6 +83,47 @@ final class MigrationTest {
         stage.topics.put("orders", 3);
         m1.beat();
         assertEquals(Errors.NONE, stage.beat(classic, 2), "the group has no reason to rebalance");
+    }
+
+    @Test
+    void aClassicMemberKeepsThePartitionsOfATopicThatIsDeletedDuringTheUpgrade() {
+        String classic = classicMember("orders-0 orders-1 orders-2");
+        deleteOrders();
+        m1.join("orders");
+        undeleteOrders();
+        m1.beat();
+        assertEquals("", m1.holds(), "the classic member has not given anything up");
+
+        rejoin(classic, "");
+        m1.beat();
+        assertEquals("orders-1 orders-2", m1.holds());
+    }
+
+    @Test
+    void aClassicMemberThatSaysItOwnsADeletedTopicHasNotGivenItUp() {
+        String classic = classicMember("orders-0 orders-1 orders-2");
+        m1.join("orders");
+        deleteOrders();
+        rejoin(classic, "orders-0 orders-1 orders-2");
+        undeleteOrders();
+        m1.beat();
+        assertEquals("", m1.holds(), "the classic member may still read all");
+
+        rejoin(classic, "");
+        m1.beat();
+        assertEquals("orders-1 orders-2", m1.holds());
+    }
+
+    private void deleteOrders() {
+        stage.kept.put(stage.id("orders"), new Topics.Kept("orders", 3));
+        stage.topics.remove("orders");
+        stage.coordinator.topicsChanged(Set.of("orders"), true);
+    }
+
+    private void undeleteOrders() {
+        stage.kept.clear();
+        stage.topics.put("orders", 3);
+        stage.coordinator.topicsChanged(Set.of("orders"), true);
     }
 
     @Test
@@ -355,6 +397,19 @@ final class MigrationTest {
         staticMembers("orders-0 orders-1");
 
         assertEquals("orders-0 orders-1 orders-2", new Player(stage, "m1", "i0").join("orders").holds());
+    }
+
+    @Test
+    void anUpgradeByAStaticMemberAssignsNoDeletedTopic() {
+        staticMembers("orders-0 orders-1 orders-2");
+        deleteOrders();
+        Player restarted = new Player(stage, "m1", "i0").join("orders");
+        assertEquals(2, restarted.epoch(), "the targets are new");
+        assertEquals("", restarted.holds());
+
+        undeleteOrders();
+        restarted.beat();
+        assertEquals("orders-0 orders-1 orders-2", restarted.holds());
     }
 
     /// Only a member that knows that it leads asks for a rebalance when a topic gains partitions.

@@ -366,6 +366,12 @@ final class Stage implements Topics {
     }
 
     @Override
+    public Uuid lastId(String name) {
+        if (topics.containsKey(name)) return id(name);
+        return kept.keySet().stream().filter(id -> kept(id).name().equals(name)).findFirst().orElse(Uuid.ZERO);
+    }
+
+    @Override
     public String name(Uuid id) {
         for (String each : topics.keySet()) {
             if (id(each).equals(id)) return each;

@@ -54,11 +54,12 @@ class EverythingTest {
     }
 
     /// One broker, and four brokers with two disks each, whose group has offsets in an open transaction at a deletion.
-    /// In the last two seeds, a power failure takes the topic id of a replica.
+    /// In the next two seeds, a power failure takes the topic id of a replica. In the last, a classic group becomes a
+    /// consumer group while its topic is deleted.
     @Test
     @org.junit.jupiter.api.Tag("long")
     void topicsThatAreDeletedByMistakeComeBackWhole() {
-        for (long seed : List.of(0x0L, 0xaL, 0x36f354L, 0x36f356L)) {
+        for (long seed : List.of(0x0L, 0xaL, 0x36f354L, 0x36f356L, 0xd303db1245b904L)) {
             Report report = Simulation.run(Plan.of(seed, Profile.drawn(seed, Profile.Shape.undeleting(seed))));
 
             assertTrue(report.held(), () -> "./moldau simulate run " + seed + " --shape undeleting\n" + report);

@@ -26,6 +26,9 @@ public interface Topics {
         return kept(id) instanceof Kept it ? it.name() : name(id);
     }
 
+    /// As [#id], but if no topic has the name, the id of the [#kept] topic that had it last.
+    Uuid lastId(String name);
+
     /// All topics there are.
     Iterable<String> names();
 

@@ -51,21 +51,24 @@ public final class ConsumerProtocol {
         return Math.min(version, VERSION_MAX);
     }
 
-    /// Partitions as ids; topics that are not there are left out.
+    /// Partitions as ids; topics that are gone for good are left out.
+    ///
+    /// A topic that can be undeleted is included. The member would go on reading it, so nobody else may get these
+    /// partitions before the member has given them up.
     public static Assignment partitions(ConsumerProtocolAssignment assignment, Topics topics) {
         var partitions = new Assignment.Growing();
         for (var each : assignment.assignedPartitions()) {
-            Uuid id = topics.id(each.topic());
+            Uuid id = topics.lastId(each.topic());
             if (!id.isZero()) partitions.add(id, each.partitions());
         }
         return partitions.build();
     }
 
-    /// What a member says it owns, as ids.
+    /// What a member says it owns, with the same topics as [#partitions].
     public static Assignment owned(ConsumerProtocolSubscription subscription, Topics topics) {
         var partitions = new Assignment.Growing();
         for (var each : subscription.ownedPartitions()) {
-            Uuid id = topics.id(each.topic());
+            Uuid id = topics.lastId(each.topic());
             if (!id.isZero()) partitions.add(id, each.partitions());
         }
         return partitions.build();

@@ -76,7 +76,7 @@ public final class Upgrades {
         for (Member each : group.members()) {
             for (var topic : assignment(group, each).byTopic().entrySet()) {
                 for (int index : topic.getValue()) {
-                    String partition = topics.name(topic.getKey()) + "-" + index;
+                    String partition = topics.lastName(topic.getKey()) + "-" + index;
                     if (!seen.add(partition)) return partition + " is assigned to two members";
                 }
             }
@@ -101,7 +101,9 @@ public final class Upgrades {
         }
         var draft = new ConsumerDraft(upgraded, records);
         // A static member that takes its own place changes no subscription, and no classic leader will assign again.
-        if (!group.is(GroupState.STABLE) || hasUnassignedPartitions(upgraded)) draft.requireNewTargets();
+        if (!group.is(GroupState.STABLE) || hasUnassignedPartitions(upgraded) || hasDeletedPartitions(upgraded)) {
+            draft.requireNewTargets();
+        }
         return turn.before(then.apply(draft));
     }
 
@@ -113,6 +115,11 @@ public final class Upgrades {
             }
         }
         return false;
+    }
+
+    private boolean hasDeletedPartitions(ConsumerGroup group) {
+        return group.members().stream().flatMap(each -> group.target(each.id()).byTopic().keySet().stream())
+                .anyMatch(topic -> topics.name(topic) == null);
     }
 
     private List<GroupRecord.Consumer> records(ClassicGroup group) {
