@@ -1,6 +1,5 @@
 package moldau.state.group;
 
-import static moldau.state.group.Stage.GROUP;
 import static moldau.state.group.Stage.SESSION_MS;
 import static moldau.state.group.Stage.joining;
 import static moldau.state.group.Stage.leaver;
@@ -10,27 +9,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Topics;
 import moldau.state.group.consumer.ConsumerLimits;
-import moldau.state.group.consumer.ConsumerProtocol;
 import moldau.wire.Errors;
-import moldau.wire.WireWriter;
 import moldau.wire.message.ConsumerGroupHeartbeatResponse;
-import moldau.wire.message.ConsumerProtocolAssignment;
-import moldau.wire.message.ConsumerProtocolSubscription;
 import moldau.wire.message.JoinGroupRequest;
 import moldau.wire.message.JoinGroupResponse;
 import moldau.wire.message.SyncGroupRequest;
-import moldau.wire.message.SyncGroupResponse;
 import org.junit.jupiter.api.Test;
 
 /// Groups on their way from one protocol to the other, and back (KIP-848).
-final class MigrationTest {
-    private final Stage stage = Player.stage();
-    private final Player m1 = new Player(stage, "m1");
-
+final class MigrationTest extends MixedGroupCase {
     @Test
     void anEmptyClassicGroupGivesItsIdToAConsumerGroupAndKeepsItsOffsets() {
         stage.commit(Stage.committing("orders", 0, 7));
@@ -83,47 +72,6 @@ final class MigrationTest {
         stage.topics.put("orders", 3);
         m1.beat();
         assertEquals(Errors.NONE, stage.beat(classic, 2), "the group has no reason to rebalance");
-    }
-
-    @Test
-    void aClassicMemberKeepsThePartitionsOfATopicThatIsDeletedDuringTheUpgrade() {
-        String classic = classicMember("orders-0 orders-1 orders-2");
-        deleteOrders();
-        m1.join("orders");
-        undeleteOrders();
-        m1.beat();
-        assertEquals("", m1.holds(), "the classic member has not given anything up");
-
-        rejoin(classic, "");
-        m1.beat();
-        assertEquals("orders-1 orders-2", m1.holds());
-    }
-
-    @Test
-    void aClassicMemberThatSaysItOwnsADeletedTopicHasNotGivenItUp() {
-        String classic = classicMember("orders-0 orders-1 orders-2");
-        m1.join("orders");
-        deleteOrders();
-        rejoin(classic, "orders-0 orders-1 orders-2");
-        undeleteOrders();
-        m1.beat();
-        assertEquals("", m1.holds(), "the classic member may still read all");
-
-        rejoin(classic, "");
-        m1.beat();
-        assertEquals("orders-1 orders-2", m1.holds());
-    }
-
-    private void deleteOrders() {
-        stage.kept.put(stage.id("orders"), new Topics.Kept("orders", 3));
-        stage.topics.remove("orders");
-        stage.coordinator.topicsChanged(Set.of("orders"), true);
-    }
-
-    private void undeleteOrders() {
-        stage.kept.clear();
-        stage.topics.put("orders", 3);
-        stage.coordinator.topicsChanged(Set.of("orders"), true);
     }
 
     @Test
@@ -399,19 +347,6 @@ final class MigrationTest {
         assertEquals("orders-0 orders-1 orders-2", new Player(stage, "m1", "i0").join("orders").holds());
     }
 
-    @Test
-    void anUpgradeByAStaticMemberAssignsNoDeletedTopic() {
-        staticMembers("orders-0 orders-1 orders-2");
-        deleteOrders();
-        Player restarted = new Player(stage, "m1", "i0").join("orders");
-        assertEquals(2, restarted.epoch(), "the targets are new");
-        assertEquals("", restarted.holds());
-
-        undeleteOrders();
-        restarted.beat();
-        assertEquals("orders-0 orders-1 orders-2", restarted.holds());
-    }
-
     /// Only a member that knows that it leads asks for a rebalance when a topic gains partitions.
     @Test
     void aDowngradeByAStaticMemberEndsWithALeaderThatKnowsIt() {
@@ -455,102 +390,5 @@ final class MigrationTest {
         ConsumerGroupHeartbeatResponse answer = m1.ask(m1.joining("orders"));
 
         assertEquals(Errors.GROUP_ID_NOT_FOUND, answer.errorCode());
-    }
-
-    /// The only member of a classic group, which has been assigned what `words` say.
-    private String classicMember(String words) {
-        return classicMembers(words).getFirst();
-    }
-
-    private List<String> classicMembers(String... words) {
-        var joins = new ArrayList<Heard<JoinGroupResponse>>();
-        for (int i = 0; i < words.length; i++) {
-            String id = stage.join(joiningAs("", "")).answer().memberId();
-            joins.add(stage.join(joiningAs(id, "")));
-        }
-        return assigned(joins, words);
-    }
-
-    /// As [#classicMembers], with the instance ids `i0`, `i1` and so on.
-    private List<String> staticMembers(String... words) {
-        var joins = new ArrayList<Heard<JoinGroupResponse>>();
-        for (int i = 0; i < words.length; i++) joins.add(stage.join(joiningAs("", "").withGroupInstanceId("i" + i)));
-        return assigned(joins, words);
-    }
-
-    private List<String> assigned(List<Heard<JoinGroupResponse>> joins, String... words) {
-        stage.passUntil(joins.getFirst());
-        var ids = new ArrayList<String>();
-        var assignments = new ArrayList<SyncGroupRequest.Assignment>();
-        for (int i = 0; i < words.length; i++) {
-            ids.add(joins.get(i).answer().memberId());
-            assignments.add(new SyncGroupRequest.Assignment(ids.get(i), assignment(words[i])));
-        }
-        String leader = joins.getFirst().answer().leader();
-        assertEquals(Errors.NONE,
-                stage.sync(syncing(leader, 1).withAssignments(assignments)).answer().errorCode());
-        for (String each : ids) assertEquals(Errors.NONE, stage.sync(syncing(each, 1)).answer().errorCode());
-        return ids;
-    }
-
-    private JoinGroupResponse rejoin(String memberId, String owned) {
-        JoinGroupResponse answer = stage.join(joiningAs(memberId, owned)).answer();
-        assertEquals(Errors.NONE, answer.errorCode(), answer::toString);
-        return answer;
-    }
-
-    private String sync(String memberId, int generation) {
-        SyncGroupResponse answer = stage.sync(syncing(memberId, generation)).answer();
-        assertEquals(Errors.NONE, answer.errorCode());
-        return words(answer.assignment());
-    }
-
-    /// What the last record of the log, which is that of a classic group, assigns to a member.
-    private String recorded(String memberId) {
-        var record = (GroupRecord.Classic) stage.log.records.getLast();
-        return words(record.value().members().stream().filter(each -> each.memberId().equals(memberId))
-                .findFirst().orElseThrow().assignment());
-    }
-
-    private static String words(byte[] assignment) {
-        var words = new ArrayList<String>();
-        for (var topic : ConsumerProtocol.assignment(assignment).assignedPartitions()) {
-            for (int each : topic.partitions()) words.add(topic.topic() + "-" + each);
-        }
-        return String.join(" ", words);
-    }
-
-    private static JoinGroupRequest joiningAs(String memberId, String owned) {
-        return joining(memberId).withGroupId(GROUP)
-                .withProtocols(Stage.protocols(subscription(owned), "range"));
-    }
-
-    private static byte[] subscription(String owned) {
-        var rows = new ArrayList<ConsumerProtocolSubscription.TopicPartitions>();
-        for (String each : owned.isEmpty() ? new String[0] : owned.split(" ")) {
-            String[] parts = each.split("-");
-            rows.add(new ConsumerProtocolSubscription.TopicPartitions(
-                    parts[0], List.of(Integer.valueOf(parts[1]))));
-        }
-        WireWriter out = new WireWriter().begin();
-        out.int16((short) 1);
-        ConsumerProtocolSubscription.DEFAULT
-                .withTopics(List.of("orders"))
-                .withOwnedPartitions(rows)
-                .write(out, 1);
-        return out.toBytes();
-    }
-
-    private static byte[] assignment(String words) {
-        var rows = new ArrayList<ConsumerProtocolAssignment.TopicPartitions>();
-        for (String each : words.isEmpty() ? new String[0] : words.split(" ")) {
-            String[] parts = each.split("-");
-            rows.add(new ConsumerProtocolAssignment.TopicPartitions(
-                    parts[0], List.of(Integer.valueOf(parts[1]))));
-        }
-        WireWriter out = new WireWriter().begin();
-        out.int16((short) 1);
-        ConsumerProtocolAssignment.DEFAULT.withAssignedPartitions(rows).write(out, 1);
-        return out.toBytes();
     }
 }

@@ -357,7 +357,11 @@ final class Stage implements Topics {
 
     @Override
     public Uuid id(String name) {
-        return topics.containsKey(name) ? ids.getOrDefault(name, new Uuid(7, name.hashCode())) : Uuid.ZERO;
+        return topics.containsKey(name) ? latestId(name) : Uuid.ZERO;
+    }
+
+    private Uuid latestId(String name) {
+        return ids.getOrDefault(name, new Uuid(7, name.hashCode()));
     }
 
     @Override
@@ -367,8 +371,7 @@ final class Stage implements Topics {
 
     @Override
     public Uuid lastId(String name) {
-        if (topics.containsKey(name)) return id(name);
-        return kept.keySet().stream().filter(id -> kept(id).name().equals(name)).findFirst().orElse(Uuid.ZERO);
+        return kept.containsKey(latestId(name)) ? latestId(name) : id(name);
     }
 
     @Override

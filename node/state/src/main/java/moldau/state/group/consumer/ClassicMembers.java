@@ -11,6 +11,7 @@ import moldau.state.group.classic.ClassicGuests;
 import moldau.state.group.classic.Members;
 import moldau.state.group.classic.Subscriptions;
 import moldau.state.group.common.Alarms;
+import moldau.state.group.common.Assignment;
 import moldau.state.group.common.Caller;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Groups;
@@ -108,9 +109,9 @@ public final class ClassicMembers implements ClassicGuests {
         ConsumerMember before = before(draft, memberId, request.groupInstanceId());
         ConsumerMember told = before.with(
                 profile(before.profile(), caller, request, subscription, protocols));
-        ConsumerMember after = following.follow(draft, new Following.Told(before, told,
-                ConsumerProtocol.owned(subscription, topics), limit, caller.nowMs(), caller.wallMs(),
-                caller.matchable()));
+        Assignment owned = ConsumerProtocol.owned(subscription, before.standing().occupied(), topics);
+        ConsumerMember after = following.follow(draft, new Following.Told(before, told, owned, limit, caller.nowMs(),
+                caller.wallMs(), caller.matchable()));
         if (after == null) return refuse(Errors.UNKNOWN_MEMBER_ID, "", caller);
         JoinGroupResponse answer = JoinGroupResponse.DEFAULT
                 .withMemberId(after.id())
@@ -245,12 +246,13 @@ public final class ClassicMembers implements ClassicGuests {
         };
     }
 
-    private static boolean waitsForOthers(ConsumerGroup group, ConsumerMember member) {
+    private boolean waitsForOthers(ConsumerGroup group, ConsumerMember member) {
         Held held = member.standing().held();
+        var free = new FreePartitions(group, topics, member.id());
         for (var topic : group.target(member.id()).byTopic().entrySet()) {
             for (int each : topic.getValue()) {
                 boolean mine = held.contains(topic.getKey(), each);
-                if (!mine && !group.owners().isFree(topic.getKey(), each)) return true;
+                if (!mine && !free.contains(topic.getKey(), each)) return true;
             }
         }
         return false;

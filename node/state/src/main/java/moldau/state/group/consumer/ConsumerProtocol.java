@@ -2,6 +2,7 @@ package moldau.state.group.consumer;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import moldau.base.fault.Malformed;
 import moldau.state.group.common.Assignment;
@@ -69,6 +70,19 @@ public final class ConsumerProtocol {
         var partitions = new Assignment.Growing();
         for (var each : subscription.ownedPartitions()) {
             Uuid id = topics.lastId(each.topic());
+            if (!id.isZero()) partitions.add(id, each.partitions());
+        }
+        return partitions.build();
+    }
+
+    /// What a member of a consumer group says it owns. A name means the topic that the member was given under that
+    /// name, even if the topic has been deleted and another has the name now.
+    static Assignment owned(ConsumerProtocolSubscription subscription, Held given, Topics topics) {
+        var ids = new HashMap<String, Uuid>();
+        given.byTopic().keySet().forEach(id -> ids.put(topics.lastName(id), id));
+        var partitions = new Assignment.Growing();
+        for (var each : subscription.ownedPartitions()) {
+            Uuid id = ids.getOrDefault(each.topic(), topics.id(each.topic()));
             if (!id.isZero()) partitions.add(id, each.partitions());
         }
         return partitions.build();

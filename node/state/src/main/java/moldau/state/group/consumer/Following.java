@@ -118,7 +118,7 @@ public final class Following {
         var reconciliation = new Reconciliation(
                 draft.target(member.id()),
                 draft.targetEpoch(),
-                draft.group().owners(),
+                new FreePartitions(draft.group(), topics, member.id()),
                 told.owned,
                 id -> topics.name(id) instanceof String name && wanted.contains(name));
         ConsumerMember.Standing next = reconciliation.next(now, changedItsMind);

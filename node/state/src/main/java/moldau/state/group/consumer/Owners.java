@@ -2,6 +2,7 @@ package moldau.state.group.consumer;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import moldau.wire.Uuid;
 
 /// Which partitions of a consumer group some member has: may read, or has yet to give up. Nobody
@@ -10,8 +11,16 @@ final class Owners {
     private final Map<Uuid, Map<Integer, String>> byTopic = new HashMap<>();
 
     boolean isFree(Uuid topic, int partition) {
-        Map<Integer, String> partitions = byTopic.get(topic);
-        return partitions == null || !partitions.containsKey(partition);
+        return of(topic, partition) == null;
+    }
+
+    /// @return the id of the member that has the partition, or null
+    String of(Uuid topic, int partition) {
+        return byTopic.getOrDefault(topic, Map.of()).get(partition);
+    }
+
+    Set<Uuid> topics() {
+        return byTopic.keySet();
     }
 
     void add(String memberId, ConsumerMember.Standing standing) {

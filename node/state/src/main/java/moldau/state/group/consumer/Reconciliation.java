@@ -11,13 +11,13 @@ import moldau.wire.Uuid;
 ///
 /// @param target what it is to read in the end
 /// @param targetEpoch the epoch of that target
-/// @param owners who has which partitions now
+/// @param free the partitions that no other member can be reading
 /// @param owned what the member says it reads, null if it does not say
 /// @param wanted whether it still wants a topic: what it does not want it gives up, whatever its target
 record Reconciliation(
         Assignment target,
         int targetEpoch,
-        Owners owners,
+        FreePartitions free,
         Assignment owned,
         Predicate<Uuid> wanted) {
 
@@ -57,7 +57,7 @@ record Reconciliation(
             for (int partition : topic.getValue()) {
                 if (held.contains(topic.getKey(), partition)) continue;
                 boolean isBack = now.revoking().contains(topic.getKey(), partition);
-                if (isBack || owners.isFree(topic.getKey(), partition)) {
+                if (isBack || free.contains(topic.getKey(), partition)) {
                     all.add(topic.getKey(), partition, targetEpoch);
                 } else {
                     waits = true;
