@@ -85,7 +85,7 @@ benchmark cluster 'Three nodes' warm_cluster "${product[@]}"
 benchmark restart 'Three nodes after a restart' restart "${product[@]}" '@declare -f cluster'
 benchmark librdkafka 'The client beside librdkafka' librdkafka "${product[@]}" "${ci[@]}"
 benchmark mirror 'A mirror beside MirrorMaker 2' mirror "${product[@]}" "${ci[@]}" .ci/peers.xml
-if step benchmarks race "${product[@]}" "${ci[@]}" @machine && has_report; then
+if step benchmarks race "${product[@]}" "${ci[@]}" && has_report; then
   "$JDK/bin/java" .ci/RaceFigures.java "$RESULT/performance.md" docs/reference/benchmarks.md README.md \
     || not_written benchmarks
 fi

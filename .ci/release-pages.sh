@@ -2,7 +2,7 @@
 
 PAGES=docs/reference/benchmarks
 
-machine() { grep -m 1 'model name' /proc/cpuinfo; nproc; }
+processor() { grep -m 1 'model name' /proc/cpuinfo | sed 's/.*: //'; }
 
 # Runs a benchmark that writes no report, and makes one of the lines that match. It fails if none does.
 printed() { # PATTERN COMMAND [FILE_THAT_TAKES_ITS_OUTPUT]
@@ -11,7 +11,7 @@ printed() { # PATTERN COMMAND [FILE_THAT_TAKES_ITS_OUTPUT]
   cat > "$RESULT/performance.md" << END
 # Performance
 
-$(./moldau --version) on $(nproc) cores of $(machine | sed -n 's/.*: //p') printed this for \`$2\`:
+$(./moldau --version) on $(nproc) cores of $(processor) printed this for \`$2\`:
 
 \`\`\`text
 $figures
@@ -29,8 +29,9 @@ not_written() { # NAME
 
 # Runs a step that leaves `performance.md` in RESULT. A result that was kept writes its page too, since it may come
 # from another clone. A step that lacked its peer has no report, and leaves the page as it is.
+# The machine is no input, because each page names its own, and a peer is measured in the same run.
 benchmark() { # NAME TITLE COMMAND INPUT...
-  step "$1" "${@:3}" @machine || return 0
+  step "$1" "${@:3}" || return 0
   has_report || return 0
   mkdir -p $PAGES
   {
