@@ -19,6 +19,7 @@ import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.engine.metrics.StoreMeters;
 import moldau.streams.processor.RecordContext;
+import moldau.streams.query.Position;
 
 /// The entries of one store in a [Cache]: the last value of each key that was written, until it goes on and for as
 /// long as there is room after that, and copies of what was read. The oldest go first.
@@ -42,10 +43,12 @@ final class CachedEntries {
     private final PackedEntries entries;
     private final PackedOrigin origins = new PackedOrigin();
     private final Keyed keyed;
+    private final StoreContext context;
     private final Cache cache;
     private final StoreMeters meters;
     private final Drain drain;
     private final LongSupplier latestBelow;
+    private StorePosition progress = new StorePosition();
     /// Null until somebody asks for a range: most stores are never asked for one.
     private NavigableSet<Bytes> sorted;
     /// Those that read from the cache still. A program may never close them.
@@ -100,6 +103,7 @@ final class CachedEntries {
 
     /// @param latestBelow a time after which the store below has nothing; the largest number if that is not known
     CachedEntries(StoreContext context, String store, Keyed keyed, Drain drain, LongSupplier latestBelow) {
+        this.context = context;
         this.cache = context.cache();
         this.entries = new PackedEntries(keyed == Keyed.SESSIONS ? keyed.suffixBytes : 0);
         this.keyed = keyed;
@@ -117,6 +121,11 @@ final class CachedEntries {
         if (isHere) return entries.value();
         if (keyed == Keyed.PLAIN) return UNKNOWN;
         return answersFrom(Longs.at(key.get(), key.get().length - keyed.suffixBytes)) ? null : UNKNOWN;
+    }
+
+    /// Returns the position of the changes that it has taken, which the store below may not have yet.
+    synchronized Position position() {
+        return CommittedReads.areAsked() ? Position.emptyPosition() : progress.position();
     }
 
     /// As [#hasAllFrom], for one who is likely to ask for that time again.
@@ -139,6 +148,7 @@ final class CachedEntries {
             int noteLength = origins.write(origin);
             boolean isHere = entries.find(key.get());
             set(key, isHere, value, noteLength, DIRTY | (isHere ? below() : below).ordinal() << BELOW_SHIFT);
+            context.advance(progress);
             dirtyCount++;
             if (firstDirty == NOWHERE) firstDirty = entries.position();
             if (!isFlushing && waste() > Math.max(WASTE_BYTES_MIN, entries.bytes() / 2)) compact();
@@ -200,6 +210,7 @@ final class CachedEntries {
     synchronized boolean drop(Bytes key) {
         if (!entries.find(key.get()) || below() != Below.ABSENT) return false;
         remove();
+        context.advance(progress);
         settle();
         return true;
     }
@@ -437,6 +448,7 @@ final class CachedEntries {
         assert !isFlushing : "a store is closed by what its cache lets go on";
         detachRanges();
         entries.clear();
+        progress = new StorePosition();
         sorted = null;
         firstDirty = NOWHERE;
         staleNotes = 0;

@@ -36,8 +36,10 @@ final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingSto
 
     @Override
     public void put(Bytes key, byte[] value) {
-        base.put(key.get(), value);
-        lifecycle.advance();
+        synchronized (lifecycle.progress()) {
+            base.put(key.get(), value);
+            lifecycle.advance();
+        }
     }
 
     @Override
@@ -49,8 +51,10 @@ final class DiskKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingSto
 
     @Override
     public void putAll(List<KeyValue<Bytes, byte[]>> entries) {
-        for (KeyValue<Bytes, byte[]> entry : entries) base.put(entry.key.get(), entry.value);
-        lifecycle.advance();
+        synchronized (lifecycle.progress()) {
+            for (KeyValue<Bytes, byte[]> entry : entries) base.put(entry.key.get(), entry.value);
+            lifecycle.advance();
+        }
     }
 
     @Override

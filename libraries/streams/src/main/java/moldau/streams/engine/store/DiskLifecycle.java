@@ -38,6 +38,10 @@ final class DiskLifecycle implements ManagedStore {
         isOpen = true;
     }
 
+    StorePosition progress() {
+        return progress;
+    }
+
     /// Moves the position to the record that is being processed.
     void advance() {
         if (context != null) context.advance(progress);

@@ -75,7 +75,11 @@ final class DiskSegments implements DiskDatabases {
         isOpen = true;
         if (context instanceof StoreContext own) own.keeps(this);
         String[] found = directory.list();
-        if (found == null) return;
+        if (found != null) resume(context, found, recovery);
+        progress.committed(progress.position());
+    }
+
+    private void resume(StateStoreContext context, String[] found, StoreRecovery recovery) {
         if (!openAll(found, recovery) && DiskRules.isRebuiltForNewLayout(name, directory, recovery)) deleteAll();
         if (segments.values().stream().anyMatch(each -> DiskRules.mustBeWiped(context, each))) {
             // The reason goes last, so that it is found again if the process ends meanwhile.
@@ -213,11 +217,13 @@ final class DiskSegments implements DiskDatabases {
 
     @Override
     public void commit(Map<TopicPartition, Long> changelogOffsets) {
-        Position position = progress.position();
-        for (DiskBase each : segments.values()) each.commit(changelogOffsets, position);
-        if (!changelogOffsets.isEmpty()) offsets = Map.copyOf(changelogOffsets);
-        committedMs = observedMs;
-        progress.committed(position);
+        synchronized (progress) {
+            Position position = progress.position();
+            for (DiskBase each : segments.values()) each.commit(changelogOffsets, position);
+            if (!changelogOffsets.isEmpty()) offsets = Map.copyOf(changelogOffsets);
+            committedMs = observedMs;
+            progress.committed(position);
+        }
         uncommitted.clear();
         while (!expired.isEmpty()) expired.pollFirstEntry().getValue().destroy();
     }

@@ -54,10 +54,12 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore
 
     @Override
     public void put(Windowed<Bytes> sessionKey, byte[] aggregate) {
-        DiskBase segment = segments.at(sessionKey.window().end());
-        if (segment != null) put(segment, sessionKey, aggregate);
-        if (segment == null) lifecycle.expired();
-        lifecycle.advance();
+        synchronized (lifecycle.progress()) {
+            DiskBase segment = segments.at(sessionKey.window().end());
+            if (segment != null) put(segment, sessionKey, aggregate);
+            if (segment == null) lifecycle.expired();
+            lifecycle.advance();
+        }
     }
 
     @Override

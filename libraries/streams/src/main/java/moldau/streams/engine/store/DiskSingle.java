@@ -72,9 +72,11 @@ final class DiskSingle implements DiskDatabases {
 
     @Override
     public void commit(Map<TopicPartition, Long> changelogOffsets) {
-        Position position = progress.position();
-        base.commit(changelogOffsets, position);
-        progress.committed(position);
+        synchronized (progress) {
+            Position position = progress.position();
+            base.commit(changelogOffsets, position);
+            progress.committed(position);
+        }
     }
 
     @Override

@@ -95,7 +95,14 @@ final class DiskVersions implements VersionedBytesStore, DelegatingStore {
 
     @Override
     public long put(Bytes key, byte[] value, long timestamp) {
-        lifecycle.advance();
+        synchronized (lifecycle.progress()) {
+            long validTo = putVersion(key, value, timestamp);
+            lifecycle.advance();
+            return validTo;
+        }
+    }
+
+    private long putVersion(Bytes key, byte[] value, long timestamp) {
         if (timestamp < observedMs - historyMs) {
             lifecycle.expired();
             return VersionedKeyValueStore.PUT_RETURN_CODE_NOT_PUT;

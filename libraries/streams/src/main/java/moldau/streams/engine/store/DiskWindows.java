@@ -68,10 +68,12 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
             counter = counter + 1 & Integer.MAX_VALUE;
             if (value == null) return;
         }
-        DiskBase segment = segments.at(windowStartTimestamp);
-        if (segment == null) lifecycle.expired();
-        else put(segment, WindowKey.of(key, windowStartTimestamp, counter), value);
-        lifecycle.advance();
+        synchronized (lifecycle.progress()) {
+            DiskBase segment = segments.at(windowStartTimestamp);
+            if (segment == null) lifecycle.expired();
+            else put(segment, WindowKey.of(key, windowStartTimestamp, counter), value);
+            lifecycle.advance();
+        }
     }
 
     /// A time after which it has nothing.

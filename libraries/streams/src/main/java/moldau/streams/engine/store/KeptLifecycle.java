@@ -10,6 +10,7 @@ import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.RecordContext;
 import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
+import moldau.streams.query.Position;
 
 /// Opens, flushes and closes the layer with the cache and the changelog, and tells the cache's listener of the changes
 /// that leave the cache.
@@ -131,6 +132,11 @@ final class KeptLifecycle implements Layer {
         if (listener == null) return;
         listener.flushed(key, value, isOldWanted ? old : null, layout.timestamp(value, origin.timestamp()),
                 origin.headers());
+    }
+
+    @Override
+    public Position getPosition() {
+        return held == null ? inner.getPosition() : held.position().merge(inner.getPosition());
     }
 
     @Override

@@ -36,8 +36,10 @@ final class MemoryKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingS
 
     @Override
     public void put(Bytes key, byte[] value) {
-        set(key, value);
-        lifecycle.advance();
+        synchronized (lifecycle.progress()) {
+            set(key, value);
+            lifecycle.advance();
+        }
     }
 
     @Override
@@ -54,9 +56,11 @@ final class MemoryKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingS
 
     @Override
     public byte[] delete(Bytes key) {
-        byte[] before = entries.remove(key);
-        lifecycle.advance();
-        return before;
+        synchronized (lifecycle.progress()) {
+            byte[] before = entries.remove(key);
+            lifecycle.advance();
+            return before;
+        }
     }
 
     @Override

@@ -31,6 +31,10 @@ final class MemoryLifecycle implements StateStore {
         isOpen = true;
     }
 
+    StorePosition progress() {
+        return progress;
+    }
+
     /// Moves the position to the record that is being processed.
     void advance() {
         if (context != null) context.advance(progress);

@@ -44,9 +44,11 @@ final class MemorySessions implements SessionStore<Bytes, byte[]>, DelegatingSto
 
     @Override
     public void put(Windowed<Bytes> sessionKey, byte[] aggregate) {
-        boolean live = set(sessionKey, aggregate);
-        if (!live) lifecycle.expired();
-        lifecycle.advance();
+        synchronized (lifecycle.progress()) {
+            boolean live = set(sessionKey, aggregate);
+            if (!live) lifecycle.expired();
+            lifecycle.advance();
+        }
     }
 
     @Override

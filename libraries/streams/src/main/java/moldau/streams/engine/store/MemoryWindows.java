@@ -46,13 +46,15 @@ final class MemoryWindows implements WindowStore<Bytes, byte[]>, DelegatingStore
 
     @Override
     public void put(Bytes key, byte[] value, long windowStartTimestamp) {
-        if (!entries.observe(windowStartTimestamp)) {
-            lifecycle.expired();
-        } else if (value != null || !duplicates) {
-            if (duplicates) counter = counter + 1 & Integer.MAX_VALUE;
-            entries.put(key, windowStartTimestamp, counter, value);
+        synchronized (lifecycle.progress()) {
+            if (!entries.observe(windowStartTimestamp)) {
+                lifecycle.expired();
+            } else if (value != null || !duplicates) {
+                if (duplicates) counter = counter + 1 & Integer.MAX_VALUE;
+                entries.put(key, windowStartTimestamp, counter, value);
+            }
+            lifecycle.advance();
         }
-        lifecycle.advance();
     }
 
     @Override

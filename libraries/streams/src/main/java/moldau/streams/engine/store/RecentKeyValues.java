@@ -58,8 +58,10 @@ final class RecentKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingS
 
     @Override
     public void put(Bytes key, byte[] value) {
-        set(key, value);
-        lifecycle.advance();
+        synchronized (lifecycle.progress()) {
+            set(key, value);
+            lifecycle.advance();
+        }
     }
 
     @Override
@@ -76,9 +78,11 @@ final class RecentKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingS
 
     @Override
     public byte[] delete(Bytes key) {
-        byte[] before = set(key, null);
-        lifecycle.advance();
-        return before;
+        synchronized (lifecycle.progress()) {
+            byte[] before = set(key, null);
+            lifecycle.advance();
+            return before;
+        }
     }
 
     @Override

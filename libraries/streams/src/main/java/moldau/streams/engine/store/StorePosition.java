@@ -7,6 +7,9 @@ import moldau.streams.query.Position;
 
 /// A store's position in the input topics, noted at each change. Most changes come from the
 /// partition of the one before, so that only a number moves; other threads may read.
+///
+/// Whoever changes a store holds this monitor until the position has moved too, so that a [PositionedRead] finds both
+/// or neither. It is taken before the monitor of the store's cache.
 public final class StorePosition {
     private static final String VERSION_HEADER = "v";
     private static final String POSITION_HEADER = "c";
@@ -68,6 +71,12 @@ public final class StorePosition {
     /// A store on disk has written what it has up to there.
     synchronized void committed(Position position) {
         committed = position;
+    }
+
+    /// Makes a change that brings the store to another position. If the change fails, the position stays.
+    public synchronized void moveTo(StorePosition reached, Runnable change) {
+        change.run();
+        merge(reached.position());
     }
 
     synchronized void merge(Position other) {

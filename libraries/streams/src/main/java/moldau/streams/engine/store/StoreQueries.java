@@ -2,7 +2,7 @@ package moldau.streams.engine.store;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import moldau.streams.processor.StateStore;
 import moldau.streams.query.FailureReason;
 import moldau.streams.query.Position;
@@ -16,37 +16,40 @@ final class StoreQueries<R> {
     /// A store does not know the query; null is an answer.
     static final Object UNKNOWN = new Object();
 
-    private final StateStore store;
+    private final TypedLifecycle.Store store;
     private final PositionBound bound;
     private final QueryConfig config;
     private final StoreContext context;
 
-    StoreQueries(StateStore store, PositionBound bound, QueryConfig config, StoreContext context) {
+    StoreQueries(TypedLifecycle.Store store, PositionBound bound, QueryConfig config, StoreContext context) {
         this.store = store;
         this.bound = bound;
         this.config = config;
         this.context = context;
     }
 
-    QueryResult<R> answer(Query<R> query, Function<Query<?>, Object> ask) {
-        Position position = store.getPosition();
-        QueryResult<R> result;
-        if (!isReached(position)) {
-            result = QueryResult.notUpToBound(position, bound, context.taskId().partition());
-        } else {
-            result = ask(query, ask);
-        }
+    QueryResult<R> answer(Query<R> query) {
+        PositionedRead read = new PositionedRead(store.inner(), query);
+        QueryResult<R> result = withinBound(read::position, () -> ask(query, read));
         if (config.isCollectExecutionInfo()) {
             result.addExecutionInfo("Handled in " + store.getClass() + " of store " + store.name());
         }
-        result.setPosition(position);
         return result;
     }
 
-    private QueryResult<R> ask(Query<R> query, Function<Query<?>, Object> ask) {
+    /// A result that has a position keeps it, because the store that answered knows best what it read.
+    private QueryResult<R> withinBound(Supplier<Position> position, Supplier<QueryResult<R>> ask) {
+        Position before = position.get();
+        QueryResult<R> result = isReached(before)
+                ? ask.get() : QueryResult.notUpToBound(before, bound, context.taskId().partition());
+        if (result.getPosition() == null) result.setPosition(position.get());
+        return result;
+    }
+
+    private QueryResult<R> ask(Query<R> query, PositionedRead read) {
         try {
-            Object answer = ask.apply(query);
-            if (answer == UNKNOWN) return askInnermost(query);
+            Object answer = store.answer(query, read);
+            if (answer == UNKNOWN) return askInnermost(store, query);
             @SuppressWarnings("unchecked")
             R typed = (R) answer;
             return QueryResult.forResult(typed);
@@ -58,11 +61,10 @@ final class StoreQueries<R> {
         }
     }
 
-    /// A store of the program's own may know queries of the program's own.
-    private QueryResult<R> askInnermost(Query<R> query) {
-        StateStore innermost = store;
-        while (innermost instanceof Layer layer) innermost = layer.inner();
-        return innermost.query(query, bound, config);
+    /// A store of the program's own may know queries of the program's own. It has to reach the bound without the cache.
+    private QueryResult<R> askInnermost(StateStore outer, Query<R> query) {
+        if (outer instanceof Layer layer) return askInnermost(layer.inner(), query);
+        return withinBound(outer::getPosition, () -> outer.query(query, bound, config));
     }
 
     /// Only this store's own partition counts; the others' tasks are elsewhere.

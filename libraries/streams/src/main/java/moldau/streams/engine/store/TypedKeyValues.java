@@ -151,33 +151,32 @@ class TypedKeyValues<K, E, V>
     }
 
     @Override
-    public Object answer(Query<?> query) {
+    public Object answer(Query<?> query, PositionedRead read) {
         @SuppressWarnings("unchecked")
         Query<Object> asked = (Query<Object>) query;
         return switch ((Object) asked) {
-            case KeyQuery<?, ?> one -> format.value(ask(one.getKey(), one.isSkipCache()));
+            case KeyQuery<?, ?> one -> format.value(ask(one.getKey(), read));
             case TimestampedKeyQuery<?, ?> one when format.layout() != ValueLayout.PLAIN ->
-                    timestamped(ask(one.key(), one.isSkipCache()));
+                    timestamped(ask(one.key(), read));
             case TimestampedKeyWithHeadersQuery<?, ?> one when format.layout() == ValueLayout.HEADERS ->
-                    record(one.key(), ask(one.key(), one.isSkipCache()));
+                    record(one.key(), ask(one.key(), read));
             case RangeQuery<?, ?> range -> new Mapped<>(range(range.getLowerBound(),
-                    range.getUpperBound(), range.resultOrder()), keys::read, format::value);
+                    range.getUpperBound(), range.resultOrder(), read), keys::read, format::value);
             case TimestampedRangeQuery<?, ?> range when format.layout() != ValueLayout.PLAIN ->
-                    new Mapped<>(range(range.lowerBound(), range.upperBound(), range.resultOrder()),
+                    new Mapped<>(range(range.lowerBound(), range.upperBound(), range.resultOrder(), read),
                             keys::read, this::timestamped);
             case TimestampedRangeWithHeadersQuery<?, ?> range when format.layout() == ValueLayout.HEADERS ->
                     new EntryRecords<>(
-                            range(range.lowerBound(), range.upperBound(), range.resultOrder()),
+                            range(range.lowerBound(), range.upperBound(), range.resultOrder(), read),
                             entry -> record(keys.read(entry.key, HeaderBytes.read(entry.value)), entry.value));
             default -> StoreQueries.UNKNOWN;
         };
     }
 
     @SuppressWarnings("unchecked")
-    private byte[] ask(Object key, boolean skipCache) {
-        KeyValueStore<Bytes, byte[]> asked = lifecycle.inner();
-        if (skipCache && asked instanceof KeptKeyValues kept) asked = kept.inner();
-        return asked.get(keys.write((K) key));
+    private byte[] ask(Object key, PositionedRead read) {
+        Bytes bytes = keys.write((K) key);
+        return read.of(() -> ((KeyValueStore<Bytes, byte[]>) read.source()).get(bytes));
     }
 
     private ValueAndTimestamp<V> timestamped(byte[] stored) {
@@ -192,10 +191,10 @@ class TypedKeyValues<K, E, V>
 
     @SuppressWarnings("unchecked")
     private KeyValueIterator<Bytes, byte[]> range(
-            Optional<?> lower, Optional<?> upper, ResultOrder order) {
+            Optional<?> lower, Optional<?> upper, ResultOrder order, PositionedRead read) {
         Bytes from = keys.bound((K) lower.orElse(null));
         Bytes to = keys.bound((K) upper.orElse(null));
-        return order == ResultOrder.DESCENDING
-                ? timed().reverseRange(from, to) : timed().range(from, to);
+        return read.of(() -> order == ResultOrder.DESCENDING
+                ? timed().reverseRange(from, to) : timed().range(from, to));
     }
 }

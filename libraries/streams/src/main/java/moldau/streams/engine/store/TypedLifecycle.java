@@ -28,7 +28,7 @@ final class TypedLifecycle<S extends StateStore> implements Layer {
         TypedLifecycle<?> lifecycle();
 
         /// The answer to a query, or [StoreQueries#UNKNOWN].
-        Object answer(Query<?> query);
+        Object answer(Query<?> query, PositionedRead read);
 
         @Override
         default StateStore inner() {
@@ -47,7 +47,7 @@ final class TypedLifecycle<S extends StateStore> implements Layer {
 
         @Override
         default <R> QueryResult<R> query(Query<R> query, PositionBound positionBound, QueryConfig config) {
-            return new StoreQueries<R>(this, positionBound, config, lifecycle().context).answer(query, this::answer);
+            return new StoreQueries<R>(this, positionBound, config, lifecycle().context).answer(query);
         }
     }
 

@@ -142,10 +142,11 @@ class TypedSessions<K, E, V> implements SessionStore<K, E>, TypedLifecycle.Store
 
     @Override
     @SuppressWarnings("unchecked")
-    public Object answer(Query<?> query) {
-        return (Object) query instanceof WindowRangeQuery<?, ?> range && range.getKey().isPresent()
-                ? new Mapped<>(timed().fetch(keys.write((K) range.getKey().get())),
-                        keys::read, format::value)
-                : StoreQueries.UNKNOWN;
+    public Object answer(Query<?> query, PositionedRead read) {
+        if (!((Object) query instanceof WindowRangeQuery<?, ?> range) || range.getKey().isEmpty()) {
+            return StoreQueries.UNKNOWN;
+        }
+        Bytes key = keys.write((K) range.getKey().get());
+        return new Mapped<>(read.of(() -> timed().fetch(key)), keys::read, format::value);
     }
 }

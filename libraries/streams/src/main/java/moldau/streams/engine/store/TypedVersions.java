@@ -94,15 +94,16 @@ final class TypedVersions<K, V>
 
     @Override
     @SuppressWarnings("unchecked")
-    public Object answer(Query<?> query) {
+    public Object answer(Query<?> query, PositionedRead read) {
         if ((Object) query instanceof MultiVersionedKeyQuery<?, ?> many && inner() instanceof DiskVersions disk) {
-            return versions(disk, (MultiVersionedKeyQuery<K, V>) many);
+            return versions(disk, (MultiVersionedKeyQuery<K, V>) many, read);
         }
         if (!((Object) query instanceof VersionedKeyQuery<?, ?> one)) return StoreQueries.UNKNOWN;
-        if (one.asOfTimestamp().isEmpty()) return get((K) one.key());
+        Bytes key = keys.write((K) one.key());
+        if (one.asOfTimestamp().isEmpty()) return record(read.of(() -> timed().get(key)));
         long time = one.asOfTimestamp().get().toEpochMilli();
-        if (!(inner() instanceof DiskVersions disk)) return get((K) one.key(), time);
-        List<VersionedRecord<byte[]>> valid = disk.versions(keys.write((K) one.key()), time, time);
+        if (!(inner() instanceof DiskVersions disk)) return record(read.of(() -> timed().get(key, time)));
+        List<VersionedRecord<byte[]>> valid = read.of(() -> disk.versions(key, time, time));
         return valid.isEmpty() ? null : typed(valid.getFirst());
     }
 
@@ -115,8 +116,10 @@ final class TypedVersions<K, V>
     }
 
     /// Newest first, unless the other order is asked for.
-    private VersionedRecordIterator<V> versions(DiskVersions disk, MultiVersionedKeyQuery<K, V> query) {
-        List<VersionedRecord<byte[]>> all = disk.versions(keys.write(query.key()), from(query), to(query));
+    private VersionedRecordIterator<V> versions(
+            DiskVersions disk, MultiVersionedKeyQuery<K, V> query, PositionedRead read) {
+        Bytes key = keys.write(query.key());
+        List<VersionedRecord<byte[]>> all = read.of(() -> disk.versions(key, from(query), to(query)));
         Iterator<VersionedRecord<byte[]>> found =
                 (query.resultOrder() == ResultOrder.ASCENDING ? all : all.reversed()).iterator();
         return new VersionedRecordIterator<>() {

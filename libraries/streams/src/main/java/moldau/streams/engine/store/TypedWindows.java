@@ -139,22 +139,23 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, TypedLifecycle.Store {
 
     @Override
     @SuppressWarnings("unchecked")
-    public Object answer(Query<?> query) {
+    public Object answer(Query<?> query, PositionedRead read) {
         return switch ((Object) query) {
-            case WindowKeyQuery<?, ?> one when one.getTimeFrom().isPresent() ->
-                    new Starts<>(new Mapped<>(timed().fetch(keys.write((K) one.getKey()),
-                            one.getTimeFrom().get(), one.getTimeTo().get()),
-                            start -> start, this::answered));
+            case WindowKeyQuery<?, ?> one when one.getTimeFrom().isPresent() -> {
+                Bytes key = keys.write((K) one.getKey());
+                var found = read.of(() -> timed().fetch(key, one.getTimeFrom().get(), one.getTimeTo().get()));
+                yield new Starts<>(new Mapped<>(found, start -> start, this::answered));
+            }
             case WindowRangeQuery<?, ?> range when range.getTimeFrom().isPresent() ->
-                    new Mapped<>(timed().fetchAll(range.getTimeFrom().get(), range.getTimeTo().get()),
+                    new Mapped<>(read.of(() -> timed().fetchAll(range.getTimeFrom().get(), range.getTimeTo().get())),
                             keys::read, this::answered);
             case TimestampedWindowKeyWithHeadersQuery<?, ?> one when format.layout() == ValueLayout.HEADERS -> {
                 Bytes key = keys.write((K) one.key());
-                yield records(timed().fetch(key, key, one.timeFrom().get(), one.timeTo().get()));
+                yield records(read.of(() -> timed().fetch(key, key, one.timeFrom().get(), one.timeTo().get())));
             }
             case TimestampedWindowRangeWithHeadersQuery<?, ?> range
                     when format.layout() == ValueLayout.HEADERS && range.timeFrom().isPresent() ->
-                    records(timed().fetchAll(range.timeFrom().get(), range.timeTo().get()));
+                    records(read.of(() -> timed().fetchAll(range.timeFrom().get(), range.timeTo().get())));
             default -> StoreQueries.UNKNOWN;
         };
     }

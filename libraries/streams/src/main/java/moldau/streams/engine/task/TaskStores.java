@@ -254,15 +254,22 @@ final class TaskStores implements StoreContext {
     /// Puts records of a changelog back.
     void restore(String name, List<ConsumerRecord<byte[], byte[]>> records) {
         StorePosition position = positions.get(name);
-        if (position != null) {
-            for (ConsumerRecord<byte[], byte[]> each : records) {
-                // A global table is restored from its input, so each record is its own position.
-                if (task.isGlobal()) position.note(each.topic(), each.partition(), each.offset());
-                else position.restore(each.headers());
-            }
-        }
         task.meters.restored(records.size());
-        task.meters.store(name).time("restore", () -> apply(name, records));
+        task.meters.store(name).time("restore", () -> {
+            if (position == null) apply(name, records);
+            else position.moveTo(takePosition(records), () -> apply(name, records));
+            if (!records.isEmpty()) restoredUpTo(name, records.getLast());
+        });
+    }
+
+    private StorePosition takePosition(List<ConsumerRecord<byte[], byte[]>> records) {
+        StorePosition reached = new StorePosition();
+        for (ConsumerRecord<byte[], byte[]> each : records) {
+            // A global table is restored from its input, so each record is its own position.
+            if (task.isGlobal()) reached.note(each.topic(), each.partition(), each.offset());
+            else reached.restore(each.headers());
+        }
+        return reached;
     }
 
     private void apply(String name, List<ConsumerRecord<byte[], byte[]>> records) {
@@ -284,11 +291,11 @@ final class TaskStores implements StoreContext {
                 store.restore.restore(raw.key(), stored(store, raw));
             }
         }
-        if (!records.isEmpty()) {
-            ConsumerRecord<byte[], byte[]> last = records.getLast();
-            logged.put(new TopicPartition(last.topic(), last.partition()), last.offset());
-            if (files.containsKey(name)) files.get(name).restored(offsets(name));
-        }
+    }
+
+    private void restoredUpTo(String name, ConsumerRecord<byte[], byte[]> last) {
+        logged.put(new TopicPartition(last.topic(), last.partition()), last.offset());
+        if (files.containsKey(name)) files.get(name).restored(offsets(name));
     }
 
     private static byte[] stored(Restoring store, ConsumerRecord<byte[], byte[]> raw) {
