@@ -89,6 +89,10 @@ public final class RaceCommand {
         return Stream.of(NodeFault.values()).filter(each -> given.has("--only") && isWanted(given, each.id)).toList();
     }
 
+    private static boolean isOnlyFailover(Arguments given) {
+        return given.has("--only") && given.all("--only").stream().allMatch(each -> each.startsWith("failover"));
+    }
+
     private static FailoverRace.Options failoverOptions(Arguments given) {
         for (String each : List.of("--partitions", "--namespace", "--without-peer")) {
             if (given.has(each) && faults(given).isEmpty()) {
@@ -148,11 +152,12 @@ public final class RaceCommand {
                     + " other system's.");
             try (var folder = new RaceFolder(out)) {
                 PeerJars peers = installed != null ? installed : PeerJars.fetched(cache(terminal), folder);
-                method.addAll(RaceMethod.besideApache(given, peers));
+                method.addAll(isOnlyFailover(given) && given.has("--without-peer")
+                        ? RaceMethod.withoutPeer(given) : RaceMethod.besideApache(given, peers));
                 // The clusters come first, because the other benchmarks leave their nodes running.
                 if (cluster.startsClusters()) ClusterRace.besideApache(folder, peers, size, cluster, results).run();
                 if (hasOtherLoads(given)) {
-                    method.addAll(RaceMethod.ofHeats(size));
+                    method.addAll(isOnlyFailover(given) ? RaceMethod.ofFaults(size) : RaceMethod.ofHeats(size));
                     method.addAll(runOthers(given, new Race(folder, peers, size, results), failover));
                 }
             }

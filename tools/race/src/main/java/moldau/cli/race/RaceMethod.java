@@ -20,9 +20,18 @@ final class RaceMethod {
                 writtenBy(given) + Version.text() + " beside Apache Kafka " + peers.version()
                         + ", both with their default settings,",
                 "except that Moldau's broker lines name their number of event loops.",
-                "The machine, which nodes and loads share: " + machine() + ".",
+                sharedMachine(),
                 "A ratio is Moldau's figure divided by the other system's, so lower is better unless the unit says"
                         + " otherwise.");
+    }
+
+    static List<String> withoutPeer(Arguments given) throws IOException {
+        return List.of(writtenBy(given) + Version.text() + " with its default settings. Apache Kafka was not measured.",
+                sharedMachine());
+    }
+
+    private static String sharedMachine() throws IOException {
+        return "The machine, which nodes and loads share: " + machine() + ".";
     }
 
     static List<String> ofBrokers(Arguments given) throws IOException {
@@ -38,6 +47,10 @@ final class RaceMethod {
                         + " is measured for the process under test,",
                 "including kernel time and excluding JIT compilation. Brokers are tested with Apache Kafka's client,"
                         + " and libraries against Moldau's broker.");
+    }
+
+    static List<String> ofFaults(Race.Size size) {
+        return List.of("The table gives the median, minimum and maximum of " + size.rounds() + " rounds.");
     }
 
     static String ofLibrdkafka(String version) {
@@ -62,6 +75,7 @@ final class RaceMethod {
     private static String writtenBy(Arguments given) {
         var command = new ArrayList<>(List.of("moldau race"));
         if (given.has("--quick")) command.add("--quick");
+        if (given.has("--without-peer")) command.add("--without-peer");
         for (String option : List.of("--only", "--partitions", "--namespace", "--brokers", "--seconds", "--backlog")) {
             given.all(option).forEach(each -> command.add(option + " " + each));
         }
