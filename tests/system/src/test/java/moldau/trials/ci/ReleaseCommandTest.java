@@ -85,6 +85,12 @@ class ReleaseCommandTest {
     }
 
     @Test
+    void aBenchmarkIsNotDueAgainOnAnotherMachine() throws Exception {
+        assertEquals(clone.run(0, ".ci/release --plan floors benchmarks"),
+                clone.run(0, "nproc() { echo 999; }; export -f nproc; .ci/release --plan floors benchmarks"));
+    }
+
+    @Test
     void aStepThatLacksAProgramDoesNotPass() throws Exception {
         clone.write(STEPS, """
                 step browser '. .ci/install.sh; printf "\\e[0m"; test -e ../installed || missing chromium' bin
