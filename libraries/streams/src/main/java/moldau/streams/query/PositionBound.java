@@ -1,6 +1,13 @@
 package moldau.streams.query;
 
 /// The position that a store must have reached in order to answer a query.
+///
+/// - A store reaches a record's offset with the first change that the record makes. If one record makes several, as in
+///   a session store, a query can come between them. `READ_COMMITTED` avoids that for persistent stores.
+/// - A query that skips the cache can miss an earlier change while that cache is being flushed.
+/// - An iterator can show changes that are newer than its result's position.
+/// - Restoring from a changelog does not move the position, so a restored store reaches a bound only with its next
+///   change. A global store's position does move, in all partitions of its topic.
 public class PositionBound {
     private final Position position;
 

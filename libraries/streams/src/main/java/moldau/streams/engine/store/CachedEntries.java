@@ -128,6 +128,10 @@ final class CachedEntries {
         return CommittedReads.areAsked() ? Position.emptyPosition() : progress.position();
     }
 
+    synchronized boolean isFlushed() {
+        return dirtyCount == 0 && !isFlushing;
+    }
+
     /// As [#hasAllFrom], for one who is likely to ask for that time again.
     synchronized boolean answersFrom(long time) {
         wantedFrom = time;

@@ -141,7 +141,11 @@ final class KeptLifecycle implements Layer {
 
     @Override
     public boolean release() {
-        return held != null && held.flush();
+        if (held == null) return false;
+        boolean hadChanges = held.flush();
+        // Changes that cancel out never reach the store below, but a query may have been given their position.
+        if (held.isFlushed() && StorePosition.of(inner) instanceof StorePosition below) below.merge(held.position());
+        return hadChanges;
     }
 
     @Override

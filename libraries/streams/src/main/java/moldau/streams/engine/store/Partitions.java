@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import moldau.streams.errors.StateStoreMigratedException;
 import moldau.streams.processor.StateStore;
 import moldau.streams.state.KeyValueIterator;
 import moldau.streams.state.QueryableStoreType;
@@ -44,12 +43,9 @@ record Partitions<S>(StateStoreProvider provider, String name, QueryableStoreTyp
         return new Chained<>(parts);
     }
 
-    /// Called after a partition has been read. A closed store in memory or with segments reads as an empty one.
+    /// Called after a partition has been read.
     void mustBeOpen(S partition) {
-        if (partition instanceof StateStore store && !store.isOpen()) {
-            throw new StateStoreMigratedException(
-                    "A partition of store " + name + " was closed while it was being read. Try again.");
-        }
+        if (partition instanceof StateStore store) WhileOpen.check(store);
     }
 
     private static <K, E, V> KeyValueIterator<K, V> mapped(

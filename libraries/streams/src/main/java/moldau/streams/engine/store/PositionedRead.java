@@ -7,6 +7,7 @@ import moldau.streams.query.Position;
 import moldau.streams.query.Query;
 import moldau.streams.query.TimestampedKeyQuery;
 import moldau.streams.query.TimestampedKeyWithHeadersQuery;
+import moldau.streams.state.KeyValueIterator;
 
 /// Reads the bytes for one query together with the position that they have, while the task's thread goes on writing.
 ///
@@ -14,7 +15,8 @@ import moldau.streams.query.TimestampedKeyWithHeadersQuery;
 /// with an older value.
 final class PositionedRead {
     private final StateStore source;
-    private final Object storeMonitor;
+    /// Null for a store of the application, whose reads may be slow and must not hold up the task.
+    private final StorePosition storeMonitor;
     private final Object cacheMonitor;
     private Position position;
 
@@ -22,7 +24,7 @@ final class PositionedRead {
     PositionedRead(StateStore bytes, Query<?> query) {
         StateStore supplied = bytes instanceof KeptLifecycle.Store kept ? kept.inner() : bytes;
         source = skipsCache(query) ? supplied : bytes;
-        storeMonitor = monitorOf(supplied);
+        storeMonitor = StorePosition.of(supplied);
         cacheMonitor = source instanceof KeptLifecycle.Store kept && kept.lifecycle().held() != null
                 ? kept.lifecycle().held() : storeMonitor;
         position = source.getPosition();
@@ -34,16 +36,6 @@ final class PositionedRead {
             case TimestampedKeyQuery<?, ?> one -> one.isSkipCache();
             case TimestampedKeyWithHeadersQuery<?, ?> one -> one.isSkipCache();
             default -> false;
-        };
-    }
-
-    private static Object monitorOf(StateStore store) {
-        return switch (store) {
-            case DiskLifecycle disk -> disk.progress();
-            case MemoryLifecycle memory -> memory.progress();
-            case DelegatingStore outer -> monitorOf(outer.lifecycle());
-            // The application's own store has no monitor that is known here.
-            default -> new Object();
         };
     }
 
@@ -59,12 +51,22 @@ final class PositionedRead {
 
     /// @param bytes must not call a serde, which may be slow, because the task's thread waits for it
     <T> T of(Supplier<T> bytes) {
+        if (storeMonitor == null) return withPosition(bytes);
         synchronized (storeMonitor) {
             synchronized (cacheMonitor) {
-                T read = bytes.get();
-                position = source.getPosition();
-                return read;
+                return withPosition(bytes);
             }
         }
+    }
+
+    /// As [#of]. The position is that at which the iterator was opened, and it may also show later changes.
+    <K> KeyValueIterator<K, byte[]> entries(Supplier<KeyValueIterator<K, byte[]>> open) {
+        return new WhileOpen<>(source, of(open));
+    }
+
+    private <T> T withPosition(Supplier<T> bytes) {
+        T read = bytes.get();
+        position = source.getPosition();
+        return read;
     }
 }

@@ -45,6 +45,11 @@ public interface StoreContext extends StateStoreContext {
     /// Keeps up how far in the input topics a store is.
     void advance(StorePosition progress);
 
+    /// Whether a query's bound for this partition applies to a store here. Other partitions belong to other tasks.
+    default boolean isBoundBy(String store, String topic, int partition) {
+        return partition == taskId().partition();
+    }
+
     /// What a store counts in.
     default StoreMeters meters(String store) {
         return StoreMeters.NONE;

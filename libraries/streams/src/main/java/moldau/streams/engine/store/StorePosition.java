@@ -2,6 +2,7 @@ package moldau.streams.engine.store;
 
 import moldau.client.common.header.Headers;
 import moldau.client.common.header.internals.RecordHeaders;
+import moldau.streams.processor.StateStore;
 import moldau.streams.processor.StateStoreContext;
 import moldau.streams.query.Position;
 
@@ -20,6 +21,16 @@ public final class StorePosition {
     private String topic;
     private int partition;
     private volatile long offset = -1;
+
+    /// Returns the position below all layers and caches, or null if the application has supplied its own store.
+    static StorePosition of(StateStore store) {
+        return switch (store) {
+            case DiskLifecycle disk -> disk.progress();
+            case MemoryLifecycle memory -> memory.progress();
+            case DelegatingStore outer -> of(outer.lifecycle());
+            default -> null;
+        };
+    }
 
     /// @param topic null if no input record is at work: then nothing moves
     public void note(String topic, int partition, long offset) {

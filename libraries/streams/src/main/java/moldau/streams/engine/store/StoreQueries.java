@@ -2,6 +2,7 @@ package moldau.streams.engine.store;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.Iterator;
 import java.util.function.Supplier;
 import moldau.streams.processor.StateStore;
 import moldau.streams.query.FailureReason;
@@ -40,8 +41,7 @@ final class StoreQueries<R> {
     /// A result that has a position keeps it, because the store that answered knows best what it read.
     private QueryResult<R> withinBound(Supplier<Position> position, Supplier<QueryResult<R>> ask) {
         Position before = position.get();
-        QueryResult<R> result = isReached(before)
-                ? ask.get() : QueryResult.notUpToBound(before, bound, context.taskId().partition());
+        QueryResult<R> result = isReached(before) ? ask.get() : notUpToBound(before);
         if (result.getPosition() == null) result.setPosition(position.get());
         return result;
     }
@@ -50,6 +50,12 @@ final class StoreQueries<R> {
         try {
             Object answer = store.answer(query, read);
             if (answer == UNKNOWN) return askInnermost(store, query);
+            // A task that closes drops its cache and then its entries, so what was read may lack some.
+            if (!store.isOpen() || !isReached(read.position())) {
+                if (answer instanceof Iterator<?> && answer instanceof AutoCloseable entries) entries.close();
+                return QueryResult.forFailure(FailureReason.NOT_PRESENT,
+                        "This partition of store " + store.name() + " was closed during the query. Try again.");
+            }
             @SuppressWarnings("unchecked")
             R typed = (R) answer;
             return QueryResult.forResult(typed);
@@ -67,14 +73,18 @@ final class StoreQueries<R> {
         return withinBound(outer::getPosition, () -> outer.query(query, bound, config));
     }
 
-    /// Only this store's own partition counts; the others' tasks are elsewhere.
-    private boolean isReached(Position position) {
+    private QueryResult<R> notUpToBound(Position position) {
         int partition = context.taskId().partition();
+        return QueryResult.notUpToBound(position, bound, partition < 0 ? null : partition);
+    }
+
+    private boolean isReached(Position position) {
         for (String topic : bound.position().getTopics()) {
-            Long wanted = bound.position().getPartitionPositions(topic).get(partition);
-            if (wanted == null) continue;
-            Long reached = position.getPartitionPositions(topic).get(partition);
-            if (reached == null || reached < wanted) return false;
+            for (var wanted : bound.position().getPartitionPositions(topic).entrySet()) {
+                Long reached = position.getPartitionPositions(topic).get(wanted.getKey());
+                boolean isBehind = reached == null || reached < wanted.getValue();
+                if (isBehind && context.isBoundBy(store.name(), topic, wanted.getKey())) return false;
+            }
         }
         return true;
     }

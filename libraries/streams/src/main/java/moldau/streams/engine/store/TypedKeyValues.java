@@ -194,7 +194,7 @@ class TypedKeyValues<K, E, V>
             Optional<?> lower, Optional<?> upper, ResultOrder order, PositionedRead read) {
         Bytes from = keys.bound((K) lower.orElse(null));
         Bytes to = keys.bound((K) upper.orElse(null));
-        return read.of(() -> order == ResultOrder.DESCENDING
+        return read.entries(() -> order == ResultOrder.DESCENDING
                 ? timed().reverseRange(from, to) : timed().range(from, to));
     }
 }

@@ -147,6 +147,6 @@ class TypedSessions<K, E, V> implements SessionStore<K, E>, TypedLifecycle.Store
             return StoreQueries.UNKNOWN;
         }
         Bytes key = keys.write((K) range.getKey().get());
-        return new Mapped<>(read.of(() -> timed().fetch(key)), keys::read, format::value);
+        return new Mapped<>(read.entries(() -> timed().fetch(key)), keys::read, format::value);
     }
 }

@@ -143,19 +143,19 @@ class TypedWindows<K, E, V> implements WindowStore<K, E>, TypedLifecycle.Store {
         return switch ((Object) query) {
             case WindowKeyQuery<?, ?> one when one.getTimeFrom().isPresent() -> {
                 Bytes key = keys.write((K) one.getKey());
-                var found = read.of(() -> timed().fetch(key, one.getTimeFrom().get(), one.getTimeTo().get()));
+                var found = read.entries(() -> timed().fetch(key, one.getTimeFrom().get(), one.getTimeTo().get()));
                 yield new Starts<>(new Mapped<>(found, start -> start, this::answered));
             }
-            case WindowRangeQuery<?, ?> range when range.getTimeFrom().isPresent() ->
-                    new Mapped<>(read.of(() -> timed().fetchAll(range.getTimeFrom().get(), range.getTimeTo().get())),
-                            keys::read, this::answered);
+            case WindowRangeQuery<?, ?> range when range.getTimeFrom().isPresent() -> new Mapped<>(
+                    read.entries(() -> timed().fetchAll(range.getTimeFrom().get(), range.getTimeTo().get())),
+                    keys::read, this::answered);
             case TimestampedWindowKeyWithHeadersQuery<?, ?> one when format.layout() == ValueLayout.HEADERS -> {
                 Bytes key = keys.write((K) one.key());
-                yield records(read.of(() -> timed().fetch(key, key, one.timeFrom().get(), one.timeTo().get())));
+                yield records(read.entries(() -> timed().fetch(key, key, one.timeFrom().get(), one.timeTo().get())));
             }
             case TimestampedWindowRangeWithHeadersQuery<?, ?> range
                     when format.layout() == ValueLayout.HEADERS && range.timeFrom().isPresent() ->
-                    records(read.of(() -> timed().fetchAll(range.timeFrom().get(), range.timeTo().get())));
+                    records(read.entries(() -> timed().fetchAll(range.timeFrom().get(), range.timeTo().get())));
             default -> StoreQueries.UNKNOWN;
         };
     }

@@ -423,6 +423,12 @@ final class TaskStores implements StoreContext {
     }
 
     @Override
+    public boolean isBoundBy(String store, String topic, int partition) {
+        return task.isGlobal()
+                ? sub.sourceTopicsOf(store).contains(topic) : StoreContext.super.isBoundBy(store, topic, partition);
+    }
+
+    @Override
     public void lostChange(StreamsException why) {
         task.fail(why);
     }

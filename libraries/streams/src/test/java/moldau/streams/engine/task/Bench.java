@@ -19,6 +19,7 @@ import moldau.streams.Topology;
 import moldau.streams.engine.metrics.InstanceMetrics;
 import moldau.streams.engine.store.Cache;
 import moldau.streams.engine.topology.SubTopology;
+import moldau.streams.engine.topology.TopologyPlan;
 import moldau.streams.processor.TaskId;
 
 /// A task on trial, with what it sends written down.
@@ -48,12 +49,23 @@ public final class Bench implements TaskOutput {
     }
 
     StreamTask task(Topology topology, Cache cache) {
+        return task(plan(topology).subTopologies().getFirst(), 0, cache);
+    }
+
+    /// The task that fills the global stores.
+    StreamTask globalTask(Topology topology) {
+        return task(plan(topology).globals(), TopologyPlan.GLOBALS, new Cache(0));
+    }
+
+    private TopologyPlan plan(Topology topology) {
+        return topology.blueprint().plan(new StreamsConfig(settings), Set.of());
+    }
+
+    private StreamTask task(SubTopology sub, int partition, Cache cache) {
         StreamsConfig config = new StreamsConfig(settings);
-        SubTopology sub =
-                topology.blueprint().plan(config, Set.of()).subTopologies().getFirst();
         Set<TopicPartition> inputs = new HashSet<>();
         for (String topic : sub.sourceTopics()) inputs.add(new TopicPartition(topic, 0));
-        StreamTask task = new StreamTask(new TaskId(sub.id(), 0), sub, inputs, new Surroundings(
+        StreamTask task = new StreamTask(new TaskId(sub.id(), partition), sub, inputs, new Surroundings(
                 config, this, cache, directory, Map.of(), InstanceMetrics.unreported(Map.of())));
         try {
             task.open();

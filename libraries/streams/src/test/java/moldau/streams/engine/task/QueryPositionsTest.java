@@ -2,6 +2,8 @@ package moldau.streams.engine.task;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
 import java.time.Duration;
@@ -21,6 +23,7 @@ import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.StreamsBuilder;
 import moldau.streams.engine.store.CommittedReads;
 import moldau.streams.engine.store.StorePosition;
+import moldau.streams.errors.InvalidStateStoreException;
 import moldau.streams.kstream.KGroupedStream;
 import moldau.streams.kstream.Materialized;
 import moldau.streams.kstream.SessionWindows;
@@ -33,6 +36,7 @@ import moldau.streams.query.PositionBound;
 import moldau.streams.query.Query;
 import moldau.streams.query.QueryConfig;
 import moldau.streams.query.QueryResult;
+import moldau.streams.query.RangeQuery;
 import moldau.streams.query.VersionedKeyQuery;
 import moldau.streams.query.WindowKeyQuery;
 import moldau.streams.query.WindowRangeQuery;
@@ -72,6 +76,7 @@ class QueryPositionsTest {
     @AfterEach
     void close() {
         if (task != null) task.close(false);
+        task = null;
     }
 
     @ParameterizedTest
@@ -152,6 +157,74 @@ class QueryPositionsTest {
 
         assertAt(0, ask(PositionBound.unbounded()));
         assertAt(1, ask(PositionBound.unbounded()));
+    }
+
+    @Test
+    void aGlobalStoreIsBoundByAllPartitionsOfItsOwnTopic() {
+        builder.globalTable("in", Materialized.as(STORE));
+        builder.globalTable("other", Materialized.as("others"));
+        task = bench.globalTask(builder.build());
+        task.restore(STORE, List.of(Bench.record("in", 0, "k".getBytes(), "0".getBytes(), 0)));
+
+        assertAt(0, ask(PositionBound.at(position(0).withComponent("other", 0, 5))));
+        assertNotReached(1);
+        assertEquals(FailureReason.NOT_UP_TO_BOUND,
+                ask(PositionBound.at(position(0).withComponent("in", 1, 0))).getFailureReason());
+    }
+
+    @Test
+    void changesThatCancelOutInTheCacheMoveTheCommittedPosition() {
+        builder.<String, String>stream("in").mapValues(value -> value.equals("0") ? value : null)
+                .toTable(Materialized.as(STORE)).toStream().to("out");
+        isolation = IsolationLevel.READ_COMMITTED;
+        task = bench.task(builder.build());
+        task.activate(0);
+        process(0);
+        process(1);
+        commit();
+
+        assertEquals(List.of(), bench.logged);
+        assertNull(ask(PositionBound.at(position(1))).getResult());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aClosedStoreIsNotTakenForAnEmptyOne(Kind kind) {
+        StateStore store = open(kind, false).stateStores().get(STORE);
+        task.activate(0);
+        process(0);
+        close();
+
+        assertTrue(store.query(query, PositionBound.at(position(0)), new QueryConfig(false)).isFailure());
+    }
+
+    @Test
+    void anIteratorDoesNotEndQuietlyWhenItsStoreCloses() {
+        open(Kind.MEMORY, false).activate(0);
+        process(0);
+        try (var entries = ask(RangeQuery.withNoBounds(), PositionBound.unbounded()).getResult()) {
+            close();
+
+            assertThrows(InvalidStateStoreException.class, () -> entries.forEachRemaining(_ -> {}));
+        }
+    }
+
+    @Test
+    void aCacheThatIsDroppedDuringAQueryGivesNoOlderValue() {
+        var pause = new AtomicReference<Runnable>(() -> {});
+        Serde<String> slow = Serdes.serdeFrom((_, key) -> {
+            pause.getAndSet(() -> {}).run();
+            return key.getBytes();
+        }, Serdes.String().deserializer());
+        builder.table("in", Materialized.<String, String, KeyValueStore<Bytes, byte[]>>as(STORE).withKeySerde(slow));
+        task = bench.task(builder.build());
+        task.activate(0);
+        process(0);
+        commit();
+        process(1);
+        pause.set(task.stores::forget);
+
+        assertEquals(FailureReason.NOT_PRESENT, ask(PositionBound.at(position(1))).getFailureReason());
     }
 
     private StreamTask open(Kind kind, boolean isCached) {
