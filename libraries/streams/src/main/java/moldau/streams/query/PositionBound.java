@@ -4,7 +4,10 @@ package moldau.streams.query;
 ///
 /// - A store reaches a record's offset with the first change that the record makes. If one record makes several, as in
 ///   a session store, a query can come between them. `READ_COMMITTED` avoids that for persistent stores.
-/// - A query that skips the cache can miss an earlier change while that cache is being flushed.
+/// - A record that does not change the store does not move its position.
+/// - Caches, `suppress` and joins with a grace period pass records on out of order. A store after them, or a query that
+///   skips the cache, can therefore lack an earlier record that is still held back.
+/// - The position of a custom store is read after the result, and can be newer than it.
 /// - An iterator can show changes that are newer than its result's position.
 /// - Restoring from a changelog does not move the position, so a restored store reaches a bound only with its next
 ///   change. A global store's position does move, in all partitions of its topic.
