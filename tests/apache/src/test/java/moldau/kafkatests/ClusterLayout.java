@@ -1,5 +1,6 @@
 package moldau.kafkatests;
 
+import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
@@ -41,6 +42,11 @@ public record ClusterLayout(
         if (sasl) settings.putAll(guarded());
         properties.forEach((key, value) -> settings.put(key, String.valueOf(value)));
         settings.putAll(own.getOrDefault(node.id, Map.of()));
+        // Many tests write records with timestamp 0, and end before a new node first checks retention. A reused node
+        // could make that check in the middle of a test, and delete them.
+        if (!settings.containsKey("log.retention.check.interval.ms")) {
+            settings.putIfAbsent("log.initial.task.delay.ms", "" + Duration.ofDays(1).toMillis());
+        }
         return settings;
     }
 
