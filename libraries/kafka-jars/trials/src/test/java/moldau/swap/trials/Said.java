@@ -28,11 +28,16 @@ record Said(List<String> out, List<String> err) {
     }
 
     static Said by(ProcessBuilder program, Path folder) throws Exception {
+        return by(program, folder, 2);
+    }
+
+    static Said by(ProcessBuilder program, Path folder, int minutesMax) throws Exception {
         Path out = folder.resolve("out");
         Path err = folder.resolve("err");
         Process process = program.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
         try {
-            assertTrue(process.waitFor(2, TimeUnit.MINUTES), "it has come this far: " + Files.readString(out));
+            boolean hasEnded = process.waitFor(minutesMax, TimeUnit.MINUTES);
+            assertTrue(hasEnded, "it has come this far: " + Files.readString(out));
         } finally {
             process.destroyForcibly();
         }

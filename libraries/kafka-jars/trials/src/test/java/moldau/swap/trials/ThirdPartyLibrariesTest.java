@@ -35,6 +35,8 @@ class ThirdPartyLibrariesTest {
             "hazelcast-jet-kafka", ALL, "aws-msk-iam-auth", ALL,
             // Debezium's embedded engine uses these parts of the Connect worker.
             "connect-runtime", ".*/(WorkerConfig|RestServerConfig|\\w*Offset(Backing|Storage)\\w+|KafkaBasedLog)\\b.*");
+    /// On a fresh machine, Maven has none of these libraries yet.
+    private static final int DOWNLOAD_MINUTES_MAX = 7;
     private static final Pattern SPAN = Pattern.compile("'(\\w+ \\w+)' : (\\w+) ");
 
     @TempDir
@@ -47,7 +49,7 @@ class ThirdPartyLibrariesTest {
         var maven = new ProcessBuilder("mvn", "-B", "-q", "-f", "src/test/libraries/pom.xml",
                 "dependency:copy-dependencies", "-DoutputDirectory=" + jars);
         maven.environment().merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (given, ours) -> given + " " + ours);
-        Said.by(maven, jars);
+        Said.by(maven, jars, DOWNLOAD_MINUTES_MAX);
     }
 
     @Test
