@@ -1,5 +1,5 @@
 # Sourced by .ci/release-steps.sh: the steps that measure, and whose figures go into the manual.
-# That file names the inputs: `product`, `simulated` and `ci`.
+# That file names the inputs: `headless`, `simulated` and `ci`.
 # shellcheck disable=SC2154
 
 # shellcheck source=.ci/release-pages.sh
@@ -67,25 +67,25 @@ mirror() {
 # The race measures starts too, so the caches for quick starts must be ready before it.
 race() { . .ci/install.sh && find_rabbitmq && find_lib && train && ./moldau race --out "$RESULT"; }
 
-benchmark delayed-jobs 'Delayed jobs' delayed_jobs "${product[@]}" tests/system
-benchmark deployment 'Deploying a Streams application' deployment "${product[@]}" tests/system
-benchmark embedded 'Embedded broker' embedded "${product[@]}" $SCRIPTS libraries/embedded
-benchmark sql-speed SQL sql "${product[@]}" $SCRIPTS
-benchmark parallel-consumer 'Parallel consumer' parallel_consumer "${product[@]}" $SCRIPTS
-benchmark memory 'Memory under load' memory "${product[@]}" $SCRIPTS
-benchmark floors 'Floors: the kernel and the JDK alone' floors "${product[@]}" $SCRIPTS
+benchmark delayed-jobs 'Delayed jobs' delayed_jobs "${headless[@]}" tests/system
+benchmark deployment 'Deploying a Streams application' deployment "${headless[@]}" tests/system
+benchmark embedded 'Embedded broker' embedded "${headless[@]}" $SCRIPTS libraries/embedded
+benchmark sql-speed SQL sql "${headless[@]}" $SCRIPTS
+benchmark parallel-consumer 'Parallel consumer' parallel_consumer "${headless[@]}" $SCRIPTS
+benchmark memory 'Memory under load' memory "${headless[@]}" $SCRIPTS
+benchmark floors 'Floors: the kernel and the JDK alone' floors "${headless[@]}" $SCRIPTS
 for brokers in 10 50; do
   benchmark "scale-$brokers" "A simulated cluster of $brokers brokers" "simulated_cluster $brokers" "${simulated[@]}"
 done
 benchmark scale-loops 'Simulated event loops' simulated_loops "${simulated[@]}"
-benchmark failover Failover failover "${product[@]}"
-benchmark failover-partitions 'Failover with many partitions' 'failover --partitions 3000 --without-peer' "${product[@]}"
-benchmark failover-hosts 'Failover between hosts' failover_between_hosts "${product[@]}" $SCRIPTS
-benchmark cluster 'Three nodes' warm_cluster "${product[@]}"
-benchmark restart 'Three nodes after a restart' restart "${product[@]}" '@declare -f cluster'
-benchmark librdkafka 'The client beside librdkafka' librdkafka "${product[@]}" "${ci[@]}"
-benchmark mirror 'A mirror beside MirrorMaker 2' mirror "${product[@]}" "${ci[@]}" .ci/peers.xml
-if step benchmarks race "${product[@]}" "${ci[@]}" && has_report; then
+benchmark failover Failover failover "${headless[@]}"
+benchmark failover-partitions 'Failover with many partitions' 'failover --partitions 3000 --without-peer' "${headless[@]}"
+benchmark failover-hosts 'Failover between hosts' failover_between_hosts "${headless[@]}" $SCRIPTS
+benchmark cluster 'Three nodes' warm_cluster "${headless[@]}"
+benchmark restart 'Three nodes after a restart' restart "${headless[@]}" '@declare -f cluster'
+benchmark librdkafka 'The client beside librdkafka' librdkafka "${headless[@]}" "${ci[@]}"
+benchmark mirror 'A mirror beside MirrorMaker 2' mirror "${headless[@]}" "${ci[@]}" .ci/peers.xml
+if step benchmarks race "${headless[@]}" "${ci[@]}" && has_report; then
   "$JDK/bin/java" .ci/RaceFigures.java "$RESULT/performance.md" docs/reference/benchmarks.md README.md \
     || not_written benchmarks
 fi

@@ -9,11 +9,17 @@ FAULTS=../shared/faults
 no_manual=':(exclude)*.md'
 build=(pom.xml .mvn bin moldau "$no_manual")
 product=("${build[@]}" config examples ':(glob)**/pom.xml' ':(glob)'{core,node,services,libraries,tools}'/**/src/main/**')
-# An exclusion of git beats every other input of its step, so only the manual is left out in that way.
+# An exclusion of git beats every other input of its step, so it leaves out only what the step never reads.
 code=("${build[@]}" config examples core node services libraries tools tests)
 ci=(.ci/run .ci/install.sh)
 earlier_data='@files_in ../shared/promises'
 simulated=("${build[@]}" {core/*,node/{log,replication,state,broker},libraries/client,tests/simulator}/{pom.xml,src/main})
+
+# A node reads the console's scripts only when they are requested, and only `verify` and `services` test the commands in
+# .ci. Neither those files nor the scripts that drive a browser can affect a step that loads no page.
+mapfile -t no_pages < <(git grep -l playwright-core -- tests/system/src/test/js | sed 's/^/:(exclude)/')
+no_pages+=(':(exclude)services/console/src/main/resources/*.js' ':(exclude)tests/system/src/test/java/moldau/trials/ci')
+headless=("${product[@]}" "${no_pages[@]}")
 
 # The tests of the packages run the commands of these pages, and read nothing else of the manual.
 commands_in_the_manual() {
@@ -69,34 +75,36 @@ console_tabs() {
 
 step lint '.ci/run lint' . "$no_manual"
 step verify '.ci/run verify' "${code[@]}" .ci dist
-for name in long mixed libraries; do step $name ".ci/run $name" "${code[@]}" "${ci[@]}" "$earlier_data"; done
+for name in long mixed libraries; do
+  step $name ".ci/run $name" "${code[@]}" "${no_pages[@]}" "${ci[@]}" "$earlier_data"
+done
 step services '.ci/run services' "${code[@]}" .ci dist "$earlier_data"
 step browser '.ci/run browser' "${product[@]}" "${ci[@]}" tests/system
 step connect '.ci/run connect' "${product[@]}" "${ci[@]}" tests/system dist/connect
-step iceberg iceberg "${product[@]}" "${ci[@]}" tests/system dist/connect @iceberg_recipe
+step iceberg iceberg "${headless[@]}" "${ci[@]}" tests/system dist/connect @iceberg_recipe
 step keycloak keycloak "${product[@]}" "${ci[@]}" tests/system @keycloak_recipe
 step java-17 '.ci/run java-17' "${build[@]}" "${ci[@]}" core libraries node/{log,replication,state,broker} tests/apache
 step packages '.ci/run packages' "${product[@]}" "${ci[@]}" dist LICENSE .ci/tour .ci/walk @commands_in_the_manual \
   "$earlier_data"
 if [ "$(uname -m)" = x86_64 ]; then
-  step arm '.ci/run arm' "${product[@]}" "${ci[@]}" dist .ci/walk @commands_in_the_manual "$earlier_data"
+  step arm '.ci/run arm' "${headless[@]}" "${ci[@]}" dist .ci/walk @commands_in_the_manual "$earlier_data"
 else
   skip arm 'the step packages has tried this architecture'
 fi
-step chart '.ci/run chart' "${product[@]}" "${ci[@]}" dist
+step chart '.ci/run chart' "${headless[@]}" "${ci[@]}" dist
 if [ -x ../shared/promises/check ]; then
   step promises '.ci/run promises' "${product[@]}" "${ci[@]}" "$earlier_data"
 else
   skip promises 'there is no ../shared/promises'
 fi
-step apache-tests 'mvn -B -ntp -Pkafka-tests' "${product[@]}" tests/apache
-step client-twins client_twins "${product[@]}" tests/system
+step apache-tests 'mvn -B -ntp -Pkafka-tests' "${headless[@]}" tests/apache
+step client-twins client_twins "${headless[@]}" tests/system
 for number in $(seq -w $SWARMS); do
   step "swarm-$number" "swarm $number $SEEDS_IN_A_SWARM" "${simulated[@]}"
 done
-step operator 'operator 500' "${product[@]}" tests/system
-step streams-twins streams_twins "${product[@]}" libraries/streams-test
-step mutants tests/simulator/mutants.sh "${code[@]}"
+step operator 'operator 500' "${headless[@]}" tests/system
+step streams-twins streams_twins "${headless[@]}" libraries/streams-test
+step mutants tests/simulator/mutants.sh "${code[@]}" "${no_pages[@]}"
 if [ -x $FAULTS/run ]; then
   while read -r name; do
     step "faults-$name" "faults $name" "${product[@]}" dist "@files_in $FAULTS"
@@ -104,16 +112,16 @@ if [ -x $FAULTS/run ]; then
 else
   skip faults "there is no $FAULTS"
 fi
-step released-state "released_state $PREVIOUS_RELEASE" "${product[@]}" tests/system
-step soak "soak $PREVIOUS_RELEASE" "${product[@]}" tests/system
-step month '.ci/test system MonthOfUse' "${product[@]}" tests/system
-step move '.ci/test system MoveByTheManual' "${product[@]}" tests/system @commands_of_a_move
-step planted-bugs '.ci/test system PlantedBugsTest -Dplanted.count=200' "${product[@]}" tests/system tests/simulator
+step released-state "released_state $PREVIOUS_RELEASE" "${headless[@]}" tests/system
+step soak "soak $PREVIOUS_RELEASE" "${headless[@]}" tests/system
+step month '.ci/test system MonthOfUse' "${headless[@]}" tests/system
+step move '.ci/test system MoveByTheManual' "${headless[@]}" tests/system @commands_of_a_move
+step planted-bugs '.ci/test system PlantedBugsTest -Dplanted.count=200' "${headless[@]}" tests/system tests/simulator
 step slow-readers '.ci/test system SlowReadersTest -Dreaders=1000 -Dreaders.seconds=20 -Dreaders.p99.ms=1000' \
-  "${product[@]}" tests/system
-step calm '.ci/test system CalmUnderLoad -Dcalm.minutes=30 -Dcalm.busy=6 -Dcalm.idle.seconds=120' "${product[@]}" tests/system
-step values '.ci/test cli ValuesByEveryWayTest -Dvalues.count=10000' "${product[@]}" tools/cli
-step sql-memory '.ci/test cli SqlMemoryTest -Dsql.records=30000000' "${product[@]}" tools/cli
+  "${headless[@]}" tests/system
+step calm '.ci/test system CalmUnderLoad -Dcalm.minutes=30 -Dcalm.busy=6 -Dcalm.idle.seconds=120' "${headless[@]}" tests/system
+step values '.ci/test cli ValuesByEveryWayTest -Dvalues.count=10000' "${headless[@]}" tools/cli
+step sql-memory '.ci/test cli SqlMemoryTest -Dsql.records=30000000' "${headless[@]}" tools/cli
 step console-tabs console_tabs "${product[@]}" "${ci[@]}" tests/system
 # shellcheck source=.ci/release-benchmarks.sh
 . .ci/release-benchmarks.sh

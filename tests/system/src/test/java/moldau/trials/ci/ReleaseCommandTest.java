@@ -116,7 +116,9 @@ class ReleaseCommandTest {
         boolean emulatesArm = System.getProperty("os.arch").equals("amd64");
         assertEquals(emulatesArm ? List.of("packages", "arm", "manual") : List.of("packages", "manual"),
                 affectedBy("printf '```sh\\nls\\n```\\n' >> README.md"));
-        List<String> byConsole = affectedBy("install -D /dev/null services/console/src/main/resources/home.js");
+        assertEquals(List.of("lint", "verify", "services", "browser", "connect", "keycloak", "packages", "console-tabs",
+                "manual"), affectedBy("install -D /dev/null services/console/src/main/resources/web/home.js"));
+        List<String> byConsole = affectedBy("install -D /dev/null services/console/src/main/java/Console.java");
         assertTrue(byConsole.containsAll(List.of("browser", "soak")), byConsole::toString);
         assertFalse(byConsole.contains("swarm-01") || byConsole.contains("java-17"), byConsole::toString);
         List<String> byCi = affectedBy("echo >> .ci/run");
