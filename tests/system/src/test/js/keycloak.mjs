@@ -47,6 +47,9 @@ async function useConsole () {
 
   // After logging out, Keycloak asks for the password again.
   await page.getByRole('button', { name: 'Log out' }).click()
+  await button.waitFor()
+  // A console that remembers the logout would demand the password itself.
+  await page.evaluate(() => localStorage.clear())
   await button.click()
   await enterPassword()
   await page.getByText('Logged in as alice').waitFor()

@@ -40,10 +40,56 @@ await tab.evaluate(async () => {
 })
 await page.getByText('after two renewals').first().waitFor()
 
-await page.getByRole('button', { name: 'Log out' }).click()
+// The node and the provider are both so slow that the page's polls are refused meanwhile. A second refusal shows that
+// the page has stayed after the first.
+async function twoRefusedPolls() {
+  for (let polls = 0; polls < 2; polls++) {
+    await page.waitForResponse(response => response.url().endsWith('/api/summary') && response.status() === 401)
+  }
+}
+let logouts = 0
+await page.route('**/api/logout', async route => {
+  logouts++
+  const response = await route.fetch()
+  await twoRefusedPolls()
+  await route.fulfill({ response })
+})
+await page.route(/id_token_hint=/, async route => {
+  await twoRefusedPolls()
+  await route.continue()
+})
+await page.getByRole('button', { name: 'Log out' }).dblclick()
 await page.getByRole('button', { name: 'Leave' }).click()
+assert.equal(logouts, 1)
 await tab.getByRole('button', { name: 'Log in with single sign-on' }).waitFor()
-await page.getByRole('button', { name: 'Log in with single sign-on' }).click()
+const signOn = page.getByRole('button', { name: 'Log in with single sign-on' })
+await signOn.waitFor()
+// A console that remembers the logout would demand a new login itself.
+await page.evaluate(() => localStorage.clear())
+await signOn.click()
+await page.locator('#username').fill('alice')
+await page.keyboard.press('Enter')
+await page.getByText('Logged in as alice').waitFor()
+
+// A logout that fails leaves no data on any tab, and says so.
+await tab.goto(`${address}/topics`)
+await tab.getByText('invoices').first().waitFor()
+await page.route('**/api/logout', route => route.fulfill({ status: 404 }))
+await page.getByRole('button', { name: 'Log out' }).click()
+await page.getByText('Logging out failed, and you may still be logged in').waitFor()
+await tab.getByText('Logging out has not finished yet').waitFor()
+for (const each of [page, tab]) assert.doesNotMatch(await each.locator('body').innerText(), /invoices|alice/)
+await page.route('**/api/summary', route => route.fulfill({ status: 401 }), { times: 2 })
+await twoRefusedPolls()
+assert.ok(await page.getByText('Logging out failed').isVisible())
+
+// A reload resumes it. The provider does not learn of this logout, and must still ask who comes next.
+await page.route('**/api/logout', async route => {
+  await context.clearCookies({ name: /moldau/ })
+  await route.fulfill({ json: {} })
+})
+await page.reload({ waitUntil: 'commit' })
+await signOn.click()
 await page.locator('#username').waitFor()
 
 assert.deepEqual(errors, [])

@@ -1,4 +1,5 @@
 import { answered, failed } from './connection.js';
+import { askToLogIn, isLoggingOut } from './identity.js';
 import { unpressed } from './press.js';
 
 /** A node that hangs is as good as gone. */
@@ -20,15 +21,19 @@ export const mayPass = (fault) => !fault.status || fault.status >= 500;
 
 let renewal = null;
 
+/** A refresh token may be good for only one use, so tabs take turns with the requests that spend it. */
+export const inTurn = (send) => navigator.locks?.request('moldau-renewal', send) ?? send();
+
 /**
- * Renews a login by single sign-on. A refresh token may be good for only one use, so tabs take turns, and the response
- * is awaited even if the page is left. After a failure, the page waits a while before it asks again.
+ * Renews a login by single sign-on. The response is awaited even if the page is left. After a failure, the page waits a
+ * while before it asks again.
  */
 function renew() {
+  if (isLoggingOut()) return null;
   if (renewal) return renewal;
   const send = () => post('/api/login/renew', {}, { keepalive: true });
   const forget = () => (renewal = null);
-  renewal = navigator.locks?.request('moldau-renewal', send) ?? send();
+  renewal = inTurn(send);
   renewal.then(forget, () => setTimeout(forget, RETRY_MS));
   return renewal;
 }
@@ -48,9 +53,7 @@ export async function request(path, options) {
     response = await reach(path, options);
   }
   if (response.ok) return response;
-  // The session is over: whoever comes back sees this page again.
-  if (response.status === 401)
-    location.href = `login?to=${encodeURIComponent(location.pathname.slice(1) + location.search)}`;
+  if (response.status === 401) askToLogIn();
   const body = await response.json().catch(() => null);
   throw new Refused(response.status, body?.error ?? `HTTP ${response.status}`);
 }

@@ -2,31 +2,55 @@
    and loaded anew when that user has logged out, or when somebody else has logged in. */
 
 const KEY = 'moldau-user';
+/** Its value is `begun` or `done` from the click on "Log out" until the next login. */
+const LOGOUT_KEY = 'moldau-logout';
 
-function stored() {
+function stored(key) {
   try {
-    return localStorage.getItem(KEY);
+    return localStorage.getItem(key);
   } catch {
     return null;
   }
 }
 
-const loadedFor = stored();
-let named;
+function store(key, value) {
+  try {
+    if (value === null) localStorage.removeItem(key);
+    else localStorage.setItem(key, value);
+  } catch {
+    /* The browser's other pages learn it from the node instead. */
+  }
+}
 
-function startAnew() {
+const loadedFor = stored(KEY);
+let named;
+/** The page that logs out must go nowhere else, because that would cancel its visit to the identity provider. */
+let isPageHeld = false;
+
+export function beginLogout() {
+  isPageHeld = true;
+  store(LOGOUT_KEY, 'begun');
+}
+
+export const releasePage = () => (isPageHeld = false);
+export const isLoggingOut = () => isPageHeld || stored(LOGOUT_KEY) === 'begun';
+export const hasAskedToLogOut = () => stored(LOGOUT_KEY) !== null;
+
+export function startAnew() {
+  if (isPageHeld) return;
   document.body.style.display = 'none';
   location.reload();
 }
 
+/** The session is over: whoever comes back sees this page again. */
+export function askToLogIn() {
+  if (!isLoggingOut()) location.href = `login?to=${encodeURIComponent(location.pathname.slice(1) + location.search)}`;
+}
+
 /** Tells the browser's other pages who has logged in; null for nobody. */
 export function announce(user) {
-  try {
-    if (user === null) localStorage.removeItem(KEY);
-    else localStorage.setItem(KEY, user);
-  } catch {
-    /* Those pages learn it from the node instead. */
-  }
+  store(LOGOUT_KEY, user === null ? 'done' : null);
+  store(KEY, user);
 }
 
 /** Takes the user whom the node names. */
@@ -36,9 +60,13 @@ export function noteUser(user) {
 }
 
 /** A page that is frozen or in the cache misses the storage's event, so it also checks when it returns. */
-export function leaveWithUser() {
-  const check = () => stored() !== loadedFor && startAnew();
+export function onChangeOfUser(check) {
   addEventListener('storage', check);
   addEventListener('pageshow', check);
   document.addEventListener('visibilitychange', () => document.hidden || check());
+}
+
+export function leaveWithUser() {
+  addEventListener('pagehide', releasePage);
+  onChangeOfUser(() => stored(KEY) !== loadedFor && startAnew());
 }

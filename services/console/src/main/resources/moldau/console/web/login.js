@@ -1,7 +1,7 @@
 import { $, h, mark, put } from './dom.js';
 import { params } from './address.js';
 import { get, post } from './api.js';
-import { announce } from './identity.js';
+import { announce, hasAskedToLogOut } from './identity.js';
 import './theme.js';
 
 /** The page that was asked for, with its query; never one of another site. */
@@ -26,7 +26,9 @@ function providerButton() {
   const begin = async () => {
     wrong.textContent = '';
     try {
-      location.href = (await post('/api/login/begin', { to: wanted() })).next;
+      const { next } = await post('/api/login/begin', { to: wanted() });
+      // The provider may have missed the logout, and would then let the next person in as the last one.
+      location.href = hasAskedToLogOut() ? `${next}&prompt=login` : next;
     } catch (fault) {
       complain(fault);
     }

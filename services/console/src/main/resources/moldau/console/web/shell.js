@@ -1,8 +1,9 @@
 /* What surrounds every page: navigation, the cluster's name, keys that work everywhere. */
 import { $, h, icon, mark, put } from './dom.js';
 import { fmt } from './format.js';
-import { post, watch } from './api.js';
-import { announce, leaveWithUser, noteUser } from './identity.js';
+import { watch } from './api.js';
+import { leaveWithUser, noteUser } from './identity.js';
+import { followLogout, logOut } from './logout.js';
 import { copy, say } from './talk.js';
 import { flipTheme } from './theme.js';
 import { openPalette } from './palette.js';
@@ -21,15 +22,6 @@ const PAGES = [
 ];
 /** Behind by more than this is worth a colour. */
 export const LATE_MS = 60_000;
-
-const leave = () =>
-  post('/api/logout', {}).then(
-    ({ next }) => {
-      announce(null);
-      location.href = next ?? 'login';
-    },
-    (fault) => say(`Logging out failed. ${fault.message}.`, 4000),
-  );
 
 const outage = h('div.banner.bad-b', { id: 'outage', role: 'status' });
 
@@ -99,6 +91,7 @@ export function frame(current, told = () => {}) {
   const here = document.querySelector('.nav [aria-current]');
   if (here && isPhone) here.closest('.nav').scrollLeft = here.getBoundingClientRect().left - innerWidth / 2;
   leaveWithUser();
+  followLogout();
   watch('/api/summary', 2000, (summary) => {
     noteUser(summary.user);
     for (const each of names) {
@@ -111,7 +104,7 @@ export function frame(current, told = () => {}) {
       who.hidden = false;
       who.append(
         h('span.cut', { title: summary.user }, `Logged in as ${summary.user}`),
-        h('button.btn.bare.tiny', { onclick: leave }, 'Log out'),
+        h('button.btn.bare.tiny', { onclick: logOut }, 'Log out'),
       );
     }
     $('n-topics').textContent = fmt.int(summary.topics);
