@@ -8,9 +8,11 @@
 SCRIPTS=tests/system/benchmarks
 TEST_OUTPUT=tests/system/target/surefire-reports
 
+# The node runs in the test's JVM, which lacks the optimizing compiler unless it gets the launcher's options.
 delayed_jobs() {
+  local jvm="-Dsurefire.args='$JAVA_FLAGS -Dmoldau.checks=all -Xmx1g -XX:+UseSerialGC'"
   printed '^A (log|group) ' \
-    '.ci/test system DelayedJobsTest -Djobs=200000 -Djobs.partitions=12 -Djobs.seconds=60 -Djobs.late.ms=2000' \
+    ".ci/test system DelayedJobsTest -Djobs=200000 -Djobs.partitions=12 -Djobs.seconds=60 -Djobs.late.ms=2000 $jvm" \
     $TEST_OUTPUT/moldau.trials.node.DelayedJobsTest-output.txt
 }
 
