@@ -28,6 +28,12 @@ sql() { . .ci/install.sh && need jq && need /usr/bin/time time && printed 'peak 
 
 parallel_consumer() { printed '^one at a time ' $SCRIPTS/parallel-consumer.sh; }
 
+analytics() {
+  . .ci/install.sh && install_browser && printed ' page views, .* imported after |^the (service|report) |^live heap: ' \
+    ".ci/test system 'AccessLogImportTest#anImport*' -Danalytics.lines=1000000" \
+    $TEST_OUTPUT/moldau.trials.analytics.AccessLogImportTest-output.txt
+}
+
 memory() { find_lib && train && printed ' MB resident$' "./moldau run $SCRIPTS/machine/MachineBenchmark.java load"; }
 
 floors() { printed ' of CPU per ' "./moldau run $SCRIPTS/FloorBenchmark.java target"; }
@@ -74,6 +80,7 @@ benchmark deployment 'Deploying a Streams application' deployment "${headless[@]
 benchmark embedded 'Embedded broker' embedded "${headless[@]}" $SCRIPTS libraries/embedded
 benchmark sql-speed SQL sql "${headless[@]}" $SCRIPTS
 benchmark parallel-consumer 'Parallel consumer' parallel_consumer "${headless[@]}" $SCRIPTS
+benchmark analytics 'Web analytics' analytics "${product[@]}" "${ci[@]}" tests/system
 benchmark memory 'Memory under load' memory "${headless[@]}" $SCRIPTS
 benchmark floors 'Floors: the kernel and the JDK alone' floors "${headless[@]}" $SCRIPTS
 for brokers in 10 50; do
