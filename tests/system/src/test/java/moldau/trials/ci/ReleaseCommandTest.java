@@ -117,7 +117,8 @@ class ReleaseCommandTest {
         assertEquals(emulatesArm ? List.of("packages", "arm", "manual") : List.of("packages", "manual"),
                 affectedBy("printf '```sh\\nls\\n```\\n' >> README.md"));
         assertEquals(List.of("lint", "verify", "services", "browser", "connect", "keycloak", "packages", "console-tabs",
-                "manual"), affectedBy("install -D /dev/null services/console/src/main/resources/web/home.js"));
+                "analytics", "manual"),
+                affectedBy("install -D /dev/null services/console/src/main/resources/web/home.js"));
         List<String> byConsole = affectedBy("install -D /dev/null services/console/src/main/java/Console.java");
         assertTrue(byConsole.containsAll(List.of("browser", "soak")), byConsole::toString);
         assertFalse(byConsole.contains("swarm-01") || byConsole.contains("java-17"), byConsole::toString);
