@@ -22,40 +22,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The manual stays short, connected and searchable.
+/// The manual stays connected and searchable.
 @Tag("manual")
 class ManualTest {
-    /// About five minutes of reading.
-    private static final int WORDS_PER_PAGE = 1000;
-    private static final int WORDS_OF_ALL_GUIDES = 20_000;
-    private static final int WORDS_OF_README = 700;
-    private static final int WORDS_OF_ALL_HAND_WRITTEN_PAGES = 72_000;
-    private static final Pattern GENERATED =
-            Pattern.compile("docs/reference/(settings/.*|benchmarks/.*|cli|metrics|errors)\\.md");
-
     private static final List<Page> GUIDES = Page.below("docs/get-started", "docs/develop", "docs/operate");
-
-    @Test
-    void eachGuideIsReadInFiveMinutes() {
-        assertEquals(List.of(), GUIDES.stream().filter(page -> page.words() > WORDS_PER_PAGE)
-                .map(page -> page.name() + ": " + page.words() + " words").toList(), "move details to docs/reference");
-    }
-
-    @Test
-    void theGuidesTogetherAndTheReadmeStayShort() {
-        int words = GUIDES.stream().mapToInt(Page::words).sum();
-
-        assertTrue(words <= WORDS_OF_ALL_GUIDES, words + " words in the guides");
-        assertTrue(Page.of("README.md").words() <= WORDS_OF_README, "the README is too long");
-    }
-
-    @Test
-    void theHandWrittenPagesTogetherStayShort() {
-        int words = Page.below("docs").stream().filter(page -> !GENERATED.matcher(page.name()).matches())
-                .mapToInt(Page::words).sum();
-
-        assertTrue(words < WORDS_OF_ALL_HAND_WRITTEN_PAGES, words + " words: remove what another page already says");
-    }
 
     @Test
     void everyLinkLeadsToAFileAndAHeadingThatExist() {

@@ -55,11 +55,6 @@ record Page(Path file, String text) {
         return ROOT.relativize(file).toString();
     }
 
-    /// Counts as `wc -w` does.
-    int words() {
-        return text.strip().split("\\s+").length;
-    }
-
     /// The part from a heading of the second level up to the next one.
     Page section(String heading) {
         int from = text.indexOf("\n## " + heading + "\n");
