@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.TestInstance;
 /// The picture in docs/internals/architecture.md, held by a machine: arrows between modules point down only,
 /// packages make no circles, and only `moldau.base.os` touches clocks, threads, files and sockets.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> MACHINERY =
             resideInAnyPackage("moldau.client.engine..", "moldau.client.net..", "moldau.streams.engine..");

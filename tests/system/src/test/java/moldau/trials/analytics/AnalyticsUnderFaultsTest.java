@@ -31,12 +31,15 @@ import moldau.test.Moldau;
 import moldau.test.RequestKind;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// How page views get into their topic while the broker refuses requests.
 @Timeout(180)
+@Tag("long")
+@Tag("services")
 class AnalyticsUnderFaultsTest {
     private static final String SITE = "a.example";
     private static final PageView VIEW = PageView.parse("{\"page\":\"/\"}".getBytes(StandardCharsets.UTF_8), SITE);

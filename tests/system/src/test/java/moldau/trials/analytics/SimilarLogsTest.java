@@ -32,6 +32,7 @@ import moldau.client.TopicPartition;
 import moldau.test.Moldau;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Access logs that begin with the same request: those of two servers both count, and a copy of one counts once.
 @Timeout(180)
+@Tag("long")
+@Tag("services")
 class SimilarLogsTest {
     private static final String CHECK =
             "10.0.0.1 - - [01/Mar/2026:00:00:01 +0000] \"HEAD /healthz HTTP/1.1\" 200 2 \"-\" \"checker\"\n";

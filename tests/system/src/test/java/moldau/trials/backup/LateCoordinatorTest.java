@@ -11,9 +11,12 @@ import moldau.client.TopicPartition;
 import moldau.test.Moldau;
 import moldau.test.RequestKind;
 import moldau.trials.backup.Site.Said;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
+@Tag("services")
 class LateCoordinatorTest {
     @Test
     void aRestoreWaitsUntilTheCoordinatorKnowsTheNewTopic(@TempDir Path backups) {

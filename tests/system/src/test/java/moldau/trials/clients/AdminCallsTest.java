@@ -70,10 +70,13 @@ import moldau.trials.nodes.FreePort;
 import moldau.trials.tools.LoneNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Kafka's `Admin` against one node: features, quorum, quotas, directories, members, tokens, and how calls end.
+@Tag("long")
+@Tag("libraries")
 class AdminCallsTest {
     private static final String LOGIN =
             "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"ann\" password=\"secret\"";

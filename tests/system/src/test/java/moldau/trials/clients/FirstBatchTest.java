@@ -24,10 +24,13 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.ProduceResponse;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Which sequence a partition takes from a producer that it does not know.
+@Tag("long")
+@Tag("libraries")
 class FirstBatchTest {
     private static final String LISTENERS =
             "PLAINTEXT://127.0.0.1:" + FreePort.next() + ",CONTROLLER://127.0.0.1:" + FreePort.next();

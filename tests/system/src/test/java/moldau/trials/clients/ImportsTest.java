@@ -12,11 +12,14 @@ import moldau.client.Admin;
 import moldau.trials.tools.LoneNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A program for Apache Kafka's client sees the same with ours, once `moldau migrate imports` has changed its
 /// imports. Both talk to one node of ours.
+@Tag("long")
+@Tag("libraries")
 class ImportsTest {
     @TempDir
     private Path home;

@@ -18,10 +18,13 @@ import moldau.client.consumer.KafkaConsumer;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.trials.tools.LoneNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Producer and consumer use the arrays of batches and answers again. No record may notice.
+@Tag("long")
+@Tag("libraries")
 class LargeAnswersTest {
     private static final int PARTITIONS = 3;
     private static final int EACH = 5_000;

@@ -34,12 +34,15 @@ import moldau.wire.message.UpdateFeaturesRequest;
 import moldau.wire.message.UpdateFeaturesResponse;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Our own producer's transactions, of both kinds: with an epoch for each (KIP-890) and without.
+@Tag("long")
+@Tag("libraries")
 class OwnTransactionsTest {
     private static final String[] SETTINGS = {"transaction.state.log.num.partitions=3"};
     private static final byte UPGRADE = 1;

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Parallel consumers in groups on a node. Each topic has a group of its name, and the values of each key count from 0.
 @Timeout(180)
+@Tag("long")
 @Tag("libraries")
 class ParallelGroupTest {
     /// Less than the default, which a consumer has to find out.
@@ -246,7 +247,6 @@ class ParallelGroupTest {
     }
 
     @Test
-    @Tag("long")
     void afterKill9EachKeyGoesOnInOrderAndNothingIsSkipped() throws Exception {
         int keys = 1000;
         int rounds = Integer.getInteger("parallel.rounds", 60);

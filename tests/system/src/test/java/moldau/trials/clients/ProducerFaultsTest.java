@@ -52,12 +52,15 @@ import moldau.wire.message.UpdateFeaturesRequest;
 import moldau.wire.message.UpdateFeaturesResponse;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What goes wrong for our producer on a real node, and what it tells of itself. Each test has a topic of its own.
+@Tag("long")
+@Tag("libraries")
 class ProducerFaultsTest {
     /// Takes no record of more than 900 bytes.
     private static final String NARROW = "narrow";

@@ -48,6 +48,7 @@ import moldau.test.Moldau;
 import moldau.trials.tools.LoneNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +59,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /// Our share consumer on a node: what each call sends, returns and throws.
 @Timeout(120)
+@Tag("long")
+@Tag("libraries")
 class ShareConsumerCallsTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final Duration SHORT = Duration.ofMillis(150);

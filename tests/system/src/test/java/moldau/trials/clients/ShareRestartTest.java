@@ -14,6 +14,7 @@ import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import moldau.trials.nodes.FreePort;
 import moldau.trials.tools.LoneNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,8 @@ import moldau.client.admin.OffsetSpec;
 
 /// What a share group keeps when its node starts anew from a state log that has been cut.
 @Timeout(120)
+@Tag("long")
+@Tag("libraries")
 class ShareRestartTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final TopicPartition QUIET = new TopicPartition("quiet", 0);

@@ -36,10 +36,13 @@ import moldau.client.producer.ProducerRecord;
 import moldau.trials.node.NodeProcess;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The typed administrator's calls for rules of access, log-ins and transactions, against our node.
+@Tag("long")
+@Tag("libraries")
 class TypedAdminTest {
     private static final AccessControlEntry ALICE_READS =
             new AccessControlEntry("User:alice", "*", AclOperation.READ, AclPermissionType.ALLOW);

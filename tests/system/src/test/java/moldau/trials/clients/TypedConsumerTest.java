@@ -55,6 +55,7 @@ import moldau.client.producer.ProducerRecord;
 import moldau.trials.tools.LoneNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +63,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The consumer under Kafka's names, on a node whose topic has ten records: how it ends, and what it tells of itself.
+@Tag("long")
+@Tag("libraries")
 public class TypedConsumerTest {
     private static final TopicPartition PARTITION = new TopicPartition("t", 0);
     private static final AtomicInteger GROUPS = new AtomicInteger();

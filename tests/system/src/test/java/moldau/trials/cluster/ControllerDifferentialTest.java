@@ -34,6 +34,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.ElectLeadersRequestData;
 import org.apache.kafka.common.message.ListPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.UpdateFeaturesRequestData;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Brokers that register, beat, stop, die and come back, operators that create, reassign and elect,
@@ -43,6 +44,7 @@ import org.junit.jupiter.api.Test;
 /// Left to chance by both, and so given by hand here: ids of topics (ours takes theirs) and
 /// placement (replicas are assigned). Where we differ on purpose the trial does not go; each such
 /// place says so.
+@Tag("long")
 class ControllerDifferentialTest {
     private static final int SEEDS = Integer.getInteger("moldau.seeds", 40);
     private static final int FIRST = Integer.getInteger("moldau.seed", 0);

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import moldau.trials.node.NodeProcess;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Our node answers in groups of the consumer protocol what Apache Kafka answered to the same
 /// requests in the same order, and writes the same records. [Recording] wrote the transcripts but for
 /// `expressions`, which is our own: Apache's resolves expressions a moment later.
+@Tag("long")
 class GroupTranscriptsTest {
     private static final List<String> NAMES = List.of("heartbeats", "dance", "static", "subscriptions",
             "offsets", "seen", "assignors", "migration", "limits", "expressions");

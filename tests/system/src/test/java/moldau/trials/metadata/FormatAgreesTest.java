@@ -29,11 +29,13 @@ import moldau.state.cluster.Features;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What we format is, byte for byte, what Apache Kafka's tool makes of the same wishes: ids drawn
 /// by chance, times, and the checksums over them aside.
+@Tag("long")
 class FormatAgreesTest {
     private static final String CLUSTER = "MkU3OEVBNTcwNTJENDM2Qg";
     private static final String ID_1 = "JcVS81FPRRmpLAq_4fv81Q";

@@ -49,6 +49,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// A node with an authorizer, and Apache Kafka's clients who may do little: the topic `open` may be seen
 /// and read, and the group `readers` joined. There is a topic `secret`, too.
+@Tag("long")
 class AccessTest {
     private static final String AUTHORIZER =
             "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer";

@@ -55,12 +55,14 @@ import org.apache.kafka.common.requests.DescribeQuorumRequest;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Questions that no ordinary client asks, and what Apache Kafka 4.4.0 answered.
+@Tag("long")
 class AnswersTest {
     private static final Uuid UNKNOWN = new Uuid(7, 8);
 

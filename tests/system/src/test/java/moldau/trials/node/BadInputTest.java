@@ -40,11 +40,13 @@ import moldau.wire.message.ResponseHeader;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a client may send wrong, on raw sockets: each gets its error or a closed connection, and the
 /// node goes on serving others (security T1-T7, T11; behaviours A).
+@Tag("long")
 class BadInputTest {
     private static final int ANSWER_MS_MAX = 30_000;
 

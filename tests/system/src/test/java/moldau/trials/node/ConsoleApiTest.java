@@ -27,10 +27,13 @@ import moldau.trials.nodes.RunningNode;
 import moldau.trials.tools.LoneNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What the console's pages are told.
+@Tag("long")
+@Tag("services")
 class ConsoleApiTest {
     @TempDir
     static Path home;

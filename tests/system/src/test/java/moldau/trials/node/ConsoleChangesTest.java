@@ -32,10 +32,13 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What the console's forms send, and what Apache's admin client finds afterwards.
+@Tag("long")
+@Tag("services")
 class ConsoleChangesTest {
     @TempDir
     static Path home;

@@ -40,11 +40,14 @@ import moldau.test.Moldau;
 import moldau.test.RequestKind;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// How the console's API reads records, counts them and follows them, and its groups and quotas.
 @Timeout(120)
+@Tag("long")
+@Tag("services")
 class ConsoleReadingTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final HttpClient HTTP = HttpClient.newHttpClient();

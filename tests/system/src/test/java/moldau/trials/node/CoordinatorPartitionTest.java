@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.SplittableRandom;
 import org.apache.kafka.common.utils.Utils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Brokers of both makes look for a group, and find its offsets on disk, in one partition.
+@Tag("long")
 class CoordinatorPartitionTest {
     @Test
     void groupsLieWhereApacheHasThem() {

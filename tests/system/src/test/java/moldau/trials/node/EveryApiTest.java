@@ -34,6 +34,7 @@ import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Every api that the node offers, at every version: requests drawn from Apache's schema are each
 /// answered in bytes that Apache's parser reads to the last, or cost their sender the connection;
 /// none is a bug of ours (security T3-T5, T7, T9).
+@Tag("long")
 class EveryApiTest {
     private static final int REQUESTS_PER_VERSION = 30;
     /// Long enough to be parked, short enough for a test.

@@ -18,10 +18,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// More logs than a start opens before it serves, and than a stop syncs one by one.
+@Tag("long")
 class ManyPartitionsTest {
     private static final int PARTITIONS = 600;
     private static final TopicPartition CUT = new TopicPartition("many", PARTITIONS - 1);

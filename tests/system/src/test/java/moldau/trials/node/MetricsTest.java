@@ -41,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// What a node tells those who watch it, compared with what Apache Kafka's clients did to it.
 @Timeout(120)
+@Tag("long")
 @Tag("manual")
 class MetricsTest {
     private static final int RECORDS = 40;

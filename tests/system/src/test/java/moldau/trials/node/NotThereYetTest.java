@@ -22,10 +22,12 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Apache Kafka's clients, asking for what this version has not: they are told at once, and why.
+@Tag("long")
 class NotThereYetTest {
     @TempDir
     static Path home;

@@ -25,12 +25,14 @@ import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.message.SyncGroupResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Who may commit and read offsets of a classic group, at every version: by the state of the group, what
 /// member the request claims to be, in which generation, as which instance. `offset-answers.txt` is what
 /// Apache Kafka 4.3.1 answered to the same requests in the same order.
+@Tag("long")
 class OffsetAnswersTest {
     private static final short COMMIT_MIN = 2;
     private static final short INSTANCES_SINCE = 7;

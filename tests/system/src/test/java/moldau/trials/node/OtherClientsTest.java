@@ -13,11 +13,13 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Clients written by others in other languages. Skipped, and said so, where they are not installed:
 /// `.ci/run` installs them.
+@Tag("long")
 class OtherClientsTest {
     @TempDir
     static Path home;

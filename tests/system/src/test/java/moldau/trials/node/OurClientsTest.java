@@ -33,10 +33,12 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Our own producer, consumer and admin client against our node, side by side with Apache's.
+@Tag("long")
 class OurClientsTest {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int RECORDS = 20_000;

@@ -36,11 +36,13 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Replicas move between the log directories of a broker, asked by Apache Kafka's Admin, and nothing
 /// that was acknowledged is lost or changed.
+@Tag("long")
 class ReplicaMovesTest {
     private static final TopicPartition PARTITION = new TopicPartition("moving", 0);
     private static final TopicPartitionReplica REPLICA = new TopicPartitionReplica("moving", 0, 1);

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import moldau.trials.tools.LoneNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,6 +43,7 @@ import java.nio.charset.StandardCharsets;
 
 /// Share groups as Apache Kafka's own share consumer and admin client find them.
 @Timeout(120)
+@Tag("long")
 class ShareGroupsTest {
     @TempDir
     static Path home;

@@ -16,11 +16,13 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.message.ListTransactionsRequestData;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What transactional producers of all ages are answered, in order and out of it: the same by our node as by
 /// Apache Kafka's.
+@Tag("long")
 class TransactionAnswersTest {
     private static final int MINUTE_MS = 60_000;
 

@@ -12,9 +12,11 @@ import moldau.trials.tools.LoneNode;
 import moldau.wire.Errors;
 import moldau.wire.message.AddPartitionsToTxnRequest;
 import moldau.wire.message.AddPartitionsToTxnResponse;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class UnknownTransactionTopicTest {
     private static final short FOR_CLIENTS = 3;
 

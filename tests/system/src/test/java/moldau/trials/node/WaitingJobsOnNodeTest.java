@@ -30,12 +30,14 @@ import moldau.client.producer.ProducerRecord;
 import moldau.trials.tools.LoneNode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Many waiting jobs on a real node that has half a megabyte of memory for them.
 @Timeout(120)
+@Tag("long")
 class WaitingJobsOnNodeTest {
     private static final String NEXT_CENTURY = "2100-01-01T00:00:00Z";
 

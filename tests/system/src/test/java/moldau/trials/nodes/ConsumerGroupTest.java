@@ -23,6 +23,7 @@ import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A group of the consumer protocol (KIP-848) on three brokers: it goes on when its coordinator is killed,
 /// and shares its partitions anew with whoever comes and goes.
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
+@Tag("long")
 class ConsumerGroupTest {
     private static final String GROUP = "sharers";
     private static final int PARTITIONS = 6;

@@ -23,12 +23,14 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What a broker that follows says to those who ask it instead of the leader (KIP-392, KIP-320).
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Tag("long")
 class FollowersAnswerTest {
     private static final int EPOCH = 0;
     private static final int NO_EPOCH = -1;

@@ -7,9 +7,11 @@ import java.nio.file.Path;
 import moldau.base.Containment;
 import moldau.base.fault.Planted;
 import moldau.base.os.OsWorld;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class HaltWatchTest {
     /// Contains a planted bug, and then a real one.
     public static void main(String[] args) {

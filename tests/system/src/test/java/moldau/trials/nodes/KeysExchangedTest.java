@@ -16,12 +16,14 @@ import moldau.client.Admin;
 import moldau.client.Event;
 import moldau.client.Producer;
 import moldau.client.Refused;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node takes another certificate into use while it runs, and who is connected notices nothing.
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("long")
 class KeysExchangedTest {
     private static final Wish NODE = Wish.of("CN=node", "127.0.0.1");
 

@@ -30,12 +30,14 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A listener with TLS and a log-in is added to a node that runs, used, kept over a restart, and taken away.
 @Timeout(value = 120, unit = TimeUnit.SECONDS)
+@Tag("long")
 class ListenersChangeTest {
     private static final ConfigResource NODE = new ConfigResource(ConfigResource.Type.BROKER, "1");
     private static final String JAAS = "org.apache.kafka.common.security.plain.PlainLoginModule required ";

@@ -28,11 +28,13 @@ import moldau.wire.message.SaslAuthenticateResponse;
 import moldau.wire.message.SaslHandshakeRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// In whatever order somebody says what belongs to a log-in: nothing is told before a password was right, and never
 /// by a connection on which something was wrong.
+@Tag("long")
 class LogInOrderTest {
     private static final int LENGTH = 4;
 

@@ -22,12 +22,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A controller and a broker in two nodes do what one node with both roles does.
 @Timeout(value = 60, unit = TimeUnit.SECONDS)
+@Tag("long")
 class OneRoleEachTest {
     @TempDir
     Path dir;

@@ -9,12 +9,14 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import moldau.trials.nodes.Member.Make;
 import moldau.trials.nodes.ThreeVoters.Voting;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three voters in three processes: when the active controller is killed, another takes over.
 @Timeout(value = 400, unit = TimeUnit.SECONDS)
+@Tag("long")
 class QuorumTest {
     @TempDir
     Path dir;

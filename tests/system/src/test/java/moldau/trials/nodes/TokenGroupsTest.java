@@ -51,10 +51,12 @@ import org.apache.kafka.clients.admin.CreateDelegationTokenOptions;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The groups and the lifetime of a token, on a broker with single sign-on whose controller is another node.
+@Tag("long")
 class TokenGroupsTest {
     private static final String MODULE = "org.apache.kafka.common.security.";
     private static final long HOUR_MS = 3_600_000;

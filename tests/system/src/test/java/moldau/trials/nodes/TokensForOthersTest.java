@@ -21,10 +21,12 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.token.delegation.DelegationToken;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Somebody with the right to has tokens made by which others act (KIP-373), and nobody else has.
+@Tag("long")
 class TokensForOthersTest {
     private static final String MODULE = "org.apache.kafka.common.security.";
     private static final KafkaPrincipal ALICE = new KafkaPrincipal("User", "alice");

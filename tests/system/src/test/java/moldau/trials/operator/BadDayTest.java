@@ -23,10 +23,13 @@ import moldau.log.tier.KeyRing;
 import moldau.server.backup.BackupLocation;
 import moldau.trials.operator.Workplace.Said;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What backups, restores and mirrors do in situations that the random operator meets seldom or never.
+@Tag("long")
+@Tag("services")
 class BadDayTest {
     private static final String LOCATION = "s3://backups/west";
 

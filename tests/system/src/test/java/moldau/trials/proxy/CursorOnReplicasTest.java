@@ -24,11 +24,14 @@ import moldau.trials.nodes.FreePort;
 import moldau.trials.proxy.ProxyUser.Reply;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// The REST proxy neither refuses nor rewinds a cursor on the word of one node, which may be behind the others.
 @Timeout(180)
+@Tag("long")
+@Tag("services")
 class CursorOnReplicasTest {
     private static MoldauCluster cluster;
     private static RestProxy proxy;

@@ -47,6 +47,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -54,6 +55,8 @@ import org.junit.jupiter.api.Timeout;
 /// The REST proxy and the console within a small share of the heap.
 @Timeout(120)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
+@Tag("services")
 class HttpMemoryTest {
     private static final int MIB = 1 << 20;
     private static final ServiceMemory MEMORY = new ServiceMemory(8 * MIB);

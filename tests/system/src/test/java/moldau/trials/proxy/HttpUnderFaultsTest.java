@@ -31,11 +31,14 @@ import moldau.trials.proxy.ProxyUser.Exchange;
 import moldau.trials.proxy.ProxyUser.Reply;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// The REST proxy and the console's charts and exports, on a broker with faults and with a registry that is down.
 @Timeout(180)
+@Tag("long")
+@Tag("services")
 class HttpUnderFaultsTest {
     private static final String CHUNKED = "Transfer-Encoding: chunked";
     private static final String NOT_SENT = "the record was not sent, because an earlier one failed";

@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// The routes of the REST proxy, on a node without authentication.
 @Timeout(180)
+@Tag("long")
 @Tag("services")
 class RestProxyTest {
     private static final String V2_JSON = "Content-Type: application/vnd.kafka.json.v2+json";
@@ -570,7 +571,6 @@ class RestProxyTest {
     }
 
     @Test
-    @Tag("long")
     void confluentsClientForNodeRunsUnchanged() throws Exception {
         String modules = System.getenv("MOLDAU_KAFKA_REST_JS");
         Assumptions.assumeTrue(modules != null, "kafka-rest is not installed");

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// The console of a node that is reached by TLS and a password only: who looks at it has their own rights there,
 /// and who watches over the node needs none.
 @Timeout(180)
+@Tag("long")
 @Tag("services")
 class ConsoleLogInTest {
     private static final String PASSWORD = "of \"admin\"";
@@ -234,7 +235,6 @@ class ConsoleLogInTest {
 
     /// The certificate of the test expires tomorrow, which the node reports within ten seconds.
     @Test
-    @Tag("long")
     void warningsAboutTheNodeNeedDescribeOnTheCluster() throws Exception {
         try (var bob = new Visitor(); var admin = new Visitor()) {
             bob.logIn("bob", "b");
@@ -293,7 +293,6 @@ class ConsoleLogInTest {
     }
 
     @Test
-    @Tag("long")
     @Tag("browser")
     void aBrowserIsLedToTheLogInAndBack() throws Exception {
         Browser.walk(home, "console.mjs", pages, "orders", "readers", "paid by nobody", "admin", PASSWORD);

@@ -57,10 +57,12 @@ import org.apache.kerby.kerberos.kerb.KrbException;
 import org.apache.kerby.kerberos.kerb.server.SimpleKdcServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node where everybody logs in by Kerberos, the node itself too, beside a KDC.
+@Tag("long")
 class KerberosTest {
     private static final String REALM = "MOLDAU.TEST";
     private static final String CONF = "java.security.krb5.conf";

@@ -37,12 +37,14 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A node by whose listeners nobody comes in without a password, with Apache Kafka's client, librdkafka and ours.
+@Tag("long")
 class SaslTest {
     /// Must not be found in anything the node says.
     private static final String CANARY = "canary,=\"secret";

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// `moldau server invite`, and `moldau --secure --join` on other machines.
 @Timeout(value = 300, unit = TimeUnit.SECONDS)
+@Tag("long")
 @Tag("services")
 class SecureJoinTest {
     private static final Pattern ADDRESS = Pattern.compile("--secure --join (\\S+)");
@@ -79,7 +80,6 @@ class SecureJoinTest {
     }
 
     @Test
-    @Tag("long")
     void aFourthNodeIsABrokerAndEveryNodeCanGetANewCertificate() throws Exception {
         try (var first = new Machine(home.resolve("a")); var second = new Machine(home.resolve("b"));
                 var third = new Machine(home.resolve("c")); var fourth = new Machine(home.resolve("d"))) {

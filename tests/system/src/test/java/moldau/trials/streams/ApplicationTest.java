@@ -13,10 +13,13 @@ import moldau.streams.state.KeyValueStore;
 import moldau.streams.state.Stores;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Applications on a node, from topic to topic.
+@Tag("long")
+@Tag("libraries")
 class ApplicationTest {
     @TempDir
     Path home;

@@ -37,6 +37,7 @@ import moldau.streams.query.Position;
 import moldau.streams.query.StateQueryRequest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +45,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// An application that begins far behind its topics, which the test driver cannot show.
+@Tag("long")
+@Tag("libraries")
 class CatchingUpTest {
     @TempDir
     static Path home;

@@ -36,10 +36,13 @@ import moldau.trials.nodes.FreePort;
 import moldau.trials.torture.Proxy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What queries and browsers get while instances come and go, and while the cluster does not answer.
+@Tag("long")
+@Tag("libraries")
 class ChangingInstancesTest {
     @TempDir
     Path home;

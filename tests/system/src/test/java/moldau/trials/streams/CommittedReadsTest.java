@@ -18,10 +18,13 @@ import moldau.streams.query.StateQueryRequest;
 import moldau.streams.state.QueryableStoreTypes;
 import moldau.streams.state.ReadOnlyKeyValueStore;
 import moldau.streams.state.Stores;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Under exactly-once changes wait for their commit, which comes early if they are many.
+@Tag("long")
+@Tag("libraries")
 class CommittedReadsTest {
     @TempDir
     Path home;

@@ -14,10 +14,13 @@ import moldau.streams.state.QueryableStoreTypes;
 import moldau.streams.state.ReadOnlyKeyValueStore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Stores that move between instances, and copies that are there already when they are needed.
+@Tag("long")
+@Tag("libraries")
 class CopiesTest {
     @TempDir
     Path home;

@@ -18,10 +18,13 @@ import moldau.streams.kstream.KTable;
 import moldau.streams.kstream.TimeWindows;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Programs of the DSL on a node: windows, topics between tasks, tables.
+@Tag("long")
+@Tag("libraries")
 class DslTest {
     @TempDir
     Path home;

@@ -21,10 +21,13 @@ import moldau.streams.state.KeyValueStore;
 import moldau.streams.state.Stores;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Under exactly-once, each record counts once, however often threads fail in the middle.
+@Tag("long")
+@Tag("libraries")
 class ExactlyOnceTest {
     private static final int KEYS = 10;
 

@@ -52,12 +52,15 @@ import moldau.streams.state.Stores;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What an instance does when its cluster changes, its program fails, or its program wants a say.
+@Tag("long")
+@Tag("libraries")
 class InstanceLifeTest {
     @TempDir
     static Path home;

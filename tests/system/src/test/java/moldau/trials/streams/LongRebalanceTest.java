@@ -10,11 +10,14 @@ import moldau.streams.CloseOptions;
 import moldau.streams.CloseOptions.GroupMembershipOperation;
 import moldau.streams.KafkaStreams;
 import moldau.streams.StreamsBuilder;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// A rebalance that waits for a member which has ended without leaving its group.
+@Tag("long")
+@Tag("libraries")
 class LongRebalanceTest {
     @ParameterizedTest
     @ValueSource(strings = {"at_least_once", "exactly_once_v2"})

@@ -15,10 +15,13 @@ import moldau.streams.processor.api.ContextualProcessor;
 import moldau.streams.processor.api.Record;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Threads and instances that share an application's work, come and go, and fail.
+@Tag("long")
+@Tag("libraries")
 class MembersTest {
     @TempDir
     Path home;

@@ -11,11 +11,14 @@ import java.util.Properties;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A word count and a session count of the DSL, stopped in the middle and gone on by the other library:
 /// the totals are exact.
+@Tag("long")
+@Tag("libraries")
 class ProgramTakeoverTest {
     private static final int KEYS = 7;
 

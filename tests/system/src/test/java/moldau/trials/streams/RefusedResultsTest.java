@@ -25,6 +25,7 @@ import moldau.streams.processor.internals.DefaultKafkaClientSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -32,6 +33,8 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /// Results that cannot be written, with a handler that says to go on.
+@Tag("long")
+@Tag("libraries")
 class RefusedResultsTest {
     private static final String[] EXACTLY_ONCE = {"processing.guarantee", "exactly_once_v2"};
 

@@ -30,10 +30,13 @@ import moldau.streams.kstream.TimeWindows;
 import moldau.trials.nodes.FreePort;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Stores over HTTP: any instance answers for all, and tells changes as they come.
+@Tag("long")
+@Tag("libraries")
 class ShownStoresTest {
     @TempDir
     Path home;

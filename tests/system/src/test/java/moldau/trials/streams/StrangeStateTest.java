@@ -14,10 +14,13 @@ import moldau.streams.errors.StreamsException;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What an application cannot work with is refused, and the words say what to do.
+@Tag("long")
+@Tag("libraries")
 class StrangeStateTest {
     @TempDir
     Path home;

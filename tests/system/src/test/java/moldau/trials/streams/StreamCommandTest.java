@@ -22,10 +22,13 @@ import moldau.streams.Topology;
 import moldau.streams.kstream.Materialized;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `moldau stream` beside applications of both libraries.
+@Tag("long")
+@Tag("libraries")
 class StreamCommandTest {
     @TempDir
     Path home;

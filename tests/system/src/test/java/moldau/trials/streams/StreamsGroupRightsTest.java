@@ -18,10 +18,13 @@ import moldau.wire.message.StreamsGroupHeartbeatRequest.TopicInfo;
 import moldau.wire.message.StreamsGroupHeartbeatResponse;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A member of a streams group does no more through its broker than it may itself, and is told what keeps it waiting.
+@Tag("long")
+@Tag("libraries")
 class StreamsGroupRightsTest {
     @TempDir
     static Path home;

@@ -25,10 +25,13 @@ import moldau.streams.kstream.Materialized;
 import moldau.streams.state.Stores;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Our Streams with `group.protocol=streams` on a node of ours, and what the commands say of such a group.
+@Tag("long")
+@Tag("libraries")
 class StreamsProtocolTest {
     /// Of a node whose streams groups do not keep tests waiting.
     static final Map<String, String> PROMPT = Map.of(

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// One application, run by Apache Kafka Streams and by ours: one after the other, and side by side.
 /// Every record is counted once, whoever counts.
+@Tag("long")
+@Tag("libraries")
 class TakeoverTest {
     private static final int KEYS = 20;
 

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// An instance checks the state that it finds, and restores what is not right without anybody's help.
+@Tag("long")
 @Tag("libraries")
 class TrustedStateTest {
     private static final int ROWS = 2_000;
@@ -306,7 +307,6 @@ class TrustedStateTest {
     }
 
     @Test
-    @Tag("long")
     void aGlobalStoreOfKafkaStreamsMissesNoRecord() throws Exception {
         Properties settings = application("theirs");
         Properties theirs = new Properties();

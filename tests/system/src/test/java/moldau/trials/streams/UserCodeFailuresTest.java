@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each call into the application's code throws each kind of exception, on a real node. No result may be lost or
 /// repeated, and the application must hear of the failure.
+@Tag("long")
 @Tag("libraries")
 class UserCodeFailuresTest {
     private static final String ONCE = "exactly_once_v2";
@@ -90,13 +91,11 @@ class UserCodeFailuresTest {
     }
 
     @Test
-    @Tag("long")
     void everyCallMayThrowEverything() throws Exception {
         tryAtOnce(OTHER_KINDS, this::failAtEachCall);
     }
 
     @Test
-    @Tag("long")
     void hooksOfTheClientsMayThrowEverything() throws Exception {
         tryAtOnce(ALL_KINDS, kind -> {
             Set<Call> calls = EnumSet.range(Call.CLIENT_SUPPLIER, Call.COMMIT_INTERCEPTOR);
@@ -111,7 +110,6 @@ class UserCodeFailuresTest {
     }
 
     @Test
-    @Tag("long")
     void aStandbyListenerMayThrowEverything() throws Exception {
         tryAtOnce(ALL_KINDS, kind -> {
             String name = kind.name + "-standby";
@@ -132,7 +130,6 @@ class UserCodeFailuresTest {
 
     /// No commit is due before the second instance takes one of the two tasks, so the rebalance flushes the caches.
     @Test
-    @Tag("long")
     void aCacheFlushInARebalanceMayThrowEverything() throws Exception {
         tryAtOnce(ALL_KINDS, kind -> {
             String name = kind.name + "-rebalance";

@@ -26,11 +26,13 @@ import moldau.log.tier.StoreFault;
 import moldau.s3.S3Buckets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Each source of credentials, against one server on loopback that plays S3, STS and the metadata services. The SDK
 /// reads a system property for each of its environment variables, and the tests set those.
+@Tag("long")
 class BucketCredentialsTest {
     private static final String ROLES = "/latest/meta-data/iam/security-credentials/";
 

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.server.log.remote.metadata.storage.RemoteLogMetadataTopicPartitioner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Brokers of both makes look for a partition's segments in the same partition of `__remote_log_metadata`.
+@Tag("long")
 class CatalogPartitionTest {
     @Test
     void itIsTheOneThatApacheKafkaChooses() {

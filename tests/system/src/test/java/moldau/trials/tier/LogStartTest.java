@@ -19,10 +19,12 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Deleted records stay deleted after a crash, and when an idle partition gets a leader that did not see them go.
+@Tag("long")
 class LogStartTest {
     private static final int CONTROLLER_PORT = FreePort.next();
 

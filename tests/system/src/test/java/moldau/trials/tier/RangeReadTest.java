@@ -16,9 +16,11 @@ import moldau.log.tier.StoreFault;
 import moldau.s3.S3Buckets;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Reads from an object store on loopback that sends the same bytes whichever range is asked for.
+@Tag("long")
 class RangeReadTest {
     private static final String OBJECT = "0123456789";
 

@@ -26,11 +26,13 @@ import moldau.base.tls.Authority;
 import moldau.log.tier.ObjectStore;
 import moldau.log.tier.StoreFault;
 import moldau.s3.S3Buckets;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// An object store that stops reading in the middle of an upload over TLS, where no timeout of a socket helps.
+@Tag("long")
 class StalledStoreTest {
     private static final String TRUST_STORE = "javax.net.ssl.trustStore";
     private static final char[] PASSWORD = "test".toCharArray();

@@ -7,11 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The chart's Job that runs before a scale-down from six pods to four. Shell functions stand in for the cluster, in
 /// which a broker holds replicas if a file has its id as name.
+@Tag("long")
+@Tag("services")
 class ChartHookTest {
     private static final Path SCRIPT = Path.of("../../dist/helm/moldau/scripts/hook.sh");
     private static final String CLUSTER = """

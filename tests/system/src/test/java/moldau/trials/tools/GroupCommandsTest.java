@@ -12,10 +12,13 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `moldau groups` and `moldau group`, of groups whose members are Apache's and of both protocols.
+@Tag("long")
+@Tag("services")
 class GroupCommandsTest {
     @TempDir
     Path home;

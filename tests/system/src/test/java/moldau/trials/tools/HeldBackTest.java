@@ -25,10 +25,13 @@ import moldau.wire.message.ProduceRequest;
 import moldau.wire.message.ProduceResponse;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `moldau topic describe` names the transactions that keep committed records from being read.
+@Tag("long")
+@Tag("services")
 class HeldBackTest {
     private static final String TOPIC = "payments";
     /// The last version that writes what its coordinator has not let in.

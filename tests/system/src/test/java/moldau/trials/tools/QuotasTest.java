@@ -28,6 +28,7 @@ import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Quotas as people meet them: set by `moldau quota`, felt by clients, seen in metrics. Times are asserted only from
 /// below, which a slow machine cannot spoil.
 @Timeout(120)
+@Tag("long")
 class QuotasTest {
     private static final int RECORDS = 10;
     private static final int RECORD_BYTES = 20_000;

@@ -12,11 +12,13 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import moldau.wire.Message;
 import org.apache.kafka.coordinator.group.generated.ConsumerGroupMemberMetadataValue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Every api, record and embedded message at every version, against Apache Kafka's classes.
+@Tag("long")
 class MessagesAgreeTest {
     private static final int MESSAGES_PER_VERSION = 200;
     private static final int CHANGED_PER_VERSION = 60;
