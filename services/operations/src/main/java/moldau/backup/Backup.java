@@ -124,8 +124,9 @@ public final class Backup {
         List<MetadataResponse.Topic> all = admin.topics();
         checkHidden(all);
         List<Source> sources = sources(all);
-        boolean isExempt = !store.encrypts() && !options.allowsUnencrypted()
-                && new KeyRequirement(admin, store, notes).check(state, tierLeaders(sources));
+        var key = new KeyRequirement(admin, store, notes);
+        if (!store.encrypts()) key.checkNotDemanded();
+        boolean isExempt = !store.encrypts() && !options.allowsUnencrypted() && key.check(state, tierLeaders(sources));
         earlier = new EarlierCopies(store, checkpoint, begun, options.isFull(), all, notes);
         List<Topic> topics = copySchemasLast(sources);
         long bytes = topics.stream().mapToLong(Topic::bytes).sum();

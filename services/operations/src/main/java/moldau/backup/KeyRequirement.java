@@ -4,17 +4,21 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 import moldau.client.Admin;
+import moldau.client.Unreachable;
+import moldau.wire.message.DescribeClusterResponse;
 
-/// Refuses a backup without a key if it would store in clear text what is protected elsewhere, unless the operator has
-/// allowed that.
+/// Decides whether a backup without a key may be written.
 ///
-/// A location that release 0.4.0 wrote to is exempt, with a warning at each backup. Otherwise an upgrade would end a
-/// cluster's backups, and that is the greater danger.
+/// One that stores in clear text what is protected elsewhere goes on with a warning, because a cluster without backups
+/// is the greater danger. It is refused if the cluster demands encryption, or if the location is encrypted so far.
 final class KeyRequirement {
+    private static final String REQUIRED = "moldau.backup.require.encryption";
     private static final String TIER_PREFIX = "remote.log.storage.manager.impl.prefix";
     private static final String ENCRYPTS = "encryption.enabled";
-    private static final String REMEDY = "Name a key pair in the file of --store-config or moldau.backup.store.config,"
-            + " or accept this with --allow-unencrypted or moldau.backup.allow.unencrypted=true";
+    private static final String NAME_KEY = "Name a key pair in the file of --store-config or"
+            + " moldau.backup.store.config";
+    private static final String REMEDY = NAME_KEY
+            + ", or accept this with --allow-unencrypted or moldau.backup.allow.unencrypted=true";
 
     private final Admin admin;
     private final BackupStore store;
@@ -26,10 +30,29 @@ final class KeyRequirement {
         this.notes = notes;
     }
 
+    /// For every backup that has no key. The demand of one broker is enough, and no option of the command lifts it.
+    void checkNotDemanded() {
+        List<DescribeClusterResponse.Broker> brokers = admin.describeCluster().brokers();
+        int silent = 0;
+        for (DescribeClusterResponse.Broker each : brokers) {
+            try {
+                if (admin.configs(Admin.BROKER, Integer.toString(each.brokerId()), List.of(REQUIRED)).stream()
+                        .noneMatch(it -> it.value() != null && Boolean.parseBoolean(it.value().strip()))) {
+                    continue;
+                }
+                throw BackupFailure.refused("the backup would not be encrypted, and broker " + each.brokerId() + " has "
+                        + REQUIRED + "=true. " + NAME_KEY);
+            } catch (Unreachable e) {
+                // A broker that has just failed must not stop a backup that the others can serve.
+                if (++silent == brokers.size()) throw e;
+            }
+        }
+    }
+
     /// For a backup that has no key, and that the operator has not allowed.
     ///
     /// @param tierLeaders the brokers that lead the backup's tiered partitions
-    /// @return whether the backup goes on only because its location is exempt
+    /// @return whether the backup stores secrets in clear text
     boolean check(ClusterState state, Collection<Integer> tierLeaders) {
         List<String> ids = store.ids();
         if (!ids.isEmpty() && store.looksEncrypted(ids.getLast())) {
@@ -40,23 +63,10 @@ final class KeyRequirement {
                 : tierLeaders.stream().anyMatch(this::mayEncryptTier) ? "records that are encrypted in remote storage"
                 : null;
         if (exposed == null) return false;
-        if (ids.reversed().stream().noneMatch(this::exempts)) {
-            throw BackupFailure.refused("the backup would store " + exposed + " in clear text. " + REMEDY);
-        }
-        notes.accept("THIS BACKUP IS NOT ENCRYPTED, and stores " + exposed + " in clear text. It is written only"
-                + " because " + store + " has had such backups since release 0.4.0.");
+        notes.accept("THIS BACKUP IS NOT ENCRYPTED, and stores " + exposed + " in clear text.");
         // The command cuts a long note short.
         notes.accept(REMEDY + ".");
         return true;
-    }
-
-    private boolean exempts(String id) {
-        try {
-            Manifest.Summary summary = store.summary(id);
-            return summary.selection() == null || summary.isExempt();
-        } catch (BackupFailure _) {
-            return false;
-        }
     }
 
     /// A broker that has the setting and hides its value counts as one that encrypts.

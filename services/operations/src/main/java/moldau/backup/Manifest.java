@@ -13,7 +13,7 @@ public record Manifest(Summary summary, List<Topic> topics, ClusterState state) 
     /// @param bytes of all record files
     /// @param newBytes of the record files that this backup wrote
     /// @param selection the pattern that chose the topics, see [#selectionOf]; null in backups up to release 0.4.0
-    /// @param isExempt whether it lacks a key only because its location has had unencrypted backups since release 0.4.0
+    /// @param isExempt whether it stores secrets in clear text, and the operator has not accepted that
     /// @param keyPair the id of the pair that protects it; null if it is not encrypted
     public record Summary(
             String id, String clusterId, long startedMs, long finishedMs, int topicCount, long bytes, long newBytes,

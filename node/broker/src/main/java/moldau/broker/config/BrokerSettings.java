@@ -311,7 +311,10 @@ public final class BrokerSettings {
                     .note("A properties file with the backups' encryption keys and the settings of their bucket."));
     public static final Setting<Boolean> MOLDAU_BACKUP_ALLOW_UNENCRYPTED =
             TABLE.add(ofBoolean("moldau.backup.allow.unencrypted", false).internal()
-                    .note("Whether the schedule may back up users and encrypted remote storage without a key."));
+                    .note("Whether scheduled backups without a key are intended, so that they raise no warning."));
+    public static final Setting<Boolean> MOLDAU_BACKUP_REQUIRE_ENCRYPTION =
+            TABLE.add(ofBoolean("moldau.backup.require.encryption", false).internal()
+                    .note("Whether the schedule and `moldau backup` refuse to write a backup without a key."));
 
     /// Ours: see `moldau.broker.upkeep.Scrubber`.
     public static final Setting<Long> MOLDAU_SCRUB_INTERVAL_MS =

@@ -75,7 +75,7 @@ public final class BackupSchedule implements AutoCloseable {
 
     /// @param backups the newest first
     /// @param failure why the last attempt of this broker failed; null if it did not
-    /// @param lacksKey whether backups go on in clear text only because they did in release 0.4.0
+    /// @param lacksKey whether backups store secrets in clear text, and the operator has not accepted that
     public record Status(
             String location, long intervalMs, List<Manifest.Summary> backups, String failure, boolean isRunning,
             boolean isOverdue, boolean lacksKey) {

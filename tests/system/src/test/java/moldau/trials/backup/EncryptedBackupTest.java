@@ -62,9 +62,7 @@ class EncryptedBackupTest {
         Path config = keys.storeConfig("first");
         try (var site = new Site(home, Map.of())) {
             fill(site);
-            assertSays(site.say("backup", backups), 1, "the credentials of users in clear text");
-            assertEquals(List.of(), Site.search(backups, ""));
-            site.backUp(backups);
+            assertSays(site.say("backup", backups), 0, "the credentials of users in clear text");
             String storedKey = Files.readString(Site.files(backups, ".jsonl").getFirst())
                     .replaceFirst("(?s).*\"storedKey\":\"([^\"]+)\".*", "$1");
             var secrets = List.of(TOPIC, "diagnosis", "cardiology", "nurse-ann", storedKey);
@@ -137,6 +135,17 @@ class EncryptedBackupTest {
         }
     }
 
+    @Test
+    void aClusterThatDemandsEncryptionGetsNoBackupWithoutAKey() throws Exception {
+        try (var site = new Site(home, Map.of("moldau.backup.require.encryption", "true"))) {
+            site.run("topic", "create", TOPIC);
+            assertSays(site.say("backup", backups), 1, "moldau.backup.require.encryption=true");
+            assertSays(site.say("backup", backups, "--allow-unencrypted"), 1, "moldau.backup.require.encryption=true");
+            assertEquals(List.of(), Site.search(backups, ""));
+            assertSays(site.say("backup", backups, "--store-config", keys.storeConfig("first")), 0, "key pair first");
+        }
+    }
+
     private static String page(Site site, String path) {
         try (InputStream in = URI.create(site.server.consoleAddress().orElseThrow()).resolve(path).toURL()
                 .openStream()) {
@@ -164,7 +173,7 @@ class EncryptedBackupTest {
             written = site.values(TOPIC);
             Site.await("remote storage", () -> Site.search(site.data, "diagnosis").stream()
                     .noneMatch(each -> each.toString().endsWith(".log")));
-            assertSays(site.say("backup", backups), 1, "records that are encrypted in remote storage");
+            assertSays(site.say("backup", home.resolve("clear")), 0, "records that are encrypted in remote storage");
             site.run("backup", backups, "--store-config", keys.storeConfig("old"));
 
             var settings = tier("new", "old");
