@@ -70,8 +70,9 @@ ssl.truststore.location=/home/appuser/ca.crt
 sasl.mechanism=SCRAM-SHA-512
 sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="admin" password="a \\"secret\\" $";
 END
-  # The first pods get no preStop hook, so that only the probes pace their replacement. Without fast failover, only a
-  # restart shrinks an ISR, however busy the machine is.
+  # The first pods get no preStop hook, so that only the probes pace their replacement. The trial judges the probes by
+  # every ISR in the metadata log, so only restarts may shrink one. With fast failover, a busy machine could take a
+  # replica out just after its pod was found ready.
   jq -n '{racks: {nodeLabel: "topology.kubernetes.io/zone"}, tls: {secretName: "tls"}, users: {secretName: "users"},
     external: {domain: "kafka.test"}, schemaRegistry: {enabled: true}, serviceMonitor: {enabled: true},
     probes: {periodSeconds: 1},

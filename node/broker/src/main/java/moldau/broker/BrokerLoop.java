@@ -56,11 +56,11 @@ import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.broker.replica.CopyRules;
+import moldau.broker.replica.FailoverOversight;
 import moldau.broker.replica.Fetchers;
 import moldau.broker.replica.Mending;
 import moldau.broker.replica.Proposals;
 import moldau.broker.replica.SlowNodes;
-import moldau.broker.replica.WaitingWrites;
 import moldau.broker.share.DeadLetterSender;
 import moldau.broker.share.LogEnds;
 import moldau.broker.share.QueueRoom;
@@ -267,10 +267,10 @@ final class BrokerLoop {
                 needs.controller(), rules.lagMsMax(), common.slowNodes().brokers());
         shard.joins(proposals);
         components.add(proposals);
-        if (FastFailover.isOn(node.settings())) {
-            var waiting = new WaitingWrites(shard, common.slowNodes(), proposals, needs.mayBeDeposed());
-            shard.oversight(waiting);
-            components.add(waiting);
+        if (FastFailover.shortensSessions(node.settings())) {
+            var oversight = new FailoverOversight(shard, common.slowNodes(), proposals, needs.failover());
+            shard.oversight(oversight);
+            components.add(oversight);
         }
         return fetchers;
     }

@@ -41,7 +41,7 @@ import moldau.broker.connection.HostLimits;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.controller.KeptTopicReports;
 import moldau.broker.controller.RefusedTopics;
-import moldau.broker.failover.Failovers;
+import moldau.broker.failover.FailoverParts;
 import moldau.broker.failover.OwnWatch;
 import moldau.broker.metrics.ClientFigures;
 import moldau.broker.mirror.MirrorBoard;
@@ -127,7 +127,7 @@ final class BrokerSide {
             Network network, String clusterId, ControllerChannel controller, FeatureView features,
             LongSupplier brokerEpoch, BooleanSupplier isInTouch, UnaryOperator<Apis> front,
             ClientQuotas quotas, NodePlugins plugins, Containment containment, NodeAudit audit,
-            Failovers failovers, BooleanSupplier mayBeDeposed) {}
+            FailoverParts failover) {}
 
     BrokerSide(
             World world, NodeSettings node, List<DataDirectory> directories, Needs needs, Failures failures) {
@@ -166,7 +166,7 @@ final class BrokerSide {
         this.shareSessions =
                 new ShareSessions(settings.get(ShareGroupSettings.GROUP_SHARE_MAX_SHARE_SESSIONS), world.random(),
                         world.loops().data(0).memoryShares().sessions());
-        var slowNodes = new SlowNodes(node.nodeId(), settings, world.clock(), needs.failovers());
+        var slowNodes = new SlowNodes(node.nodeId(), settings, world.clock(), needs.failover());
         ownWatch.limpsWhen(slowNodes::limping);
         ownWatch.isStrainedWhen(slowNodes::isStrained);
         var common = new BrokerLoop.Common(world, node, needs, directories, this.shards, opener,

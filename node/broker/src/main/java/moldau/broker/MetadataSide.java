@@ -52,9 +52,6 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     private boolean upToDate;
     private long heardNanos;
 
-    /// Who led when something was committed last, other than this node; -1 if that is not known.
-    private int formerLeader = -1;
-
     /// @param elsewhere told when another leader is known, or this node has become the active
     ///     controller
     /// @param authentications told of all that is known, first of all: others may have to log in before this node
@@ -128,8 +125,6 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     public void reached(long endOffset) {
         this.endOffset = endOffset;
         heardNanos = world.clock().nowNanos();
-        int leader = log.leaderId();
-        if (leader >= 0 && leader != limits.nodeId()) formerLeader = leader;
         feed.reached(endOffset);
         if (!feed.inTransaction()) ownChanges.reached(feed.image());
         authentications.accept(feed.image());
@@ -145,13 +140,15 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
     @Override
     public void leads(int epoch, long endOffset) {
         assert active == null : "already led";
+        controller = new Controller(limits, rules, world.random(), feed.image());
         if (log.takeDoubt() instanceof Quorum.Doubt(int former, boolean isSilent, long sinceMs)) {
             String evidence = (isSilent ? "it did not answer a fetch" : "it closed or refused connections")
                     + ", and a majority elected controller " + limits.nodeId();
             failovers.record(former, Failovers.Kind.ELECTION, evidence, world.clock().nowMs() - sinceMs);
+            // A node that is only silent may be paused, and gets its whole session.
+            if (!isSilent) controller.succeeds(former);
         }
-        controller = new Controller(limits, rules, world.random(), feed.image());
-        controller.succeeds(formerLeader);
+        controller.connections(broker -> broker == limits.nodeId() || channel.heartbeats().isOpen(broker));
         controller.failsOverFast(failsOverFast);
         controller.beginsAt(feed.imageEnd());
         controller.wallClock(world.clock()::wallMs);
@@ -174,7 +171,6 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
 
     @Override
     public void resigned(int epoch) {
-        formerLeader = -1;
         if (active == null) return;
         channel.active(null);
         active.end();

@@ -38,7 +38,10 @@ import moldau.broker.controller.LocalChannel;
 import moldau.broker.controller.Membership;
 import moldau.broker.controller.Vettings;
 import moldau.broker.failover.BrokerWatch;
+import moldau.broker.failover.FailoverParts;
 import moldau.broker.failover.Failovers;
+import moldau.broker.failover.LeaderLease;
+import moldau.broker.failover.PinRequests;
 import moldau.broker.metadata.MetadataLog;
 import moldau.broker.metrics.AuditFigures;
 import moldau.broker.metrics.MemoryFigures;
@@ -100,6 +103,7 @@ public final class Node {
     private final Containment containment;
     private final NodeAudit audit;
     private final Failovers failovers;
+    private final FailoverParts failover;
 
     private Node(
             World world, NodeSettings settings, Guards guards, Home home, NodePlugins plugins,
@@ -110,6 +114,8 @@ public final class Node {
         this.loop = world.loops().controller();
         this.containment = guards.containment();
         this.failovers = new Failovers(world.clock());
+        this.failover =
+                new FailoverParts(failovers, new LeaderLease(world.clock(), this::appliedEnd), new PinRequests());
         this.guards = guards;
         this.plugins = plugins;
         this.quotas = new ClientQuotas(world.clock(), settings.settings(), world.memory(), plugins.quotas());
@@ -149,7 +155,7 @@ public final class Node {
         return new BrokerSide(world, settings, home.directories(),
                 new BrokerSide.Needs(guards.networks().toBrokers(), home.clusterId(), elsewhere.controller(), features,
                         this::brokerEpoch, () -> membership != null && membership.isInTouch(), front, quotas, plugins,
-                        containment, audit, failovers, () -> membership != null && membership.mayBeDeposed()),
+                        containment, audit, failover),
                 new BrokerSide.Failures() {
                     @Override
                     public void directoryFailed(DataDirectory directory, RuntimeException why) {
@@ -307,7 +313,7 @@ public final class Node {
         var way = new Link.Way(guards.networks().toBrokers(), loop, world.clock(),
                 "broker-" + settings.nodeId() + "-watch", BrokerWatch.ANSWER_MS, containment.ofLinks());
         member.testifiesFor(new BrokerWatch(settings.nodeId(), settings.interBrokerListener(), way, feed::image,
-                        broker.ownWatch(), failovers),
+                        broker.ownWatch(), failover),
                 FastFailover.shortens(settings.settings(), QuorumSettings.BROKER_HEARTBEAT_INTERVAL_MS));
     }
 

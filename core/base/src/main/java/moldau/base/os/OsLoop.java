@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import moldau.base.Buffers;
@@ -48,6 +49,7 @@ final class OsLoop implements Loop {
     /// What was insisted on while the mailbox was full.
     private final ConcurrentLinkedQueue<Task> overflow = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean awake = new AtomicBoolean(true);
+    private final AtomicLong steps = new AtomicLong();
     private final Timers timers = new Timers();
     private final Buffers buffers;
     private final Buffers replicationBuffers;
@@ -215,6 +217,16 @@ final class OsLoop implements Loop {
     }
 
     @Override
+    public long steps() {
+        return steps.getOpaque();
+    }
+
+    @Override
+    public void stepped() {
+        steps.setOpaque(steps.getPlain() + 1);
+    }
+
+    @Override
     public int index() {
         return index;
     }
@@ -321,6 +333,7 @@ final class OsLoop implements Loop {
         } catch (Throwable e) {
             failed(ready, e);
         }
+        stepped();
     }
 
     private void failed(Ready ready, Throwable e) {
@@ -386,6 +399,7 @@ final class OsLoop implements Loop {
             } catch (Throwable e) {
                 failed(connection, e);
             }
+            stepped();
         }
         connections.clear();
         // Closing while sending tells `onClosed` in the same turn.
@@ -398,6 +412,7 @@ final class OsLoop implements Loop {
         } catch (Throwable e) {
             bug(e);
         }
+        stepped();
     }
 
     /// Ends the thread after its current turn; channels are closed. Callable from any thread.

@@ -20,6 +20,7 @@ public final class Fabric {
     private final Map<String, SimListener> listeners = new TreeMap<>();
     private final Set<String> cuts = new TreeSet<>();
     private final Map<String, Long> lags = new TreeMap<>();
+    private final Map<String, Long> rates = new TreeMap<>();
     private final List<SimConnection> open = new ArrayList<>();
     private final Chance delays;
     private final Chance ties;
@@ -52,7 +53,18 @@ public final class Fabric {
         else lags.put(from.name() + '>' + to.name(), nanos);
     }
 
+    /// From now on each connection moves only so many bytes a second from `from` to `to`, as on a full link.
+    public void narrow(SimHost from, SimHost to, long bytesPerSecond) {
+        rates.put(from.name() + '>' + to.name(), bytesPerSecond);
+    }
+
+    long bytesPerSecond(SimHost from, SimHost to) {
+        long usual = universe.weather().wireBytesPerSecond();
+        return rates.isEmpty() ? usual : rates.getOrDefault(from.name() + '>' + to.name(), usual);
+    }
+
     public void healAll() {
+        rates.clear();
         cuts.clear();
         lags.clear();
     }

@@ -61,7 +61,7 @@ final class Pipe {
     }
 
     private void fly(byte[] bytes, End end) {
-        long onWire = bytes.length * 1_000_000_000L / universe.weather().wireBytesPerSecond();
+        long onWire = bytes.length * 1_000_000_000L / fabric.bytesPerSecond(from.host(), to.host());
         long at = Math.max(lastArrivalNanos + onWire,
                 universe.nowNanos() + onWire + fabric.delay(from.host(), to.host()));
         lastArrivalNanos = at;

@@ -295,7 +295,7 @@ public final class Link {
         private void greet(int version) {
             greeting = version;
             out.begin();
-            correspondence.ask(out, Api.API_VERSIONS, version, HELLO);
+            correspondence.ask(out, Api.API_VERSIONS, version, HELLO.withReconnectsAtOnce(manner.reconnectsAtOnce()));
             connection.send(ByteBuffer.wrap(out.toBytes()));
         }
 

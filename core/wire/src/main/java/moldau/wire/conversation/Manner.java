@@ -37,6 +37,12 @@ public interface Manner {
         return new byte[bytes];
     }
 
+    /// Whether the program replaces a closed connection to its group's coordinator within a second, even while its
+    /// application is busy. The coordinator may then take a member that stays away for dead.
+    default boolean reconnectsAtOnce() {
+        return false;
+    }
+
     /// The pass that a client inside a node presents to brokers; null for every other program.
     default String nodePass() {
         return null;

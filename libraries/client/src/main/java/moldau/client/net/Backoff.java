@@ -35,4 +35,8 @@ public record Backoff(long firstMs, long mostMs) {
     public long ms(int failures, Random random) {
         return Math.max(1, nanos(failures, random) / 1_000_000);
     }
+
+    boolean isAtMost(Backoff other) {
+        return firstMs <= other.firstMs && mostMs <= other.mostMs;
+    }
 }

@@ -25,6 +25,12 @@ record ClientManner(Patience patience, Random random, LinkTally tally, SpareArra
     }
 
     @Override
+    public boolean reconnectsAtOnce() {
+        return patience.reconnect().isAtMost(Patience.STANDARD.reconnect())
+                && patience.retry().isAtMost(Patience.STANDARD.retry());
+    }
+
+    @Override
     public long idleNanos() {
         return patience.idleMs() < 0 ? Long.MAX_VALUE : Saturating.nanos(patience.idleMs());
     }

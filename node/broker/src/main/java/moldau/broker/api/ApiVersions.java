@@ -59,6 +59,8 @@ public final class ApiVersions implements Handler {
             }
             request.client().software(new ClientConnection.Software(
                     shortened(body.clientSoftwareName()), shortened(body.clientSoftwareVersion())));
+            // A client may ask again on the same connection, only to see the features.
+            if (body.reconnectsAtOnce()) request.client().reconnectsAtOnce(true);
             if (request.version() >= ADDRESSED && addressed
                     && !isUs.test(body.clusterId(), body.nodeId())) {
                 responder.send(ApiVersionsResponse.DEFAULT

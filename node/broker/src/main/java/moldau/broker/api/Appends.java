@@ -63,11 +63,7 @@ final class Appends {
             refuse(part, partition, Errors.NOT_ENOUGH_REPLICAS, null);
             return;
         }
-        if (shard.oversight().isCutOff(partition)) {
-            refused.cutOff(partition);
-            refuse(part, partition, Errors.NOT_LEADER_OR_FOLLOWER, "the leader is cut off from the cluster");
-            return;
-        }
+        if (isSentElsewhere(part, partition)) return;
         part.startOffset(partition.log().earliestOffset());
         if (!hasSchemas && schemas.guards(partition)) {
             schemas.admit(part, partition, records, admitted -> append(part, topic, admitted, true));
@@ -78,6 +74,19 @@ final class Appends {
         } else {
             admitted(part, partition, records);
         }
+    }
+
+    /// Rejects the batch if the partition is about to get another leader, or may have one already.
+    private boolean isSentElsewhere(Producing.Part part, Partition partition) {
+        shard.oversight().writes(partition, part.kind());
+        if (shard.oversight().isHandingOver(partition)) {
+            part.refuse(Errors.NOT_LEADER_OR_FOLLOWER, "the leader is handing the partition over");
+            return true;
+        }
+        if (!shard.oversight().isCutOff(partition, part.kind())) return false;
+        refused.cutOff(partition);
+        refuse(part, partition, Errors.NOT_LEADER_OR_FOLLOWER, "the leader is cut off from the cluster");
+        return true;
     }
 
     private boolean endsAsExpected(Partition partition, ByteBuffer records) {
@@ -139,6 +148,8 @@ final class Appends {
     private void admitted(Producing.Part part, Partition partition, ByteBuffer records) {
         int bytes = records.remaining();
         take(part, partition, records, bytes);
+        // One task may have to compress hundreds of batches again.
+        shard.loop().stepped();
         if (part.error == Errors.NONE) return;
         boolean isTooLarge = part.error == Errors.MESSAGE_TOO_LARGE || part.error == Errors.RECORD_LIST_TOO_LARGE;
         shard.traffic().refused(partition.name().topic(), isTooLarge ? bytes : 0);

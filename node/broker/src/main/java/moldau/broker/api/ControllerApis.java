@@ -20,6 +20,7 @@ import moldau.broker.plugin.NodePlugins;
 import moldau.replication.raft.ReplicaKey;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.message.Api;
+import moldau.wire.message.BrokerHeartbeatRequest;
 
 /// The table of all apis a controller's listener answers (behaviour 13).
 public final class ControllerApis {
@@ -47,6 +48,7 @@ public final class ControllerApis {
         var here = parts.controller().here();
         var asked = new Forwarded(here);
         for (Api api : OF_NODES) table.put(api, asked);
+        table.put(Api.BROKER_HEARTBEAT, heartbeats(parts.controller()));
         new DelegationTokens(parts.configs().layers(ClusterImage.EMPTY).effective(), here, _ -> parts.image().get())
                 .into(table);
         int nodeId = parts.self().id();
@@ -71,6 +73,15 @@ public final class ControllerApis {
         return audited(table, policy, images, parts);
     }
 
+    private static Handler heartbeats(LocalChannel controller) {
+        return (request, responder) -> {
+            BrokerHeartbeatRequest body = Bodies.read(request, BrokerHeartbeatRequest::read);
+            controller.heartbeats().heard(body.brokerId(), request.client().presence());
+            controller.askHere(request.asker(), body, request.version(),
+                    request.callback(answer -> responder.send(answer::write)));
+        };
+    }
+
     private static Map<Api, Handler> audited(
             Map<Api, Handler> table, Policy policy, Function<Loop, ClusterImage> images, Parts parts) {
         return Audited.all(Guarded.all(table, policy, images, parts.audit().log()), parts.audit(), images);
@@ -78,6 +89,6 @@ public final class ControllerApis {
 
     /// What other nodes ask of the active controller.
     private static final Set<Api> OF_NODES = EnumSet.of(
-            Api.BROKER_REGISTRATION, Api.BROKER_HEARTBEAT, Api.CONTROLLER_REGISTRATION,
+            Api.BROKER_REGISTRATION, Api.CONTROLLER_REGISTRATION,
             Api.ALLOCATE_PRODUCER_IDS, Api.ALTER_PARTITION, Api.ASSIGN_REPLICAS_TO_DIRS);
 }

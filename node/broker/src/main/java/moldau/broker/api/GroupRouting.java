@@ -12,7 +12,6 @@ import moldau.broker.coordinator.GroupCoordinators.Question;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Shards;
 import moldau.state.Refusal;
-import moldau.wire.conversation.Link;
 
 /// The way from a group's id to the coordinator that serves it, and back with the answer.
 final class GroupRouting {
@@ -40,8 +39,7 @@ final class GroupRouting {
         request.client().whenClosed(GroupRouting.class, () -> {
             for (GroupCoordinators each : coordinators) each.closed(presence);
         });
-        boolean isOurs = request.client().software().name().equals(Link.HELLO.clientSoftwareName());
-        Client member = client(request, new MemberLink(presence, isOurs));
+        Client member = client(request, new MemberLink(presence, request.client().reconnectsAtOnce()));
         routing.to(request, group, there(member, request, question, answer, refused), refused);
     }
 

@@ -12,6 +12,7 @@ import moldau.broker.logging.Refused;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.Waiter;
+import moldau.broker.partition.WriteKind;
 import moldau.log.Appended;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
@@ -195,8 +196,14 @@ final class Producing implements Shard.Written {
             return body.transactionalId();
         }
 
-        boolean wantsAll() {
+        @Override
+        public boolean wantsAll() {
             return body.acks() == ALL;
+        }
+
+        WriteKind kind() {
+            if (body.acks() == NONE) return WriteKind.UNACKNOWLEDGED;
+            return wantsAll() && stamp.producerId() >= 0 ? WriteKind.IDEMPOTENT : WriteKind.PLAIN;
         }
 
         void of(TopicImage topic) {
@@ -282,14 +289,16 @@ final class Producing implements Shard.Written {
                 awaitsReplicas = lastOffset >= partition.log().highWatermark();
                 partition.shard().oversight().awaited(partition, lastOffset + 1);
                 partition.whenCommitted(lastOffset + 1, this);
-            } else {
+            } else if (body.acks() == NONE) {
                 done(this);
+            } else {
+                partition.shard().oversight().whenSafe(partition, lastOffset + 1, this);
             }
         }
 
         @Override
         public void committed() {
-            if (!partition.leading().hasEnoughInSync()) error = Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND;
+            if (wantsAll() && !partition.leading().hasEnoughInSync()) error = Errors.NOT_ENOUGH_REPLICAS_AFTER_APPEND;
             done(this);
         }
 

@@ -7,13 +7,15 @@ import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ConfigResource;
+import moldau.state.cluster.Sorted;
 import moldau.state.group.common.DisconnectPolicy;
 import moldau.state.group.common.GroupType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Whether a group may lose a disconnected member before its session ends. It may, unless fast failover is off or an
-/// operator has set the session timeout, for the broker or for the group. One per loop.
+/// Which disconnected members a group may lose before their session ends. The group's own setting decides. Without it,
+/// they are those for whom that is safe, unless fast failover is off or an operator has set the session timeout, for
+/// the broker or for the group. One per loop.
 public final class DisconnectConfigs implements DisconnectPolicy {
     private static final Logger LOG = LoggerFactory.getLogger(DisconnectConfigs.class);
     private static final Map<GroupType, Timing> TIMINGS = Map.of(
@@ -34,10 +36,10 @@ public final class DisconnectConfigs implements DisconnectPolicy {
         this.image = image;
         // A classic member chooses its own session timeout, and an operator only the least that is allowed.
         Setting<Integer> least = GroupCoordinatorSettings.GROUP_MIN_SESSION_TIMEOUT_MS;
-        ofBroker.put(GroupType.CLASSIC, new Terms(
-                FastFailover.isOn(broker), FastFailover.shortens(broker, least) ? 0 : broker.get(least), false));
+        ofBroker.put(GroupType.CLASSIC, new Terms(FastFailover.isOn(broker) ? Removable.SAFE : Removable.NONE,
+                FastFailover.shortens(broker, least) ? 0 : broker.get(least), false));
         TIMINGS.forEach((protocol, it) -> ofBroker.put(protocol, FastFailover.shortens(broker, synonym(it.session))
-                ? new Terms(true, 0, !broker.isGiven(synonym(it.heartbeat))) : Terms.OFF));
+                ? new Terms(Removable.SAFE, 0, !broker.isGiven(synonym(it.heartbeat))) : Terms.OFF));
     }
 
     private static Setting<?> synonym(Setting<?> ofGroup) {
@@ -46,11 +48,21 @@ public final class DisconnectConfigs implements DisconnectPolicy {
 
     @Override
     public Terms terms(String groupId, GroupType protocol) {
+        Sorted<String, String> own = image.get().config(ConfigResource.group(groupId));
+        Terms terms = byTimeouts(own, protocol);
+        String chosen = own.get(GroupSettings.MOLDAU_REMOVE_DISCONNECTED_MEMBERS.key());
+        return switch (chosen == null ? "" : chosen.strip()) {
+            case "all" -> new Terms(Removable.ALL, terms.silenceMsMin(), terms.hastensHeartbeats());
+            case "none" -> Terms.OFF;
+            default -> terms;
+        };
+    }
+
+    private Terms byTimeouts(Sorted<String, String> own, GroupType protocol) {
         Terms terms = ofBroker.get(protocol);
         if (!(TIMINGS.get(protocol) instanceof Timing timing)) return terms;
-        var own = image.get().config(ConfigResource.group(groupId));
         if (own.has(timing.session.key())) return Terms.OFF;
-        return own.has(timing.heartbeat.key()) ? new Terms(terms.removesEarly(), 0, false) : terms;
+        return own.has(timing.heartbeat.key()) ? new Terms(terms.removable(), 0, false) : terms;
     }
 
     @Override

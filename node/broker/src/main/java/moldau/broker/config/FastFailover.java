@@ -11,9 +11,11 @@ public final class FastFailover {
         return settings.get(QuorumSettings.MOLDAU_FAST_FAILOVER);
     }
 
-    /// Whether brokers watch each other, and the controller takes a failed one out before its session ends.
+    /// Whether brokers watch each other, and the controller takes a failed one out before its session ends. That
+    /// also takes it out of ISRs, so it cuts two timeouts short.
     public static boolean shortensSessions(Settings settings) {
-        return shortens(settings, QuorumSettings.BROKER_SESSION_TIMEOUT_MS);
+        return shortens(settings, QuorumSettings.BROKER_SESSION_TIMEOUT_MS)
+                && shortens(settings, ReplicationSettings.REPLICA_LAG_TIME_MAX_MS);
     }
 
     /// Whether the node may act before `timeout`. Users who have set the timeout mean it, unless they have also

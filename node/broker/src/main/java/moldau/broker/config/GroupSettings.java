@@ -98,6 +98,10 @@ public final class GroupSettings {
     public static final Setting<Integer> STREAMS_TASK_OFFSET_INTERVAL_MS =
             TABLE.add(ofInt("streams.task.offset.interval.ms", 60_000).atLeast(1).internal()
                     .note("How often members report the offsets of their tasks."));
+    public static final Setting<String> MOLDAU_REMOVE_DISCONNECTED_MEMBERS =
+            TABLE.add(ofString("moldau.remove.disconnected.members", "safe").oneOf("none", "safe", "all").internal()
+                    .note("Which members are removed within seconds if their connection stays closed. `safe` means "
+                            + "Moldau's own clients. With `all`, a busy or restarting client can lose its place."));
     public static final Setting<Integer> MOLDAU_SHARE_RETRY_BACKOFF_MS =
             TABLE.add(ofInt("moldau.share.retry.backoff.ms", 0).atLeast(0).internal()
                     .note("How long a released record waits for its second delivery; the wait doubles with each "

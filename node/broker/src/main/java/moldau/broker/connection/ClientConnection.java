@@ -48,6 +48,7 @@ public final class ClientConnection implements Connection.Events, Guard {
     private final Mute mute = new Mute(task(this::unmuted));
     private Connection connection;
     private Software software = Software.UNKNOWN;
+    private boolean reconnectsAtOnce;
     private Principal principal = Principal.ANONYMOUS;
     /// Null where nobody logs in, and once who did may stay for good.
     private ListenerAuthentication.Login login;
@@ -246,6 +247,15 @@ public final class ClientConnection implements Connection.Events, Guard {
 
     public void software(Software software) {
         this.software = software;
+    }
+
+    /// Whether the client has said, in ApiVersions, that it replaces a closed connection at once.
+    public boolean reconnectsAtOnce() {
+        return reconnectsAtOnce;
+    }
+
+    public void reconnectsAtOnce(boolean isSo) {
+        reconnectsAtOnce = isSo;
     }
 
     /// Whose connection this is: nobody's in particular until a certificate or a log-in has said.

@@ -13,6 +13,7 @@ import moldau.wire.message.Response;
 public final class LocalChannel implements ControllerChannel {
     private final Loop controllerLoop;
     private final BiConsumer<Request, Response> ownAnswers;
+    private final HeartbeatConnections heartbeats = new HeartbeatConnections();
     private ClusterFeed feed;
     private ActiveController active;
 
@@ -37,6 +38,10 @@ public final class LocalChannel implements ControllerChannel {
             if (question instanceof BrokerHeartbeatRequest) reply.accept(answer);
             else feed.whenApplied(() -> reply.accept(answer));
         });
+    }
+
+    public HeartbeatConnections heartbeats() {
+        return heartbeats;
     }
 
     /// Whether the active controller runs here. On the controller's loop.

@@ -56,7 +56,6 @@ public final class Membership {
     /// Null without fast failover.
     private BrokerWatch watch;
     private boolean mayBeatFaster;
-    private volatile long safeUntilNanos = Long.MAX_VALUE;
 
     /// @param heartbeatMs `broker.heartbeat.interval.ms`
     /// @param sessionMs `broker.session.timeout.ms`, of which the controller is taken to have the same value
@@ -114,12 +113,6 @@ public final class Membership {
     public void testifiesFor(BrokerWatch watch, boolean mayBeatFaster) {
         this.watch = watch;
         this.mayBeatFaster = mayBeatFaster;
-    }
-
-    /// Whether the controller has not accepted a heartbeat for as long as the others need to take this broker's
-    /// leaderships away. Always false without fast failover. Readable from any thread.
-    public boolean mayBeDeposed() {
-        return clock.nowNanos() >= safeUntilNanos;
     }
 
     private int intervalMs() {
@@ -236,17 +229,10 @@ public final class Membership {
             var response = (BrokerHeartbeatResponse) answer;
             boolean isAccepted = response.errorCode() == Errors.NONE && !response.isFenced();
             inTouchUntilNanos = isAccepted ? sentNanos + inTouchNanos : Long.MIN_VALUE;
-            if (watch != null) watched(response, sentNanos);
+            if (watch != null) watch.heard(heartbeat, sentNanos, response);
+            again |= response.wantsConfirmation();
             heard(response, question.offlineLogDirs());
         });
-    }
-
-    private void watched(BrokerHeartbeatResponse answer, long sentNanos) {
-        watch.heard(answer);
-        again |= answer.wantsConfirmation();
-        if (answer.errorCode() != Errors.NONE) return;
-        long safeMs = watch.isWatching() ? intervalMs() + watch.patienceMs() : pace.sessionMs();
-        safeUntilNanos = sentNanos + (answer.isFenced() ? 0 : Math.min(safeMs, pace.sessionMs()) * 1_000_000L);
     }
 
     private void heard(BrokerHeartbeatResponse answer, List<Uuid> offline) {

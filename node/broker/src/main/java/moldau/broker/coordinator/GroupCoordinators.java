@@ -56,8 +56,8 @@ public final class GroupCoordinators implements Component {
     public record Client(String clientId, String host, int version, MemberLink member,
             BiPredicate<ClusterImage, String> matchable) {}
 
-    /// @param isOfMoldauClient whether the client is Moldau's own
-    public record MemberLink(Presence presence, boolean isOfMoldauClient) {}
+    /// @param reconnectsAtOnce whether the client has said that it replaces a closed connection at once
+    public record MemberLink(Presence presence, boolean reconnectsAtOnce) {}
 
     public GroupCoordinators(
             Shard shard, GroupLimits limits, ConsumerLimits.OfGroup consumerLimits, ShareLimits.OfGroup shareLimits,
@@ -133,7 +133,7 @@ public final class GroupCoordinators implements Component {
     public <A> void ask(int partition, Client client, Reply<A> reply, Question<A> question) {
         // The news of a connection's end may have overtaken its last request.
         Caller.Connection connection = client.member() == null || client.member().presence().isGone() ? null
-                : new Caller.Connection(client.member().presence(), client.member().isOfMoldauClient());
+                : new Caller.Connection(client.member().presence(), client.member().reconnectsAtOnce());
         var caller = new Caller(client.clientId(), client.host(), client.version(),
                 shard.clock().nowMs(), shard.clock().wallMs(), connection,
                 topic -> client.matchable().test(shard.image(), topic));

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import moldau.base.Endpoint;
 import moldau.base.Loop;
 import moldau.base.Task;
@@ -12,6 +13,8 @@ import moldau.replication.UsualDelays;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.Sorted;
+import moldau.state.cluster.Symptom;
+import moldau.wire.Errors;
 import moldau.wire.conversation.Link;
 import moldau.wire.message.BrokerHeartbeatRequest;
 import moldau.wire.message.BrokerHeartbeatRequest.Observation;
@@ -34,7 +37,7 @@ public final class BrokerWatch {
     private final Link.Way way;
     private final Supplier<ClusterImage> image;
     private final OwnWatch own;
-    private final Failovers failovers;
+    private final FailoverParts parts;
     private final UsualDelays delays = new UsualDelays();
     private final Map<Integer, WatchedPeer> peers = new TreeMap<>();
     private Sorted<Integer, BrokerImage> brokers;
@@ -48,18 +51,19 @@ public final class BrokerWatch {
     /// @param listener which brokers use among themselves
     /// @param way to other brokers, on the controller's loop
     public BrokerWatch(
-            int self, String listener, Link.Way way, Supplier<ClusterImage> image, OwnWatch own, Failovers failovers) {
+            int self, String listener, Link.Way way, Supplier<ClusterImage> image, OwnWatch own, FailoverParts parts) {
         this.self = self;
         this.listener = listener;
         this.way = way;
         this.image = image;
         this.own = own;
-        this.failovers = failovers;
+        this.parts = parts;
     }
 
     /// @param onNews runs when the controller should hear of something at once
     public void start(Task onNews) {
         this.onNews = onNews;
+        parts.pins().onNews(() -> way.loop().insist(onNews));
         dueMs = way.clock().nowMs();
         pulse();
     }
@@ -77,22 +81,24 @@ public final class BrokerWatch {
     }
 
     /// How long a silence must last at present to be suspicious.
-    public long patienceMs() {
+    private long patienceMs() {
         return delays.patienceMs(way.clock().nowMs());
     }
 
-    /// Adds what this broker observes to a heartbeat.
+    /// Adds what this broker observes, and its pins, to a heartbeat.
     ///
     /// @param intervalMs when the next heartbeat will follow
     public BrokerHeartbeatRequest testify(BrokerHeartbeatRequest heartbeat, long intervalMs) {
         reported = observe();
-        return heartbeat.withObservations(reported)
+        return parts.pins().addTo(heartbeat).withObservations(reported)
                 .withNextWithinMs(intervalMs + patienceMs())
                 .withNewestFailoverMs(newestFailoverMs);
     }
 
-    public void heard(BrokerHeartbeatResponse answer) {
-        failovers.heard(answer.failovers());
+    public void heard(BrokerHeartbeatRequest heartbeat, long sentNanos, BrokerHeartbeatResponse answer) {
+        if (answer.errorCode() == Errors.NONE) parts.lease().renew(answer, sentNanos, heartbeat.nextWithinMs());
+        parts.pins().wanted(answer.handOver());
+        parts.history().heard(answer.failovers());
         for (var each : answer.failovers()) newestFailoverMs = Math.max(newestFailoverMs, each.atMs());
     }
 
@@ -127,6 +133,8 @@ public final class BrokerWatch {
 
     private void tellNews() {
         List<Observation> now = observe();
+        parts.lease().deadPeers(now.stream().filter(each -> Symptom.of(each.symptom()) == Symptom.DEAD)
+                .map(Observation::brokerId).collect(Collectors.toSet()));
         boolean isSame = now.size() == reported.size();
         for (int i = 0; isSame && i < now.size(); i++) {
             isSame = now.get(i).brokerId() == reported.get(i).brokerId()

@@ -12,11 +12,16 @@ import moldau.wire.message.BrokerHeartbeatRequest.Observation;
 
 /// Checks that this broker's own event loops and log directories make progress. It runs on the controller's loop,
 /// whose steady pulse shows that the machine as a whole is not paused.
+///
+/// An event loop that is late because it has much to do has not failed: its load would only follow the partitions to
+/// another broker.
 public final class OwnWatch {
     /// No other node can confirm a stall, so it has to last longer than a silence.
     private static final int PATIENCE_FACTOR = 2;
     /// Looking for a hanging flush visits every partition, so it is done at every other pulse.
     private static final int FLUSH_CHECK_MS = 400;
+    /// A busy event loop explains late writes for so long, since complaints outlast their cause.
+    private static final int BUSY_MS = 6_000;
 
     private final Clock clock;
     private final List<Probe> probes = new ArrayList<>();
@@ -27,6 +32,9 @@ public final class OwnWatch {
     /// Nothing before this counts, because the whole node was paused.
     private long awakeSinceMs = Long.MIN_VALUE;
     private long limpsSinceMs = Long.MAX_VALUE;
+    /// When an event loop was last found working, but a whole pulse behind. The start is far enough from the limit to
+    /// be subtracted.
+    private long behindMs = Long.MIN_VALUE / 2;
 
     /// Something that writes are waiting for.
     ///
@@ -36,7 +44,9 @@ public final class OwnWatch {
     private final class Probe {
         final Loop loop;
         final Supplier<Stall> flushes;
-        long postedMs;
+        /// When the probe was posted, or the loop was last found working its way towards it.
+        long movedMs;
+        long steps;
         long flushesCheckedMs = Long.MIN_VALUE;
         Stall lastStall;
         volatile boolean isPosted;
@@ -52,8 +62,14 @@ public final class OwnWatch {
             boolean hasEnded = lastStall != null && (stall == null || stall.sinceMs != lastStall.sinceMs);
             if (hasEnded && isWarm(lastStall)) delays.saw((nowMs - lastStall.sinceMs) / PATIENCE_FACTOR, nowMs);
             lastStall = stall;
-            if (isPosted) return;
-            postedMs = nowMs;
+            long before = steps;
+            steps = loop.steps();
+            if (isPosted && steps == before) return;
+            movedMs = nowMs;
+            if (isPosted) {
+                behindMs = nowMs;
+                return;
+            }
             isPosted = true;
             loop.insist(this::check);
         }
@@ -69,7 +85,7 @@ public final class OwnWatch {
         }
 
         Stall stall() {
-            return isPosted ? new Stall("event loop " + loop.index() + " has not run", postedMs) : flush;
+            return isPosted ? new Stall("event loop " + loop.index() + " has not run", movedMs) : flush;
         }
     }
 
@@ -111,6 +127,11 @@ public final class OwnWatch {
         return stall.sinceMs - firstPulseMs >= UsualDelays.WARM_UP_MS;
     }
 
+    /// Whether a busy event loop keeps peers waiting, who would otherwise take this broker for silent.
+    private boolean isBehind(long nowMs, long patienceMs) {
+        return nowMs - behindMs < patienceMs;
+    }
+
     /// Returns null if nothing is amiss.
     Observation observation(int id, long epoch, long nowMs) {
         Stall longest = null;
@@ -123,10 +144,11 @@ public final class OwnWatch {
         if (forMs >= PATIENCE_FACTOR * (isWarm ? patienceMs : UsualDelays.PATIENCE_MS_MAX)) {
             return new Observation(id, epoch, Symptom.STALLED.code(), forMs, longest.what + " for " + forMs + " ms");
         }
-        String limps = limping.get();
+        boolean isBusy = nowMs - behindMs < BUSY_MS;
+        String limps = isBusy ? null : limping.get();
         limpsSinceMs = limps == null ? Long.MAX_VALUE : Math.min(limpsSinceMs, nowMs);
         if (limps != null) return new Observation(id, epoch, Symptom.SLOW_LEADER.code(), nowMs - limpsSinceMs, limps);
-        boolean isLate = forMs >= patienceMs / 2 || isStrained.getAsBoolean();
+        boolean isLate = forMs >= patienceMs / 2 || isBehind(nowMs, patienceMs) || isStrained.getAsBoolean();
         return isLate ? new Observation(id, epoch, Symptom.LATE.code(), forMs, "") : null;
     }
 }

@@ -144,7 +144,7 @@ public final class Fetch {
         var reading = new Reading(terms, request, asked, shards, () -> {
             if (session != null) session.waiting = null;
             List<Asked> told = told(answer);
-            count(told, home, follower >= 0);
+            count(told, home, follower);
             if (lacksMemory && told.stream().noneMatch(Asked::hasRecords)) {
                 request.client().mute(Math.min(body.maxWaitMs(), REST_MS_MAX), () -> {});
             }
@@ -197,12 +197,15 @@ public final class Fetch {
         shard.traffic().fetchSessions(mine.count(), mine.lost());
     }
 
-    private static void count(List<Asked> told, Shard home, boolean isFollower) {
+    private static void count(List<Asked> told, Shard home, int follower) {
+        long bytes = 0;
         for (Asked each : told) {
             if (!each.hasRecords()) continue;
-            if (isFollower) home.traffic().copiedOut(each.recordBytes(), each.isAdded);
+            bytes += each.recordBytes();
+            if (follower >= 0) home.traffic().copiedOut(each.recordBytes(), each.isAdded);
             else home.traffic().read(each.topic, each.recordBytes());
         }
+        if (follower >= 0) home.oversight().sends(follower, bytes);
     }
 
     private Reading.Reader reader(Request request, FetchRequest body, int follower) {

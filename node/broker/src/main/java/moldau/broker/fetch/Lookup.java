@@ -114,7 +114,7 @@ final class Lookup {
             // A new replica can learn of its reassignment before this broker learns of the rate that was set for it.
             if (!partition.leading().hasReplica(terms.follower())) return;
             asked.throttle = shard.throttles().leading();
-            asked.isCatchingUp = !partition.leading().waitsFor(terms.follower());
+            asked.isCatchingUp = isCatchingUp(partition, terms.follower());
             if (asked.isCatchingUp && asked.throttle.isExceeded()) return;
             if (asked.isCatchingUp) bytes = Math.min(bytes, asked.throttle.portionBytes());
         }
@@ -128,6 +128,12 @@ final class Lookup {
         if (tellsAborted && asked.records != null) {
             asked.aborted = log.abortedTransactions(asked.fetchOffset, upTo, asked.records);
         }
+    }
+
+    private static boolean isCatchingUp(Partition partition, int follower) {
+        Leading leading = partition.leading();
+        return !leading.waitsFor(follower)
+                && !partition.shard().oversight().hasLeftEarly(partition, follower, leading.caughtUpMsOf(follower));
     }
 
     /// @return null if there are no records, or if they are still on their way from the disk

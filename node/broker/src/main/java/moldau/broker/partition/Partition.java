@@ -237,6 +237,11 @@ public final class Partition {
         waiters.failProducers(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
+    /// Acknowledges the writes with `acks=1` that have waited for the followers.
+    public void acknowledgeAlone() {
+        waiters.acknowledgeAlone();
+    }
+
     /// Follows in a new epoch; not while we lead.
     ///
     /// @param next null: there is nobody to follow

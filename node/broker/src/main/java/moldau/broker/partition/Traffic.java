@@ -24,6 +24,8 @@ public final class Traffic {
             SERVER, REPLICAS, "IsrExpandsPerSec", "Times that a replica caught up and joined the ISR");
     private static final Metric ISR_FAILURES = Metric.meter(
             SERVER, REPLICAS, "FailedIsrUpdatesPerSec", "Changes of an ISR that the controller did not carry out");
+    private static final Metric TRUNCATED = Metric.total("moldau", "", "truncated_records_total",
+            "Records that replicas on this broker have removed because a new leader does not have them");
     private static final Metric REASSIGNMENT_IN = Metric.meter(
             SERVER, TOPICS, "ReassignmentBytesInPerSec", "Bytes fetched for replicas that a reassignment adds");
     private static final Metric REASSIGNMENT_OUT = Metric.meter(
@@ -104,6 +106,7 @@ public final class Traffic {
     private final Counter isrShrinks = new Counter();
     private final Counter isrExpands = new Counter();
     private final Counter isrFailures = new Counter();
+    private final Counter truncated = new Counter();
     private final Counter reassignmentIn = new Counter();
     private final Counter reassignmentOut = new Counter();
     private final Counter[] invalid =
@@ -197,6 +200,11 @@ public final class Traffic {
         isrFailures.one();
     }
 
+    /// A replica has removed records that its leader does not have.
+    public void truncated(long records) {
+        truncated.add(records);
+    }
+
     /// A log was synced.
     public void flushed(long nanos) {
         flushes.add(nanos);
@@ -227,6 +235,7 @@ public final class Traffic {
         to.count(ISR_SHRINKS, isrShrinks.count());
         to.count(ISR_EXPANDS, isrExpands.count());
         to.count(ISR_FAILURES, isrFailures.count());
+        to.value(TRUNCATED, truncated.count());
         to.count(REASSIGNMENT_IN, reassignmentIn.count());
         to.count(REASSIGNMENT_OUT, reassignmentOut.count());
         INVALID.forEach((flaw, metric) -> to.count(metric, invalid[flaw.ordinal()].count()));

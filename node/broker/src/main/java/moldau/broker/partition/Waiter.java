@@ -12,4 +12,9 @@ public interface Waiter {
     default boolean isProducer() {
         return false;
     }
+
+    /// False for a write with `acks=1`, which waits only while its leader may have been replaced.
+    default boolean wantsAll() {
+        return true;
+    }
 }

@@ -2,6 +2,7 @@ package moldau.broker.partition;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.Predicate;
 
 /// Those who wait until the high watermark of one partition has passed an offset: `acks=all`.
 ///
@@ -48,9 +49,18 @@ public final class Waiters {
 
     /// The broker's own writes go on waiting, because they would only be repeated here.
     void failProducers(short error) {
-        List<Waiting> producers = queue.stream().filter(each -> each.waiter.isProducer()).toList();
-        queue.removeIf(each -> each.waiter.isProducer());
-        for (Waiting each : producers) each.waiter.failed(error);
+        for (Waiter each : take(Waiter::isProducer)) each.failed(error);
+    }
+
+    /// Ends the wait of those for whom the leader's copy is enough.
+    void acknowledgeAlone() {
+        take(each -> !each.wantsAll()).forEach(Waiter::committed);
+    }
+
+    private List<Waiter> take(Predicate<Waiter> which) {
+        List<Waiter> taken = queue.stream().map(Waiting::waiter).filter(which).toList();
+        queue.removeIf(each -> which.test(each.waiter));
+        return taken;
     }
 
     public boolean isEmpty() {

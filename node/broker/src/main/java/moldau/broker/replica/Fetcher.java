@@ -12,6 +12,8 @@ import moldau.broker.partition.Partition;
 import moldau.broker.partition.Throttle;
 import moldau.replication.isr.Cut;
 import moldau.state.cluster.PartitionImage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Copies from one leader the partitions that follow it.
 ///
@@ -23,6 +25,7 @@ import moldau.state.cluster.PartitionImage;
 /// it comes first in the response (KIP-74), so these partitions must take turns at the front. Beside a busy partition
 /// that is in sync, they would never get there.
 final class Fetcher {
+    private static final Logger LOG = LoggerFactory.getLogger(Fetcher.class);
     private static final int LANES = 3;
     /// The last free lane is kept for a partition that is being synced, but not for a disk that has stalled.
     private static final long SYNC_WAIT_MS_MAX = 50;
@@ -163,7 +166,8 @@ final class Fetcher {
         if (!one.partition.isFollowingThrottled()) return false;
         PartitionImage image = all.shard().image().partition(
                 one.partition.topicId(), one.partition.name().partition());
-        return image == null || !image.isr().has(all.self().id());
+        return image == null || !image.isr().has(all.self().id())
+                && !all.shard().oversight().hasLeftEarly(one.partition, all.self().id(), one.caughtUpMs);
     }
 
     /// A leader waits for a replica from the moment it proposes it for the ISR, which this broker learns only later.
@@ -180,6 +184,8 @@ final class Fetcher {
     /// Cuts a log, then syncs it: only when the cut is durable may it go on.
     void cut(Followed of, Cut cut) {
         Partition partition = of.partition;
+        long start = of.startOffset();
+        long end = of.endOffset();
         switch (cut) {
             case Cut.None _ -> {
                 return;
@@ -189,6 +195,11 @@ final class Fetcher {
                 all.assigned().later(partition.truncateFully(offset));
         }
         all.assigned().wasCut(partition);
+        long first = Math.max(start, of.endOffset());
+        if (first >= end) return;
+        all.shard().traffic().truncated(end - first);
+        LOG.warn("Truncated offsets {} to {} of {}, which its leader, broker {}, does not have. Records among them"
+                + " that were written with acks=0 or acks=1 are lost", first, end - 1, partition, leader);
     }
 
     /// Adds the lag of each partition for which the leader has responded.

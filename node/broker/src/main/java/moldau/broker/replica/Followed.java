@@ -25,6 +25,8 @@ final class Followed extends FetchSession.Member implements Copy {
     final AnnouncedStart announced;
     /// As the leader last reported it; -1 before its first response.
     long leaderHighWatermark = -1;
+    /// When a response last left it with all that was committed; at first, when it began to follow.
+    long caughtUpMs;
 
     // What the leader heard last.
     long fetchOffset = -1;
@@ -37,6 +39,7 @@ final class Followed extends FetchSession.Member implements Copy {
         this.partition = partition;
         this.following = partition.following();
         this.announced = new AnnouncedStart(following.isLeaderMoldau());
+        this.caughtUpMs = partition.shard().clock().nowMs();
     }
 
     /// False once we lead, follow in another epoch, or hold it no more.

@@ -111,6 +111,8 @@ final class Lane {
                 if (of != null) written(of, row);
             }
         }
+        long nowMs = all.shard().clock().nowMs();
+        for (Followed each : mine) if (each.isCurrent() && each.hasCaughtUp()) each.caughtUpMs = nowMs;
         fetcher.wake();
     }
 

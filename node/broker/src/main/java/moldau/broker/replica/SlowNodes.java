@@ -6,9 +6,10 @@ import java.util.Locale;
 import java.util.Set;
 import moldau.base.Clock;
 import moldau.base.settings.Settings;
-import moldau.broker.config.FastFailover;
 import moldau.broker.config.ReplicationSettings;
+import moldau.broker.failover.FailoverParts;
 import moldau.broker.failover.Failovers;
+import moldau.broker.failover.LeaderLease;
 import moldau.replication.isr.CopySurvey;
 import moldau.replication.isr.SlowBrokers;
 import moldau.state.cluster.BrokerImage;
@@ -21,18 +22,18 @@ public final class SlowNodes {
     private final SlowBrokers slow;
     private final Clock clock;
     private final Failovers failovers;
-    private final boolean shortensLag;
+    private final LeaderLease lease;
     /// Complete before the broker starts.
     private final List<WaitingWrites> loops = new ArrayList<>();
 
-    public SlowNodes(int nodeId, Settings settings, Clock clock, Failovers failovers) {
+    public SlowNodes(int nodeId, Settings settings, Clock clock, FailoverParts failover) {
         boolean holdsRecords = settings.get(ReplicationSettings.REPLICA_FETCH_MIN_BYTES) > 1;
         this.slow = new SlowBrokers(new SlowBrokers.Limits(nodeId,
                 holdsRecords ? Math.max(0, settings.get(ReplicationSettings.REPLICA_FETCH_WAIT_MAX_MS)) : 0,
                 settings.get(ReplicationSettings.REPLICA_LAG_TIME_MAX_MS)));
         this.clock = clock;
-        this.failovers = failovers;
-        this.shortensLag = FastFailover.shortens(settings, ReplicationSettings.REPLICA_LAG_TIME_MAX_MS);
+        this.failovers = failover.history();
+        this.lease = failover.lease();
     }
 
     public SlowBrokers brokers() {
@@ -90,9 +91,10 @@ public final class SlowNodes {
         }
 
         /// Apache Kafka's followers pause for a second after each error, and their operators expect Kafka's rules.
+        /// So do those who have set a session timeout on the controllers only.
         @Override
         public boolean mayLeaveEarly(int broker) {
-            return shortensLag && image.broker(broker) instanceof BrokerImage it && it.hasFastFailover();
+            return lease.isRequired() && image.broker(broker) instanceof BrokerImage it && it.hasFastFailover();
         }
 
         @Override

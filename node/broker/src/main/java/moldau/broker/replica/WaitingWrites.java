@@ -2,29 +2,25 @@ package moldau.broker.replica;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
-import moldau.broker.partition.Component;
 import moldau.broker.partition.GuardedJob;
-import moldau.broker.partition.Oversight;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
+import moldau.broker.partition.WriteKind;
 import moldau.replication.isr.CopySurvey;
 import moldau.replication.isr.Leading;
 
 /// Looks five times a second at the writes that wait for replicas on one shard, and does nothing while none waits. It
 /// tells [SlowNodes] whom they wait for, has suspects leave the ISR, and ends the wait where this leader is cut off.
 /// On the shard's loop.
-public final class WaitingWrites implements Oversight, Component {
+final class WaitingWrites {
     private static final long LOOK_MS = 200;
     /// A look that is later than this shows that the loop itself has stood still.
     private static final long PAUSE_MS_MIN = 300;
-    /// About as long as the others need to depose a silent leader.
-    private static final long DESERTED_MS = 1_500;
 
     private final Shard shard;
     private final SlowNodes slow;
     private final Proposals proposals;
-    private final BooleanSupplier mayBeDeposed;
+    private final LeaseCheck lease;
     private final GuardedJob job;
     private final List<Timed> timed = new ArrayList<>();
     private boolean willLook;
@@ -32,34 +28,25 @@ public final class WaitingWrites implements Oversight, Component {
 
     private record Timed(Partition partition, Leading leading) {}
 
-    /// @param mayBeDeposed whether the controller has been silent for long enough to have elected other leaders
-    public WaitingWrites(Shard shard, SlowNodes slow, Proposals proposals, BooleanSupplier mayBeDeposed) {
+    WaitingWrites(Shard shard, SlowNodes slow, Proposals proposals, LeaseCheck lease) {
         this.shard = shard;
         this.slow = slow;
         this.proposals = proposals;
-        this.mayBeDeposed = mayBeDeposed;
+        this.lease = lease;
         this.job = new GuardedJob(shard, "slow replicas", () -> {}, this::lookLater);
         slow.add(this);
     }
 
-    @Override
-    public void stop() {
+    void stop() {
         stopped = true;
         timed.clear();
     }
 
-    @Override
-    public void awaited(Partition partition, long endOffset) {
+    void awaited(Partition partition, long endOffset) {
         Leading leading = partition.leading();
         if (leading == null || !leading.times().awaited(endOffset, shard.clock().nowMs())) return;
         timed.add(new Timed(partition, leading));
         lookLater();
-    }
-
-    /// Followers that still fetch show that nobody else leads, so a controller that is merely away stops no writes.
-    @Override
-    public boolean isCutOff(Partition partition) {
-        return partition.leading().isDeserted(shard.clock().nowMs(), DESERTED_MS) && mayBeDeposed.getAsBoolean();
     }
 
     /// On any loop.
@@ -100,7 +87,9 @@ public final class WaitingWrites implements Oversight, Component {
         // Producers would otherwise wait for their request timeout before they look for the new leader.
         for (Timed each : List.copyOf(timed)) {
             Partition partition = each.partition();
-            if (partition.isLeader() && isCutOff(partition)) shard.guard(partition).run(partition::sendProducersAway);
+            if (partition.isLeader() && lease.isCutOff(partition, WriteKind.IDEMPOTENT)) {
+                shard.guard(partition).run(partition::sendProducersAway);
+            }
         }
     }
 

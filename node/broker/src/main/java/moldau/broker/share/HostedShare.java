@@ -254,6 +254,7 @@ final class HostedShare implements Requester {
         var reader = new DeliveryReader(partition, acquisition, terms.committedOnly(), traits, excerpts);
         Delivery delivery = reader.read(bytesMax, isFirst);
         means.room().countRead(reader.logBytes());
+        if (!delivery.acquired().isEmpty()) shard.oversight().locksRecords(partition);
         for (StateBatch each : delivery.acquired()) shard.witness().saw("delivered", key, each.first(), each.last());
         flush();
         return delivery.count() == 0 && acquisition.hasMoved() && hasWork() ? delivery.cutShort() : delivery;

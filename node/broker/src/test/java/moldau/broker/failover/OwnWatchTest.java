@@ -3,6 +3,9 @@ package moldau.broker.failover;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import java.util.concurrent.Semaphore;
+import moldau.base.Loop;
+import moldau.base.os.OsWorld;
 import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
@@ -53,6 +56,37 @@ class OwnWatchTest {
         after(2_500);
         watch.forget(watched.clock().nowMs());
         assertNull(observation());
+    }
+
+    /// A real event loop works through one long task, as when it compresses many batches again.
+    @Test
+    void aBusyEventLoopIsNeitherStalledNorASlowLeaderUntilItStopsMakingProgress() {
+        int steps = 80;
+        var mayStep = new Semaphore(0);
+        var hasStepped = new Semaphore(0);
+        try (var world = new OsWorld(OsWorld.Options.standard().withLoops(1))) {
+            Loop loop = world.loops().data(0);
+            watch.watch(loop, () -> null);
+            watch.limpsWhen(() -> "writes are late");
+            loop.insist(() -> {
+                for (int i = 0; i <= steps; i++) {
+                    mayStep.acquireUninterruptibly();
+                    loop.stepped();
+                    hasStepped.release();
+                }
+            });
+            try {
+                after(PULSE_MS);
+                for (int i = 0; i < steps; i++) {
+                    mayStep.release();
+                    hasStepped.acquireUninterruptibly();
+                    assertEquals(Symptom.LATE, after(PULSE_MS));
+                }
+                assertEquals(Symptom.STALLED, after(2_000));
+            } finally {
+                mayStep.release(steps + 1);
+            }
+        }
     }
 
     private Symptom after(long ms) {

@@ -114,6 +114,10 @@ public final class CopySurvey {
         return brokers.computeIfAbsent(broker, _ -> new Tally(slow.patienceMs(broker)));
     }
 
+    long receivesUntilMs(int follower) {
+        return slow.receivesUntilMs(follower);
+    }
+
     boolean isSuspect(int broker) {
         return slow.suspects().contains(broker);
     }

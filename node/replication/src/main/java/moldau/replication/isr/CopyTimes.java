@@ -3,13 +3,13 @@ package moldau.replication.isr;
 /// Compares how long the replicas of one partition take to store the writes that somebody waits for.
 ///
 /// A replica is late only beside an in-sync follower that is much quicker. If all are slow, the cause is the load or
-/// the leader. It is taken for the leader if no follower even fetches, because busy followers do.
+/// the leader. It is taken for the leader if no follower even fetches, because busy followers do. One
+/// that may still be receiving a large response cannot fetch yet, and is not silent.
 public final class CopyTimes {
     /// A follower that has not fetched in this epoch may still be opening its log, and gets so many times as long.
     private static final int NEWCOMER_TIMES = 10;
     /// A replica that has lacked a write for so long cannot stand in for a slow one.
     private static final long STUCK_MS = 2_000;
-    private static final int IN_SYNC_MIN = 2;
 
     private final Leading leading;
     private long awaitedOffset;
@@ -86,7 +86,8 @@ public final class CopyTimes {
             if (!isInSyncFollower(each)) continue;
             CopyTime time = each.time;
             if (time.hasFinishedInTime() && time.tookMs() <= tally.patienceMs()) survey.served(each.id, time.tookMs());
-            if (Math.min(time.waitedMs(), nowMs - each.fetchedMs()) > patienceMs(each, tally)) time.silentMs = nowMs;
+            long silentMs = nowMs - Math.max(each.fetchedMs(), survey.receivesUntilMs(each.id));
+            if (Math.min(time.waitedMs(), silentMs) > patienceMs(each, tally)) time.silentMs = nowMs;
             // Late fetches of different followers do not arrive at the same moment.
             areAllSilent &= time.isRunning() && nowMs - time.silentMs <= tally.patienceMs();
             leastMs = Math.min(leastMs, time.paceMs());
@@ -133,7 +134,6 @@ public final class CopyTimes {
         for (Progress each : leading.progress()) {
             if (each != of && leading.replicas().isInSync(each.id) && each.time.waitedMs() < STUCK_MS) others++;
         }
-        return others >= Math.max(IN_SYNC_MIN, leading.replicas().minIsr())
-                && slow.keepsOut(follower, of.time.lateMs, nowMs);
+        return leading.replicas().canSpareOneBeside(others) && slow.keepsOut(follower, of.time.lateMs, nowMs);
     }
 }

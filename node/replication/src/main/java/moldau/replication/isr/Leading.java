@@ -258,6 +258,24 @@ public final class Leading {
         return replicas.isr().length > 1;
     }
 
+    /// Whether enough followers are in sync, or about to be, for the controller to replace this leader on suspicion.
+    public boolean canSpareLeader() {
+        int followers = 0;
+        for (Progress each : progress) if (each.counts && each.id != replicas.self()) followers++;
+        return replicas.canSpareOneBeside(followers);
+    }
+
+    /// Whether one of the followers that are in sync, or about to be, passes the test.
+    public boolean hasInSyncFollower(IntPredicate test) {
+        for (Progress each : progress) if (each.counts && each.id != replicas.self() && test.test(each.id)) return true;
+        return false;
+    }
+
+    /// Whether every follower that could be elected has the whole log.
+    public boolean followersHaveAll() {
+        return !hasInSyncFollower(each -> endOffsetOf(each) < endOffset);
+    }
+
     private Proposal propose(int[] isr) {
         long[] epochs = new long[isr.length];
         for (int i = 0; i < isr.length; i++) epochs[i] = brokerEpochOf(isr[i]);

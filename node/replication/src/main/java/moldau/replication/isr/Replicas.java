@@ -7,6 +7,9 @@ package moldau.replication.isr;
 /// @param minIsr `min.insync.replicas`; never more than there are replicas counts
 /// @param partitionEpoch rises with every change of the above; changes are asked for against it
 public record Replicas(int self, int[] replicas, int[] isr, int minIsr, int partitionEpoch) {
+    /// Suspicion alone never leaves fewer in-sync replicas than this, or than `min.insync.replicas` (I99).
+    public static final int LEFT_BY_SUSPICION_MIN = 2;
+
     public Replicas {
         assert contains(replicas, self) : self;
         assert contains(isr, self) : self;
@@ -21,6 +24,11 @@ public record Replicas(int self, int[] replicas, int[] isr, int minIsr, int part
     /// What `minIsr` asks of this many replicas.
     public int minIsrEffective() {
         return Math.min(minIsr, replicas.length);
+    }
+
+    /// Whether so many other in-sync replicas can do without a suspect.
+    boolean canSpareOneBeside(int others) {
+        return others >= Math.max(LEFT_BY_SUSPICION_MIN, minIsr);
     }
 
     public boolean isInSync(int id) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// Decides which followers a leader suspects of being slow, and whether the leader is slow itself. There is one for
 /// each broker, and all its event loops use it.
@@ -20,6 +21,11 @@ import java.util.TreeSet;
 ///              after each relapse
 /// ```
 public final class SlowBrokers {
+    /// A smaller response arrives in time even over a full link.
+    public static final int LARGE_RESPONSE_BYTES = 16 << 10;
+
+    /// What one connection is assumed to get of a full link, at least.
+    private static final int FULL_LINK_BYTES_PER_MS = 50;
     private static final long PROBATION_MS_MIN = 5_000;
     private static final long PROBATION_MS_MAX = 64 * PROBATION_MS_MIN;
     /// A broker that has been trusted for so long begins with the shortest probation again.
@@ -33,6 +39,7 @@ public final class SlowBrokers {
     private final Limits limits;
     private final Map<Integer, Slowness> brokers = new TreeMap<>();
     private final Map<Integer, Probation> probations = new TreeMap<>();
+    private final Map<Integer, Long> receivingUntilMs = new ConcurrentHashMap<>();
     /// The followers that [Cluster#mayLeaveEarly].
     private final Set<Integer> judged = new TreeSet<>();
     /// There is no peer to compare the leader's serving with, so it has to be seen quick before it can be slow.
@@ -84,8 +91,18 @@ public final class SlowBrokers {
         this.limits = limits;
     }
 
-    Limits limits() {
+    public Limits limits() {
         return limits;
+    }
+
+    /// A large response is leaving for a follower. The leader cannot see it arrive, because buffers and proxies take it
+    /// at once. Meanwhile it holds up all partitions that share the link.
+    public void sends(int follower, long bytes, long nowMs) {
+        receivingUntilMs.merge(follower, nowMs + Math.min(bytes / FULL_LINK_BYTES_PER_MS, limits.lagMsMax), Math::max);
+    }
+
+    long receivesUntilMs(int follower) {
+        return receivingUntilMs.getOrDefault(follower, CopyTime.NEVER);
     }
 
     synchronized long patienceMs(int broker) {

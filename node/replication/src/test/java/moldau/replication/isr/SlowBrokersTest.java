@@ -230,6 +230,19 @@ class SlowBrokersTest {
     }
 
     @Test
+    void followersThatStillReceiveALargeResponseAreNotSilent() {
+        PacedLeader leader = warm();
+        for (int each : List.of(2, 3)) {
+            leader.slow.sends(each, 10 << 20, leader.nowMs);
+            leader.delay(each, NEVER);
+        }
+
+        leader.run(20_000);
+
+        assertNull(leader.slow.complaint(leader.nowMs));
+    }
+
+    @Test
     void aLeaderThatAllFollowersAnswerLateSuspectsItselfAndNoneOfThem() {
         PacedLeader leader = warm();
 

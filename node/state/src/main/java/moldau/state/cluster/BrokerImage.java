@@ -34,11 +34,19 @@ public record BrokerImage(
     public static final short MOLDAU_GROUP_ACLS = 2;
 
     /// A broker lists this too if it watches its peers, and may be taken out before its session ends.
-    public static final String FAST_FAILOVER_FEATURE = "moldau.fast.failover";
+    public static final String FAST_FAILOVER_FEATURE = "moldau.leader.pins";
+    /// What release 0.5.0 lists instead. Its brokers ask for no [LeaderPins] and its controllers respect none, so the
+    /// names differ, and each side judges the other by Kafka's timeouts.
+    private static final String UNPINNED_FAILOVER_FEATURE = "moldau.fast.failover";
 
     /// False for a broker that is to be judged by Kafka's timeouts alone.
     public boolean hasFastFailover() {
         return isMoldau() && features.has(FAST_FAILOVER_FEATURE);
+    }
+
+    /// Whether some controller, perhaps an earlier one, may fence the broker before its session ends.
+    boolean mayBeFencedEarly() {
+        return hasFastFailover() || features.has(UNPINNED_FAILOVER_FEATURE);
     }
 
     /// False for an Apache broker, and for a broker of a release that did not say.

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import moldau.base.Random;
@@ -101,6 +102,7 @@ public final class Controller implements Machine<MetadataRecord> {
     private boolean failsOverFast;
     /// The controller before this one may not have kept the backup of [OwnSettings].
     private boolean isBackupBehind;
+    private long firstImageEnd;
     private long appliedEnd;
     private long idleDeadlineMs = NEVER;
     private long rebalanceDeadlineMs = NEVER;
@@ -163,7 +165,7 @@ public final class Controller implements Machine<MetadataRecord> {
         appliedEnd = offset + 1;
     }
 
-    /// Which node led the quorum before this one: if it is a broker, too, it has less time than
+    /// Which node led the quorum until its connections closed: if it is a broker, too, it has less time than
     /// others to show that it lives. Before [#activate].
     public void succeeds(int formerLeader) {
         assert !isActive;
@@ -173,12 +175,18 @@ public final class Controller implements Machine<MetadataRecord> {
     /// Gives the controller the end of the log that its first image was made of. Before [#activate].
     public void beginsAt(long imageEnd) {
         assert !isActive;
+        firstImageEnd = imageEnd;
         deletions.beginAt(imageEnd);
     }
 
     /// Lets the controller take failed brokers out before their session ends. Before [#activate].
     public void failsOverFast(boolean isOn) {
         failsOverFast = isOn;
+    }
+
+    /// Tells the controller whether the connection of a broker's last heartbeat is still open. Before [#activate].
+    public void connections(IntPredicate isConnected) {
+        suspects.connections(isConnected);
     }
 
     /// Since when the broker has been kept out as a suspect, or -1 if it is not.
@@ -245,8 +253,8 @@ public final class Controller implements Machine<MetadataRecord> {
             uncleanDeadlineMs = Saturating.plus(nowMs, limits.uncleanMs());
             new Elections(scene(), records).uncleanly();
         } else if (nowMs >= rebalanceDeadlineMs) {
-            rebalanceDeadlineMs = Saturating.plus(nowMs, limits.rebalanceMs());
-            new Elections(scene(), records).preferred(suspects::mayLeadAgain);
+            records.addAll(suspects.electPreferred(scene(), nowMs));
+            rebalanceDeadlineMs = Math.min(Saturating.plus(nowMs, limits.rebalanceMs()), suspects.handbackDeadlineMs());
         } else if (nowMs >= keptDeadlineMs) {
             keptDeadlineMs = nextKeptCheckMs(nowMs);
             records.addAll(KeptTopics.expired(fold.image(), wallMs.getAsLong()));
@@ -381,8 +389,10 @@ public final class Controller implements Machine<MetadataRecord> {
         long registered = registeredAt.getOrDefault(request.brokerId(), request.brokerEpoch());
         Function<BrokerHeartbeatRequest, Decision<MetadataRecord, BrokerHeartbeatResponse>> ordinary =
                 it -> new Heartbeats(scene(), leases).decide(it, registered, nowMs, appliedEnd);
-        return Batches.cut(
-                failsOverFast ? suspects.heartbeat(scene(), request, nowMs, ordinary) : ordinary.apply(request));
+        if (!failsOverFast) return Batches.cut(ordinary.apply(request));
+        return Batches.cut(suspects.heartbeat(scene(), request, nowMs, ordinary).changingAnswer(
+                it -> request.nextWithinMs() <= 0 ? it
+                        : it.withLeaseMs(limits.leaseMs()).withLeaseMetadataEnd(Math.max(appliedEnd, firstImageEnd))));
     }
 
     public Decision<MetadataRecord, UnregisterBrokerResponse> unregisterBroker(

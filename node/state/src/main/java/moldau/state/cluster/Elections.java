@@ -26,14 +26,18 @@ final class Elections {
                 new Moved(broker, NOBODY, NOBODY));
     }
 
-    /// The broker leaves the partitions that can spare it.
-    void withoutSuspect(int broker) {
+    /// The broker leaves the partitions that can spare it, except those where it `stays`.
+    ///
+    /// @return whether it has left every ISR
+    boolean withoutSuspect(int broker, PartitionFilter stays) {
+        boolean[] hasLeftAll = {true};
         eachPartition((topic, index) -> {
             PartitionImage partition = topic.partition(index);
-            if (partition.isr().has(broker) && Spares.in(scene, topic, partition, broker)) {
-                withoutReplica(topic, index, broker);
-            }
+            if (!partition.isr().has(broker)) return;
+            if (stays.has(topic, index) || !Spares.in(scene, topic, partition, broker)) hasLeftAll[0] = false;
+            else withoutReplica(topic, index, broker);
         });
+        return hasLeftAll[0];
     }
 
     /// The broker serves again: it leads what has no leader and lists it as one that may.
@@ -69,14 +73,10 @@ final class Elections {
     }
 
     /// Gives partitions back to their preferred leaders where these are in sync.
-    ///
-    /// @param isTrusted false for a broker that was a suspect a short time ago
-    void preferred(IntPredicate isTrusted) {
+    void preferred(PartitionFilter mayMove) {
         eachPartition((topic, index) -> {
             PartitionImage partition = topic.partition(index);
-            if (partition.leader() == partition.preferredLeader() || !isTrusted.test(partition.preferredLeader())) {
-                return;
-            }
+            if (partition.leader() == partition.preferredLeader() || !mayMove.has(topic, index)) return;
             scene.change(topic, index, PartitionChange.Wanted.unchanged(partition)
                             .withElection(PartitionChange.Election.PREFERRED),
                     scene.image()::isActive, records);

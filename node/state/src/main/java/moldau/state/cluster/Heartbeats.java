@@ -85,11 +85,11 @@ final class Heartbeats {
         return heartbeats.records;
     }
 
-    /// A suspect is fenced if every partition can spare it. Otherwise it only leaves those that can.
-    static List<MetadataRecord> evict(Scene scene, BrokerImage suspect) {
+    /// A suspect is fenced if it `stays` nowhere and every partition can spare it. Otherwise it leaves what it can.
+    static List<MetadataRecord> evict(Scene scene, BrokerImage suspect, PartitionFilter stays) {
         var records = new ArrayList<MetadataRecord>();
-        new Elections(scene, records).withoutSuspect(suspect.id());
-        if (Spares.everywhere(scene, suspect.id())) records.add(change(suspect).withFenced(FENCE));
+        boolean hasLeftAll = new Elections(scene, records).withoutSuspect(suspect.id(), stays);
+        if (hasLeftAll && Spares.everywhere(scene, suspect.id())) records.add(change(suspect).withFenced(FENCE));
         return records;
     }
 

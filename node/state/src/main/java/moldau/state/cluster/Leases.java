@@ -8,8 +8,8 @@ import java.util.TreeMap;
 
 /// Who has been heard of lately. A broker that is not fenced holds a lease and renews it with each
 /// heartbeat; when it lapses the broker is fenced. Known to the active controller only: a new one
-/// grants everyone a lease to begin with, but half of one to the node that led the quorum before:
-/// the voters have found it silent already.
+/// grants everyone a lease to begin with, but half of one to the node that led the quorum before,
+/// if the voters have found its connections closed.
 ///
 /// Also remembers how far each broker has read the metadata, which a controlled shutdown waits for:
 /// a broker may go when all others know that it leads nothing.
@@ -49,7 +49,7 @@ final class Leases {
         leases.clear();
         for (var entry : image.brokers()) {
             BrokerImage broker = entry.getValue();
-            if (broker.fenced() && broker.hasFastFailover()) unawareUntilMs.put(broker.id(), nowMs + leaseMs);
+            if (broker.fenced() && broker.mayBeFencedEarly()) unawareUntilMs.put(broker.id(), nowMs + leaseMs);
             if (broker.fenced()) continue;
             long sinceMs = broker.id() == formerLeader ? nowMs - leaseMs / 2 : nowMs;
             leases.put(broker.id(), new Lease(broker.epoch(), sinceMs));
@@ -71,7 +71,7 @@ final class Leases {
     }
 
     void fenced(BrokerImage broker) {
-        if (broker.hasFastFailover() && leases.get(broker.id()) instanceof Lease it) {
+        if (broker.mayBeFencedEarly() && leases.get(broker.id()) instanceof Lease it) {
             unawareUntilMs.put(broker.id(), it.lastMs + leaseMs);
         }
     }

@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import moldau.state.Decision;
 import moldau.state.cluster.Testimonies.Evidence;
 import moldau.wire.message.BrokerHeartbeatRequest;
 import moldau.wire.message.BrokerHeartbeatResponse;
+import moldau.wire.message.BrokerHeartbeatResponse.Wanted;
 import moldau.wire.record.MetadataRecord;
 
 /// Takes failed brokers out before their session ends, and decides when they may come back.
@@ -22,6 +24,9 @@ import moldau.wire.record.MetadataRecord;
 ///
 /// Only the active controller knows this. A suspect keeps its session, which keeps a second process with its id out.
 /// A broker that has restarted is trusted again.
+///
+/// [PinnedPartitions] are taken only from a leader that is known to be dead. A living one is asked to hand them over,
+/// and a silent one keeps them for its session.
 final class Suspects {
     private static final long OUT_MS_MIN = 1_000;
     private static final int DOUBLINGS_MAX = 7;
@@ -37,7 +42,9 @@ final class Suspects {
 
     private final Map<Integer, Suspect> suspects = new TreeMap<>();
     private final Testimonies testimonies = new Testimonies(this::isOut);
+    private final Handbacks handbacks = new Handbacks(this::mayLeadAgain);
     private final Leases leases;
+    private IntPredicate isConnected = _ -> false;
 
     private static final class Suspect {
         long epoch;
@@ -69,6 +76,10 @@ final class Suspects {
         testimonies.begin(nowMs);
     }
 
+    void connections(IntPredicate isConnected) {
+        this.isConnected = isConnected;
+    }
+
     void registered(int broker, long epoch) {
         if (suspects.get(broker) instanceof Suspect it && it.epoch != epoch) suspects.remove(broker);
     }
@@ -87,6 +98,20 @@ final class Suspects {
         return !(suspects.get(broker) instanceof Suspect it) || it.mayLeadAgain;
     }
 
+    private boolean wasSuspectLately(int broker, long nowMs) {
+        return suspects.get(broker) instanceof Suspect it && nowMs - it.healthySinceMs < FORGIVEN_MS;
+    }
+
+    /// Returns the records of the periodic election of preferred leaders.
+    List<MetadataRecord> electPreferred(Scene scene, long nowMs) {
+        return handbacks.elect(scene, broker -> wasSuspectLately(broker, nowMs), nowMs);
+    }
+
+    /// As [Handbacks#deadlineMs].
+    long handbackDeadlineMs() {
+        return handbacks.deadlineMs();
+    }
+
     /// Decides on a heartbeat together with its observations.
     ///
     /// @param ordinary decides as Kafka's rules do
@@ -102,14 +127,38 @@ final class Suspects {
         if (!mayLeadAgain(sender.id())) recover(sender, wasOverdue, scene.image(), nowMs);
         boolean staysFenced = sender.fenced() && isOut(sender.id()) && Spares.everywhere(scene, sender.id());
         var decision = ordinary.apply(staysFenced ? request.withWantFence(true) : request);
-        BrokerHeartbeatResponse answer = decision.answer().withWantsConfirmation(isUnconfirmed);
+        var pinned = new PinnedPartitions(scene.image(), request);
+        var records = new ArrayList<>(LeaderPins.changes(scene.image(), request));
+        BrokerHeartbeatResponse answer = decision.answer()
+                .withWantsConfirmation(isUnconfirmed || !records.isEmpty())
+                .withHandOver(toHandOver(scene, sender, request, nowMs));
+        records.addAll(decision.records());
         // An eviction is worked out for the image as it is, and would not fit behind other records.
-        if (!decision.records().isEmpty()) return Decision.of(decision.records(), answer);
+        if (!records.isEmpty()) return Decision.of(records, answer);
         for (var each : testimonies.confirmedBy(sender)) {
-            var eviction = evict(scene, scene.image().broker(each.brokerId()), answer, nowMs);
+            var eviction = evict(scene, scene.image().broker(each.brokerId()), pinned, answer, nowMs);
             if (eviction != null) return eviction;
         }
-        return Decision.answer(answer);
+        if (request.released().isEmpty()) return Decision.answer(answer);
+        var eviction = evict(scene, sender, pinned, answer, nowMs);
+        if (eviction != null) return eviction;
+        if (!handbacks.isAsking()) return Decision.answer(answer);
+        new Elections(scene, records).preferred(ledBy(sender).and(handbacks::isDue).without(pinned));
+        return Decision.of(records, answer);
+    }
+
+    /// Returns the pinned partitions that would get another leader if this one released them.
+    private List<Wanted> toHandOver(Scene scene, BrokerImage leader, BrokerHeartbeatRequest request, long nowMs) {
+        if (request.pinnedTopics().isEmpty()) return List.of();
+        boolean hasFailed = verdict(scene, leader, nowMs) != null;
+        if (!hasFailed && !handbacks.isAsking()) return List.of();
+        PartitionFilter wanted = !hasFailed ? handbacks::isDue
+                : (topic, index) -> Spares.in(scene, topic, topic.partition(index), leader.id());
+        return ledBy(leader).and(new PinnedPartitions(scene.image())).and(wanted).list(scene.image(), Wanted::new);
+    }
+
+    private static PartitionFilter ledBy(BrokerImage broker) {
+        return (topic, index) -> topic.partition(index).leader() == broker.id();
     }
 
     private void recover(BrokerImage broker, boolean wasOverdue, ClusterImage image, long nowMs) {
@@ -123,17 +172,36 @@ final class Suspects {
         it.isOut = isIll || nowMs - it.healthySinceMs < it.outMs();
     }
 
-    /// Returns null if there is no reason to take the broker out, or nothing that it could be taken out of.
-    private Decision<MetadataRecord, BrokerHeartbeatResponse> evict(
-            Scene scene, BrokerImage broker, BrokerHeartbeatResponse answer, long nowMs) {
+    /// Returns the evidence on which the broker may be taken out now, or null if it may not.
+    private Evidence verdict(Scene scene, BrokerImage broker, long nowMs) {
         if (broker == null || !broker.isActive() || !broker.hasFastFailover()) return null;
         Evidence evidence = testimonies.against(broker, scene.image(), nowMs);
         if (evidence == null || isWave(broker, evidence, scene.image(), nowMs)) return null;
         // A healthy leader complains too if its followers have died, and they must not be given its partitions.
         boolean mayBeLastAlive = evidence.symptom() == Symptom.SLOW_LEADER
                 && !leases.areAllHeardSince(scene.image(), nowMs - evidence.forMs() - BEFORE_COMPLAINT_MS);
-        if (mayBeLastAlive) return null;
-        List<MetadataRecord> records = Heartbeats.evict(scene, broker);
+        return mayBeLastAlive ? null : evidence;
+    }
+
+    /// A suspect that may be alive keeps its pinned partitions. It also stays in the ISR of a leader without fast
+    /// failover, which goes by its own lag time and would throttle the suspect's return.
+    private PartitionFilter staysIn(ClusterImage image, BrokerImage suspect, Symptom symptom, PinnedPartitions pinned) {
+        // A proxy or a firewall can refuse connections for a living broker, but a dead one keeps none open.
+        if (symptom == Symptom.DEAD && !isConnected.test(suspect.id())) return (_, _) -> false;
+        return (topic, index) -> {
+            int leader = topic.partition(index).leader();
+            if (leader == suspect.id()) return pinned.has(topic, index);
+            return symptom != Symptom.DEAD && image.broker(leader) instanceof BrokerImage it && !it.hasFastFailover();
+        };
+    }
+
+    /// Returns null if there is no reason to take the broker out, or nothing that it could be taken out of.
+    private Decision<MetadataRecord, BrokerHeartbeatResponse> evict(
+            Scene scene, BrokerImage broker, PinnedPartitions pinned, BrokerHeartbeatResponse answer, long nowMs) {
+        Evidence evidence = verdict(scene, broker, nowMs);
+        if (evidence == null) return null;
+        List<MetadataRecord> records =
+                Heartbeats.evict(scene, broker, staysIn(scene.image(), broker, evidence.symptom(), pinned));
         if (records.isEmpty()) return null;
         // The sender may know of a second suspect, which has to wait until these records are applied.
         BrokerHeartbeatResponse again = answer.withWantsConfirmation(true);

@@ -14,9 +14,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import moldau.wire.Errors;
+import moldau.wire.Uuid;
 import moldau.wire.message.BrokerHeartbeatRequest.Observation;
+import moldau.wire.message.BrokerHeartbeatRequest.Released;
 import moldau.wire.message.BrokerHeartbeatResponse;
+import moldau.wire.message.BrokerHeartbeatResponse.Wanted;
 import moldau.wire.message.BrokerRegistrationRequest;
 import moldau.wire.message.ElectLeadersRequest;
 import org.junit.jupiter.api.Test;
@@ -261,6 +265,118 @@ class SuspectsTest {
         observes(2, 1, DEAD);
         observes(3, 1, DEAD);
         assertEquals(Set.of(), fenced());
+    }
+
+    @Test
+    void aSilentLeaderKeepsItsPinnedPartitionsForItsSessionAndLeavesTheOthers() {
+        three();
+        stage.create(Stage.topic("other", new int[] {1, 2, 3}));
+        pins(1, 1, false);
+        heard.remove(1);
+
+        observes(2, 1, SILENT);
+        observes(3, 1, SILENT);
+        pass(8_500);
+        assertEquals(1, stage.partition("t", 0).leader());
+        assertEquals(Ids.of(2, 3), stage.partition("other", 0).isr());
+        assertEquals(Set.of(), fenced());
+
+        pass(1_000);
+        assertEquals(2, stage.partition("t", 0).leader());
+    }
+
+    @Test
+    void pinsEndWithTheProcessButNotWithAProxyBeforeIt() {
+        three();
+        pins(1, 1, false);
+        stage.controller.connections(_ -> true);
+        observes(2, 1, DEAD);
+        observes(3, 1, DEAD);
+        assertEquals(1, stage.partition("t", 0).leader());
+
+        stage.controller.connections(broker -> broker != 1);
+        beat(2);
+        assertEquals(2, stage.partition("t", 0).leader());
+    }
+
+    @Test
+    void aLivingLeaderIsAskedToHandOverAndAReleaseThatItHasTakenBackDoesNotCount() {
+        three();
+        assertEquals(List.of(), pins(1, 2, false).handOver());
+        observes(1, 1, STALLED);
+        assertEquals(List.of(new Wanted(topicId(), 0)), pins(1, 2, false).handOver());
+
+        pins(1, 1, true);
+        assertEquals(1, stage.partition("t", 0).leader());
+        pins(1, 2, true);
+        assertEquals(2, stage.partition("t", 0).leader());
+    }
+
+    @Test
+    void aPinnedPartitionReturnsToAFormerSuspectOnlyByAHandover() {
+        three();
+        observes(1, 1, STALLED);
+        heard.put(1, List.of());
+        pins(2, 1, false);
+        pass(2_000);
+        assertEquals(Errors.NONE, join(1, 2, 3));
+
+        pass(30_000);
+        assertEquals(List.of(new Wanted(topicId(), 0)), pins(2, 1, false).handOver());
+        pins(2, 1, true);
+        assertEquals(1, stage.partition("t", 0).leader());
+    }
+
+    @Test
+    void aPinDelaysTheReturnOfAnyOtherPreferredLeaderOnlyBriefly() {
+        three();
+        stage.heartbeat(stage.beat(1).withWantFence(true));
+        pins(2, 1, false);
+        pass(BEAT_MS);
+        assertEquals(Errors.NONE, join(1, 2, 3));
+
+        pass(5_000);
+        assertEquals(2, stage.partition("t", 0).leader());
+        pass(7_000);
+        assertEquals(1, stage.partition("t", 0).leader());
+    }
+
+    @Test
+    void tooManyPinsPinEverythingAndARestartRemovesThem() {
+        three();
+        var many = IntStream.rangeClosed(0, LeaderPins.TOPICS_MAX).mapToObj(each -> new Uuid(7, each)).toList();
+        stage.heartbeat(stage.beat(1).withPinsVersion(9).withPinnedTopics(many));
+        assertTrue(LeaderPins.of(stage.image(), 1).has(topicId()));
+
+        heard.remove(1);
+        pass(9_500);
+        stage.register(registration(1, 2, null));
+        stage.heartbeat(stage.beat(1));
+        assertTrue(stage.image().config(LeaderPins.RESOURCE).isEmpty());
+    }
+
+    @Test
+    void aSilentFollowerStaysWithALeaderThatKeepsKafkasTimeouts() {
+        three();
+        stage.start(4);
+        stage.create(Stage.topic("theirs", new int[] {4, 1, 2}));
+
+        observes(2, 1, SILENT);
+        observes(3, 1, SILENT);
+
+        assertEquals(Ids.of(2, 3), stage.partition("t", 0).isr());
+        assertEquals(Ids.of(4, 1, 2), stage.partition("theirs", 0).isr());
+    }
+
+    private Uuid topicId() {
+        return stage.image().topic("t").id();
+    }
+
+    /// The other heartbeats of this test have version 0, and so leave the pin alone.
+    private BrokerHeartbeatResponse pins(int broker, long version, boolean releases) {
+        return stage.heartbeat(stage.beat(broker).withNextWithinMs(1_500).withObservations(heard.get(broker))
+                .withPinsVersion(version).withPinnedTopics(List.of(topicId()))
+                .withReleased(releases ? List.of(new Released(topicId(), 0)) : List.of()));
     }
 
     private void three() {

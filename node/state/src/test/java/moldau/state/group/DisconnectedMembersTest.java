@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.state.Decision;
 import moldau.state.group.common.Caller;
+import moldau.state.group.common.DisconnectPolicy.Removable;
 import moldau.state.group.common.DisconnectPolicy.Terms;
 import moldau.state.group.common.GroupEvent;
 import moldau.state.group.common.GroupType;
@@ -23,7 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Members whose connection closes. Each sends heartbeats as Kafka's clients do by default.
+/// Members whose connection closes. Each sends heartbeats as Kafka's clients do by default, and unless a test
+/// says otherwise, the group's operator has asked for all such members to be removed.
 class DisconnectedMembersTest {
     private static final int STEP_MS = 50;
     private static final int SESSION_MS = 45_000;
@@ -37,6 +39,10 @@ class DisconnectedMembersTest {
     private String instanceOfFirst;
     private Client first;
     private Client second;
+
+    DisconnectedMembersTest() {
+        stage.disconnects = new Terms(Removable.ALL, 0, true);
+    }
 
     /// One member with its connection.
     private abstract class Client {
@@ -201,7 +207,17 @@ class DisconnectedMembersTest {
 
     @ParameterizedTest
     @EnumSource
+    void byDefaultAClientThatHasNotPromisedToReconnectKeepsItsSession(GroupType type) {
+        stage.disconnects = Terms.DEFAULT;
+        start(type);
+
+        assertKeepsItsSession();
+    }
+
+    @ParameterizedTest
+    @EnumSource
     void moldausClientsSendMoreHeartbeatsAndAreMissedSooner(GroupType type) {
+        stage.disconnects = Terms.DEFAULT;
         areOurs = true;
         classicIntervalMs = 1_000;
         start(type);
@@ -371,7 +387,7 @@ class DisconnectedMembersTest {
 
     @Test
     void theLeastSessionTimeoutThatAnOperatorHasSetHolds() {
-        stage.disconnects = new Terms(true, 20_000, false);
+        stage.disconnects = new Terms(Removable.ALL, 20_000, false);
         start(GroupType.CLASSIC);
 
         long ms = msUntilTheOtherHears();

@@ -11,6 +11,7 @@ import moldau.trials.simulation.Plan;
 import moldau.trials.simulation.Report;
 import moldau.trials.simulation.Shrinking;
 import moldau.trials.simulation.Simulation;
+import moldau.trials.twins.TwinTrial;
 
 /// One seed in its shape, with the faults that the options `--without` and `--faults` leave.
 record SeedRun(long seed, NamedShape shape, Options options) {
@@ -74,6 +75,10 @@ record SeedRun(long seed, NamedShape shape, Options options) {
 
     Result run() {
         if (shape.hasPlan()) return Result.of(Simulation.run(plan()));
+        if (shape == NamedShape.TWINS) {
+            TwinTrial.Comparison it = TwinTrial.run(seed);
+            return new Result(it.invariant(), it.what(), it.nanos(), it.events(), it.fingerprint(), it.reached(), null);
+        }
         MirrorTrial.Outcome outcome = MirrorTrial.run(seed);
         return new Result(outcome.invariant(), outcome.cause() == null ? "" : outcome.cause().toString(),
                 outcome.nanos(), 0, outcome.fingerprint(), outcome.reached(), null);

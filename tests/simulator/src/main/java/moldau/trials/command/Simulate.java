@@ -98,6 +98,7 @@ public final class Simulate {
     private int repeat() {
         SeedRun run = seed();
         System.out.println("shape " + run.shape());
+        if (run.shape() == NamedShape.TWINS) return repeatTwins(run);
         if (!run.shape().hasPlan()) return repeatMirroring(run.seed());
         Plan plan = run.plan();
         if (options.has("until")) {
@@ -107,6 +108,14 @@ public final class Simulate {
         Report report = Simulation.run(plan, full ? Simulate::line : Trace.NONE);
         tell(report);
         return report.held() ? 0 : 1;
+    }
+
+    private static int repeatTwins(SeedRun run) {
+        SeedRun.Result result = run.run();
+        System.out.printf("seed 0x%x  %s%n", run.seed(),
+                result.held() ? "held" : result.invariant() + ": " + result.what());
+        result.reached().forEach((state, count) -> System.out.println("  " + count + " x " + state));
+        return result.held() ? 0 : 1;
     }
 
     private static int repeatMirroring(long seed) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import moldau.base.metrics.Reading;
 import moldau.base.sim.Fabric;
 import moldau.base.sim.SimHost;
 import moldau.base.sim.Universe;
@@ -19,6 +20,7 @@ import moldau.base.sim.Weather;
 import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.client.net.Links;
+import moldau.state.cluster.LeaderPins;
 import moldau.state.cluster.PartitionImage;
 import moldau.wire.Errors;
 import moldau.wire.batch.BatchBuilder;
@@ -45,6 +47,7 @@ class SlowNodesTest {
     private Links links;
     private Machine leader;
     private Machine follower;
+    private long producers;
 
     @BeforeAll
     static void quiet() {
@@ -112,6 +115,8 @@ class SlowNodesTest {
 
         follower.host().lagDisks(SECOND);
         longestWaitMs(0, 10);
+        follower.host().pause(5 * SECOND);
+        universe.run(4 * SECOND);
 
         assertEquals(3, partition(0).isr().size());
     }
@@ -168,16 +173,96 @@ class SlowNodesTest {
     }
 
     @Test
-    void anIsolatedLeaderStopsAcknowledgingAndSendsWaitingProducersAway() {
+    void anIsolatedLeaderSendsWaitingProducersAway() {
         start();
 
         isolateLeader();
-        assertEquals(Errors.NONE, answer(produce(leader, 0, 1)));
         long isolatedNanos = universe.nowNanos();
 
         assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, answer(produce(leader, 0, ALL)));
         assertTrue(universe.nowNanos() - isolatedNanos < 2 * SECOND);
+    }
+
+    @Test
+    void anIsolatedLeaderAcknowledgesNothingAloneWithoutAPin() {
+        start();
+
+        isolateLeader();
+
         assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, answer(produce(leader, 0, 1)));
+    }
+
+    @Test
+    void anIsolatedLeaderWithAPinAcknowledgesUntilItsLeaseEndsAndIsReplacedNoSooner() {
+        start();
+        pin();
+
+        isolateLeader();
+        universe.run(8 * SECOND);
+        assertEquals(Errors.NONE, answer(produce(leader, 0, 1)));
+        assertEquals(leader.id(), partition(0).leader());
+
+        await(() -> partition(0).leader() != leader.id());
+        assertEquals(Errors.NOT_LEADER_OR_FOLLOWER, answer(produce(leader, 0, 1)));
+        fabric.healAll();
+        await(() -> partition(0).isr().has(leader.id()));
+        assertEquals(List.of(new Reading.Value(1)), leader.node().vitals().readings().all().entrySet().stream()
+                .filter(each -> each.getKey().name().equals("truncated_records_total"))
+                .map(each -> each.getValue().get(List.of())).toList());
+    }
+
+    @Test
+    void aKilledLeaderIsReplacedAtOnceDespiteItsPin() {
+        start();
+        pin();
+
+        leader.end();
+
+        assertTrue(universe.runUntil(() -> partition(0).leader() != leader.id(), 100 * MILLISECOND));
+    }
+
+    @Test
+    void aSlowLeaderWithAPinHandsOver() {
+        start();
+        pin();
+
+        leader.host().lagDisks(SECOND);
+        longestWaitMs(0, 8);
+
+        assertNotEquals(leader.id(), partition(0).leader());
+    }
+
+    @Test
+    void theLastSurvivorGoesOnAcknowledging() {
+        start();
+
+        cluster.machines().stream().filter(each -> each != leader).forEach(Machine::end);
+        universe.run(15 * SECOND);
+
+        assertEquals(Errors.NONE, answer(produce(leader, 0, 1)));
+    }
+
+    @Test
+    @Tag("long")
+    void aPinEndsTenMinutesAfterItsLastWrite() {
+        start();
+        pin();
+
+        universe.run(595 * SECOND);
+        assertTrue(isPinned());
+        universe.run(10 * SECOND);
+        assertFalse(isPinned());
+    }
+
+    private void pin() {
+        assertFalse(isPinned());
+        assertEquals(Errors.NONE, answer(produce(leader, 0, 1)));
+        universe.run(SECOND);
+        assertTrue(isPinned());
+    }
+
+    private boolean isPinned() {
+        return LeaderPins.of(cluster.image(), leader.id()).has(cluster.image().topic(Stage.topic(0)).id());
     }
 
     @Test
@@ -315,7 +400,8 @@ class SlowNodesTest {
         var builder = new BatchBuilder();
         builder.begin();
         builder.append(-1, null, new byte[1]);
-        ByteBuffer batch = builder.build(Head.DEFAULT);
+        ByteBuffer batch = builder.build(acks == ALL ? Head.DEFAULT.withProducer(producers++, (short) 0, 0)
+                : Head.DEFAULT);
         var records = new ProduceRequest.Partition(partition, ByteBuffer.allocate(batch.remaining()).put(batch).flip());
         var request = ProduceRequest.DEFAULT.withAcks((short) acks).withTimeoutMs(25_000).withTopicData(List.of(
                 ProduceRequest.Topic.DEFAULT.withName(Stage.topic(0)).withPartitionData(List.of(records))));

@@ -45,8 +45,8 @@ class KilledConsumerTest {
     }
 
     /// With the consumer protocol, Apache's client cannot be made to close without leaving.
-    private Member apaches() {
-        var consumer = new KafkaConsumer<>(Map.<String, Object>copyOf(settings("apache-classic", "classic")),
+    private Member apaches(String group) {
+        var consumer = new KafkaConsumer<>(Map.<String, Object>copyOf(settings(group, "classic")),
                 new ByteArrayDeserializer(), new ByteArrayDeserializer());
         consumer.subscribe(List.of("t"));
         return new Member(() -> {
@@ -100,7 +100,10 @@ class KilledConsumerTest {
             admin.createTopic(new Admin.NewTopic("t", 2, (short) 1, Map.of()), false);
             var killed = new ArrayList<Callable<Long>>();
             var staying = new ArrayList<Future<Long>>();
-            killed.add(() -> takeOverMs(this::apaches, BEFORE_SESSION_MS));
+            admin.alterConfigs(Admin.GROUP, "apache-removed",
+                    List.of(new Admin.ConfigOp("moldau.remove.disconnected.members", Admin.ConfigOp.SET, "all")));
+            killed.add(() -> takeOverMs(() -> apaches("apache-removed"), BEFORE_SESSION_MS));
+            staying.add(threads.submit(() -> takeOverMs(() -> apaches("apache-stays"), 10_000)));
             for (String each : List.of("classic", "consumer")) {
                 killed.add(() -> takeOverMs(() -> ours("ours-" + each, each, false), BEFORE_SESSION_MS));
                 staying.add(threads.submit(() -> takeOverMs(() -> ours("stays-" + each, each, true), 7_000)));

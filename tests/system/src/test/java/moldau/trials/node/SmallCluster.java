@@ -72,8 +72,6 @@ final class SmallCluster implements AutoCloseable {
                 "rsm.config.storage.root", Files.createDirectory(home.resolve("remote")).toString(),
                 "remote.log.manager.task.interval.ms", "200", "rlmm.config.remote.log.metadata.topic.num.partitions",
                 "1", "replica.lag.time.max.ms", "15000", "moldau.http.listeners", ""));
-        // No follower may leave an ISR only because a busy machine has stalled it.
-        common.put("moldau.fast.failover", "false");
         nodes.add(Member.both(Member.Make.MOLDAU, 1, new int[] {port, port + 1}, home.resolve("1"),
                         Format.Quorum.None.FIXED, common)
                 .with("listeners", "PLAINTEXT://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d,SSL://127.0.0.1:%d"

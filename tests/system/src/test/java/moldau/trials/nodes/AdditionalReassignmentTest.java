@@ -50,7 +50,7 @@ class AdditionalReassignmentTest {
     @Test
     void aRunningMoveKeepsItsThrottle() throws Exception {
         int port = FreePort.next();
-        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), Map.of());
                 var first = broker(1, port); var second = broker(2, port); var third = broker(3, port);
                 var apache = AdminClient.create(Map.of("bootstrap.servers", first.bootstrap()));
                 var admin = Admin.open(Map.of("bootstrap.servers", first.bootstrap()))) {
@@ -80,7 +80,7 @@ class AdditionalReassignmentTest {
     @Test
     void aDeletedTopicInThePlanLeavesNoOtherTopicThrottled() throws Exception {
         int port = FreePort.next();
-        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), Map.of());
                 var only = broker(1, port);
                 var apache = AdminClient.create(Map.of("bootstrap.servers", only.bootstrap()))) {
             apache.createTopics(List.of(new NewTopic("t", 1, (short) 1).configs(Map.of(LEADER_REPLICAS, "0:1"))))

@@ -80,7 +80,10 @@ class BrokerRemovalTest {
     @Test
     void aBrokerIsDrainedRefilledRemovedAndComesBack() throws Exception {
         int port = FreePort.next();
-        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+        // This checks where replicas are placed. A busy machine may stall a broker while it is empty, and fast failover
+        // would then fence it, so that it gets none.
+        Map<String, String> fixedBrokers = Map.of("moldau.fast.failover", "false");
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), fixedBrokers);
                 var first = broker(1, "a", port); var _ = broker(2, "b", port); var third = broker(3, "a", port);
                 var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()))) {
             String at = first.bootstrap();
@@ -175,7 +178,7 @@ class BrokerRemovalTest {
     @Test
     void aReplicaOnABrokerThatIsBeingRemovedDoesNotSaveADeletedTopic() throws Exception {
         int port = FreePort.next();
-        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), Map.of());
                 var first = broker(1, "a", port); var second = broker(2, "a", port); var third = broker(3, "a", port);
                 var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()))) {
             String at = first.bootstrap();
@@ -202,7 +205,7 @@ class BrokerRemovalTest {
     @Test
     void aRemovalThatFailsWhileItsBrokerIsStoppedLeavesNoCordon() throws Exception {
         int port = FreePort.next();
-        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), Map.of());
                 var first = broker(1, "a", port); var second = broker(2, "a", port);
                 var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()));
                 var own = moldau.client.Admin.open(Map.of("bootstrap.servers", first.bootstrap()))) {
@@ -224,7 +227,7 @@ class BrokerRemovalTest {
     @Test
     void aBrokerThatStartsAndGetsAReplicaDuringTheQuestionIsCordonedAndEmptied() throws Exception {
         int port = FreePort.next();
-        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), Map.of());
                 var first = broker(1, "a", port); var second = broker(2, "a", port);
                 var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()))) {
             await(() -> first.vitals().image().isActive(2));
@@ -247,7 +250,7 @@ class BrokerRemovalTest {
     @Test
     void aBrokerIsNotEmptyWhileItsReplicaMovesToABrokerThatHasStopped() throws Exception {
         int port = FreePort.next();
-        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), Map.of());
                 var first = broker(1, "a", port); var second = broker(2, "a", port); var third = broker(3, "a", port);
                 var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()))) {
             String at = first.bootstrap();
@@ -266,7 +269,7 @@ class BrokerRemovalTest {
     @Test
     void aDrainFailsWhenItsOnlyTargetStops() throws Exception {
         int port = FreePort.next();
-        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), Map.of());
                 var first = broker(1, "a", port); var second = broker(2, "a", port);
                 var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()))) {
             admin.createTopics(List.of(new NewTopic("t", Map.of(0, List.of(1))))).all().get();

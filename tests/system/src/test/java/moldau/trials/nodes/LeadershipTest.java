@@ -26,12 +26,13 @@ class LeadershipTest {
     Path dir;
 
     private ThreeBrokers cluster() {
-        return new ThreeBrokers(dir, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU).withoutFastFailover().start();
+        return new ThreeBrokers(dir, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU);
     }
 
+    /// One election has to restore all preferred leaders, and it passes over a broker that was a suspect a moment ago.
     @Test
     void aBrokerThatStopsHandsOverAndIsGivenItsLeadershipsBack() throws Exception {
-        try (ThreeBrokers cluster = cluster()) {
+        try (ThreeBrokers cluster = cluster().withoutFastFailover().start()) {
             cluster.create("handed", PARTITIONS);
             try (var load = new ThreeBrokers.Load(cluster.producer(), "handed")) {
                 load.awaitAcknowledged(500);
@@ -61,7 +62,7 @@ class LeadershipTest {
 
     @Test
     void aReassignmentMovesReplicasUnderLoad() throws Exception {
-        try (ThreeBrokers cluster = cluster(); Admin admin = cluster.admin()) {
+        try (ThreeBrokers cluster = cluster().start(); Admin admin = cluster.admin()) {
             cluster.create("moved", 1);
             var partition = new TopicPartition("moved", 0);
             try (var load = new ThreeBrokers.Load(cluster.producer(), "moved")) {

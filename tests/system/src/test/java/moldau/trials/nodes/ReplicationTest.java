@@ -74,8 +74,7 @@ class ReplicationTest {
     /// Of the batch that the leader's log begins with some records are deleted.
     @Test
     void replicasBeginWithinABatch() throws Exception {
-        try (var cluster = new ThreeBrokers(dir, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU)
-                .withoutFastFailover().start()) {
+        try (var cluster = new ThreeBrokers(dir, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU).start()) {
             cluster.create("cut", List.of(1), 1);
             try (var producer = cluster.producer()) {
                 for (int i = 0; i < 100; i++) producer.send(new ProducerRecord<>("cut", 0, null, "v" + i));

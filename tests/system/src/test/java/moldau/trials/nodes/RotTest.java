@@ -179,7 +179,8 @@ class RotTest {
         }
     }
 
-    /// Nobody looks unless a reader stumbles.
+    /// Nobody looks unless a reader stumbles. Readers only meet the damage while its replica leads, so leaders are
+    /// fixed.
     private ThreeBrokers unscrubbed() {
         var brokers = new ThreeBrokers(dir, Map.of("moldau.scrub.bytes.per.second", "0"),
                 Make.MOLDAU, Make.MOLDAU, Make.MOLDAU, Make.MOLDAU);

@@ -17,8 +17,6 @@ import moldau.state.cluster.Features;
 /// One of our nodes with a world of its own, formatted if its directory is empty.
 public final class RunningNode implements AutoCloseable {
     static final String CLUSTER = "MkU3OEVBNTcwNTJENDM2Qg";
-    /// A controller with these settings does not fence a broker that a busy machine has stalled for a few seconds.
-    static final Map<String, String> NO_FAST_FAILOVER = Map.of("moldau.fast.failover", "false");
 
     private final Map<String, String> settings;
     private String cluster = CLUSTER;

@@ -39,7 +39,7 @@ class StrayLogsTest {
     @Test
     void aStrayLogStaysUntilItsPartitionIsWholeAndForGoodIfOnlyItHasTheRecords() throws Exception {
         int port = FreePort.next();
-        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), RunningNode.NO_FAST_FAILOVER);
+        try (var _ = RunningNode.controller(100, port, dir.resolve("controller"), Map.of());
                 var first = broker(1, port); var second = broker(2, port); var third = broker(3, port);
                 var admin = Admin.create(Map.of("bootstrap.servers", first.bootstrap()));
                 var own = moldau.client.Admin.open(Map.of("bootstrap.servers", first.bootstrap()))) {

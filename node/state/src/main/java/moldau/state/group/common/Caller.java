@@ -16,8 +16,8 @@ public record Caller(String clientId, String host, int version, long nowMs, long
     /// A client's connection.
     ///
     /// @param identity is equal for all requests of the connection, and for no others
-    /// @param isOfMoldauClient whether the client is Moldau's own
-    public record Connection(Object identity, boolean isOfMoldauClient) {}
+    /// @param reconnectsAtOnce whether the client has said that it replaces a closed connection at once
+    public record Connection(Object identity, boolean reconnectsAtOnce) {}
 
     public Caller(String clientId, String host, int version, long nowMs, long wallMs) {
         this(clientId, host, version, nowMs, wallMs, null, _ -> true);

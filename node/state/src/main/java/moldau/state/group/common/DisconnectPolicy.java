@@ -2,12 +2,23 @@ package moldau.state.group.common;
 
 /// What the broker's settings allow [MemberConnections] to do, and who hears of it.
 public interface DisconnectPolicy {
-    /// @param removesEarly whether a disconnected member may be removed before its session ends
-    /// @param silenceMsMin for how long it must have been silent in any case
+    /// Which disconnected members may be removed before their session ends.
+    enum Removable {
+        NONE,
+        /// Those whose client has said that it reconnects at once.
+        SAFE,
+        ALL;
+
+        boolean includes(Caller.Connection member) {
+            return this == ALL || this == SAFE && member.reconnectsAtOnce();
+        }
+    }
+
+    /// @param silenceMsMin for how long a member must have been silent in any case
     /// @param hastensHeartbeats whether Moldau's clients are asked for more heartbeats than Kafka's default
-    record Terms(boolean removesEarly, int silenceMsMin, boolean hastensHeartbeats) {
-        public static final Terms OFF = new Terms(false, 0, false);
-        public static final Terms DEFAULT = new Terms(true, 0, true);
+    record Terms(Removable removable, int silenceMsMin, boolean hastensHeartbeats) {
+        public static final Terms OFF = new Terms(Removable.NONE, 0, false);
+        public static final Terms DEFAULT = new Terms(Removable.SAFE, 0, true);
     }
 
     /// @param last the member's last request

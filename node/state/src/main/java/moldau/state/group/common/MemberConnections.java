@@ -16,6 +16,10 @@ import moldau.state.group.common.DisconnectPolicy.Terms;
 /// A closed connection alone proves nothing, because proxies restart and clients close idle connections. So the member
 /// must also miss its next heartbeat, and another member must be connected. That one shows that the coordinator can be
 /// reached, and without it nobody would gain from the removal.
+///
+/// Even that is safe only for a client that has said that it reconnects at once. Others send nothing while their
+/// application is busy, or close without leaving because they will be back. They keep their session, unless the group's
+/// operator has asked otherwise.
 public final class MemberConnections {
     /// How long a member has at least to connect again.
     static final int RECONNECT_MS = 2_000;
@@ -123,7 +127,7 @@ public final class MemberConnections {
         Group group = groups.get(groupId);
         GroupType protocol = group == null ? GroupType.CONSUMER : group.type();
         if (!(heard(caller, groupId, memberId, protocol) instanceof Contact contact)) return intervalMs;
-        boolean hastens = !isFixed && caller.connection().isOfMoldauClient()
+        boolean hastens = !isFixed && caller.connection().reconnectsAtOnce()
                 && policy.terms(groupId, protocol).hastensHeartbeats();
         int toldMs = hastens ? Math.min(intervalMs, HASTENED_INTERVAL_MS) : intervalMs;
         // This response may be lost, and then the member goes by the one before.
@@ -209,7 +213,8 @@ public final class MemberConnections {
     }
 
     private boolean isRemovable(Contact contact) {
-        return !contact.keepsSession && contact.intervalMs != HeartbeatGaps.UNKNOWN && terms(contact).removesEarly()
+        return !contact.keepsSession && contact.intervalMs != HeartbeatGaps.UNKNOWN
+                && terms(contact).removable().includes(contact.last.connection())
                 && groups.get(contact.group.id) instanceof Group group && group.mayEndSessionEarly(contact.memberId);
     }
 

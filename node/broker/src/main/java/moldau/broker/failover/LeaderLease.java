@@ -1,0 +1,82 @@
+package moldau.broker.failover;
+
+import java.util.Set;
+import java.util.function.LongSupplier;
+import moldau.base.Clock;
+import moldau.base.Saturating;
+import moldau.wire.message.BrokerHeartbeatResponse;
+
+/// Knows until when the controller leaves this broker the partitions that it has pinned. Renewed on the controller's
+/// loop, and asked on any.
+///
+/// The lease is the broker's session. It counts from when a heartbeat was sent, so it ends here before it ends at the
+/// controller. A renewal counts only once the broker has applied the metadata that the controller had then, because
+/// the broker may have lost partitions between two heartbeats.
+public final class LeaderLease {
+    private static final Renewal NEVER = new Renewal(0, Long.MIN_VALUE, Long.MIN_VALUE);
+
+    private final Clock clock;
+    private final LongSupplier appliedEnd;
+    private volatile boolean isRequired;
+    private volatile Renewal applied = NEVER;
+    private volatile Renewal newest = NEVER;
+    private volatile Set<Integer> deadPeers = Set.of();
+
+    /// @param overdueNanos from when on the controller misses the next heartbeat
+    private record Renewal(long metadataEnd, long overdueNanos, long endNanos) {}
+
+    /// @param appliedEnd of the metadata that all event loops act on
+    public LeaderLease(Clock clock, LongSupplier appliedEnd) {
+        this.clock = clock;
+        this.appliedEnd = appliedEnd;
+    }
+
+    /// The controller has accepted a heartbeat.
+    ///
+    /// @param nextWithinMs how soon that heartbeat has promised the next one
+    void renew(BrokerHeartbeatResponse answer, long sentNanos, long nextWithinMs) {
+        if (answer.isFenced()) {
+            newest = NEVER;
+            applied = NEVER;
+        } else if (isApplied(newest)) {
+            // A renewal that still waits is not replaced, or a broker that is always a little behind would get none.
+            applied = newest;
+            long overdueMs = Math.min(nextWithinMs, answer.leaseMs());
+            newest = new Renewal(answer.leaseMetadataEnd(), sentNanos + Saturating.nanos(overdueMs),
+                    sentNanos + Saturating.nanos(answer.leaseMs()));
+        }
+        isRequired = answer.leaseMs() > 0;
+    }
+
+    private boolean isApplied(Renewal renewal) {
+        return appliedEnd.getAsLong() >= renewal.metadataEnd;
+    }
+
+    private Renewal inForce() {
+        Renewal renewal = newest;
+        return isApplied(renewal) ? renewal : applied;
+    }
+
+    /// False if the active controller has no fast failover. It then stores no pins, and Kafka's rules alone apply.
+    public boolean isRequired() {
+        return isRequired;
+    }
+
+    public boolean isHeld() {
+        return clock.nowNanos() < inForce().endNanos;
+    }
+
+    /// Whether the last renewal is so old that the controller may have taken the partitions that are not pinned.
+    public boolean isOverdue() {
+        return clock.nowNanos() >= inForce().overdueNanos;
+    }
+
+    void deadPeers(Set<Integer> brokers) {
+        deadPeers = brokers;
+    }
+
+    /// False for a broker that refuses connections. No lease is needed against that one.
+    public boolean maySucceedUs(int broker) {
+        return !deadPeers.contains(broker);
+    }
+}

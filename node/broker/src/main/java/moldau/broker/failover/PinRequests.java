@@ -1,0 +1,90 @@
+package moldau.broker.failover;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import moldau.base.Task;
+import moldau.state.cluster.LeaderPins;
+import moldau.wire.Uuid;
+import moldau.wire.message.BrokerHeartbeatRequest;
+import moldau.wire.message.BrokerHeartbeatRequest.Released;
+import moldau.wire.message.BrokerHeartbeatResponse.Wanted;
+
+/// Carries [LeaderPins] between the event loops of a broker and its heartbeats: the topics that the loops want pinned,
+/// the partitions that the controller wants handed over, and those that the loops have released. On any thread.
+public final class PinRequests {
+    /// How many event loops want each topic pinned.
+    private final Map<Uuid, Integer> topics = new TreeMap<>();
+    private final Set<Released> released = new LinkedHashSet<>();
+    /// Complete before the broker starts.
+    private final List<Task> listeners = new ArrayList<>();
+    private volatile Set<Wanted> wanted = Set.of();
+    private Task sendHeartbeat = () -> {};
+    private boolean hasNews;
+    private long version;
+
+    /// @param task has the next heartbeat sent at once, from any thread
+    synchronized void onNews(Task task) {
+        sendHeartbeat = task;
+    }
+
+    /// @param task runs on the controller's loop when [#wanted()] has changed
+    public void onWanted(Task task) {
+        listeners.add(task);
+    }
+
+    /// @return the version of the pins from which on the caller may rely on this one
+    public synchronized long pin(Uuid topicId) {
+        if (topics.merge(topicId, 1, Integer::sum) == 1) nextVersion();
+        return version;
+    }
+
+    public synchronized void unpin(Uuid topicId) {
+        if (topics.compute(topicId, (_, loops) -> loops == 1 ? null : loops - 1) == null) version++;
+    }
+
+    /// Lets the controller give the partition to another replica.
+    public synchronized void release(Uuid topicId, int index) {
+        released.add(new Released(topicId, index));
+        tell();
+    }
+
+    /// @return the version of the pins from which on the controller ignores the release
+    public synchronized long takeBack(Uuid topicId, int index) {
+        released.remove(new Released(topicId, index));
+        nextVersion();
+        return version;
+    }
+
+    private void nextVersion() {
+        version++;
+        tell();
+    }
+
+    private void tell() {
+        if (!hasNews) sendHeartbeat.run();
+        hasNews = true;
+    }
+
+    synchronized BrokerHeartbeatRequest addTo(BrokerHeartbeatRequest heartbeat) {
+        hasNews = false;
+        return heartbeat.withPinsVersion(version)
+                .withPinnedTopics(topics.keySet().stream().limit(LeaderPins.TOPICS_MAX + 1L).toList())
+                .withReleased(List.copyOf(released));
+    }
+
+    void wanted(List<Wanted> partitions) {
+        var now = new LinkedHashSet<>(partitions);
+        if (now.equals(wanted)) return;
+        wanted = now;
+        listeners.forEach(Task::run);
+    }
+
+    /// The partitions that the controller wants handed over, as of its latest response.
+    public Set<Wanted> wanted() {
+        return wanted;
+    }
+}

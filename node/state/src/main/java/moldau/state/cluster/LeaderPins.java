@@ -1,0 +1,75 @@
+package moldau.state.cluster;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import moldau.wire.Uuid;
+import moldau.wire.message.BrokerHeartbeatRequest;
+import moldau.wire.record.ConfigRecord;
+import moldau.wire.record.MetadataRecord;
+
+/// The topics in which suspicion must not replace one broker as a leader, because that could lose or repeat records.
+/// See `docs/internals/decisions/0025-fast-failover-costs-nothing-that-kafka-keeps.md`.
+///
+/// Pins are in the metadata log. That orders them with elections, and a new controller knows them although the broker
+/// is silent. They are stored as settings of a broker that cannot exist, which Apache Kafka keeps and ignores:
+///
+/// ```text
+///   pins/<broker id> = <broker epoch> <version> <topic id>,<topic id>,...      or * for all topics
+/// ```
+///
+/// @param version is counted by the broker, so that a late heartbeat cannot undo a newer one
+/// @param topics null for all
+public record LeaderPins(long version, Set<Uuid> topics) {
+    public static final ConfigResource RESOURCE = ConfigResource.broker(-7);
+    public static final LeaderPins NONE = new LeaderPins(0, Set.of());
+    /// A broker that asks for more has all topics pinned, which keeps its record small.
+    public static final int TOPICS_MAX = 256;
+
+    private static final String KEY = "pins/";
+    private static final String ALL = "*";
+
+    /// Returns the pins of the broker's present registration.
+    public static LeaderPins of(ClusterImage image, int brokerId) {
+        String value = image.config(RESOURCE).get(KEY + brokerId);
+        BrokerImage broker = image.broker(brokerId);
+        if (value == null || broker == null || !value.startsWith(broker.epoch() + " ")) return NONE;
+        String[] fields = value.split(" ");
+        return new LeaderPins(Long.parseLong(fields[1]), fields[2].equals(ALL) ? null
+                : Arrays.stream(fields[2].split(",")).map(Uuid::parse).collect(Collectors.toSet()));
+    }
+
+    public boolean has(Uuid topicId) {
+        return topics == null || topics.contains(topicId);
+    }
+
+    /// Returns the records that store what a heartbeat asks for, and remove the pins of unregistered brokers.
+    static List<MetadataRecord> changes(ClusterImage image, BrokerHeartbeatRequest request) {
+        var records = new ArrayList<MetadataRecord>(0);
+        String key = KEY + request.brokerId();
+        String value = value(request);
+        LeaderPins stored = of(image, request.brokerId());
+        boolean isNewer = stored.equals(NONE) || request.pinsVersion() > stored.version;
+        if (isNewer && (value != null || image.config(RESOURCE).has(key))) records.add(setting(key, value));
+        image.config(RESOURCE).each((other, _) -> {
+            boolean isGone = other.startsWith(KEY)
+                    && image.broker(Integer.parseInt(other.substring(KEY.length()))) == null;
+            if (isGone) records.add(setting(other, null));
+        });
+        return records;
+    }
+
+    private static String value(BrokerHeartbeatRequest request) {
+        List<Uuid> topics = request.pinnedTopics();
+        if (topics.isEmpty()) return null;
+        return request.brokerEpoch() + " " + request.pinsVersion() + " " + (topics.size() > TOPICS_MAX ? ALL
+                : topics.stream().map(Uuid::toString).collect(Collectors.joining(",")));
+    }
+
+    private static ConfigRecord setting(String key, String value) {
+        return ConfigRecord.DEFAULT.withResourceType(RESOURCE.type()).withResourceName(RESOURCE.name())
+                .withName(key).withValue(value);
+    }
+}
