@@ -121,7 +121,7 @@ over_earlier_data() { # data folder, command...
   [ -n "${EARLIER_DATA:-}" ] || { echo "no EARLIER_DATA: tried over its own only"; return 0; }
   mv "$folder" "$folder.own"
   mkdir "$folder"
-  tar -xzf "$EARLIER_DATA" -C "$folder" --strip-components=1
+  tar -xzf "$EARLIER_DATA" -C "$folder" --strip-components=2 ./data
   chown -R "$USER_IDS" "$folder"
   topic=$(find "$folder" -name '*.log' -not -path '*/__*' -printf '%s %h\n' | sort -n | sed -n '$s|.*/\(.*\)-[0-9]*$|\1|p')
   start KAFKA_CONTROLLER_QUORUM_VOTERS=1@localhost:9093 "$@"

@@ -205,14 +205,15 @@ class ClusterInUseTest {
 
     @Test
     void aBackupOfAnEarlierReleaseIsRestoredWhole(@TempDir Path home) throws IOException, InterruptedException {
-        Path archive = Stream.iterate(Path.of("").toAbsolutePath(), it -> it != null, Path::getParent)
-                .map(it -> it.resolve("shared/promises/2b48c5b8.backup")).filter(Files::exists).findFirst()
-                .orElse(null);
-        assumeTrue(archive != null, "there is no ../shared/promises");
-        assertEquals(0, new ProcessBuilder("tar", "-xzf", archive.toString(), "-C", backups.toString()).start()
+        Process release = new ProcessBuilder("../compatibility/release", "data", "0.4.0")
+                .redirectError(home.resolve("release.log").toFile()).start();
+        String archive = release.inputReader().readLine() + "/node.tar.gz";
+        assumeTrue(release.waitFor() != 3, "this clone lacks the commit of 0.4.0");
+        assertEquals(0, release.exitValue(), Files.readString(home.resolve("release.log")));
+        assertEquals(0, new ProcessBuilder("tar", "-xzf", archive, "-C", backups.toString(), "./backup").start()
                 .waitFor());
         try (var fresh = new Site(home, Map.of())) {
-            fresh.run("restore", backups);
+            fresh.run("restore", backups.resolve("backup"));
 
             assertEquals(numbers(1500), values(fresh, "orders"));
             assertEquals(numbers(500), values(fresh, "copied"));
