@@ -48,6 +48,9 @@ python_with() { # NAME PACKAGE...: prints an interpreter that has these packages
 install_linters() {
   need shellcheck
   need flake8
+  command -v actionlint > /dev/null && return
+  local programs
+  if programs=$(conda_programs actionlint actionlint); then PATH=$PATH:$programs; else missing actionlint; fi
 }
 
 install_clients() {

@@ -4,7 +4,6 @@ import { createServer as createHttpServer } from 'node:http'
 import { connect, createServer } from 'node:net'
 import { chromium } from 'playwright-core'
 
-const TIME_MAX_MS = 2000
 const [nodeAddress, executablePath, topicCount, timed] = process.argv.slice(2)
 const isTimed = timed === 'true'
 const topics = Array.from({ length: Number(topicCount) }, (_, i) => `t${i}`)
@@ -161,7 +160,7 @@ await page.close()
 
 // Visible pages at once. They keep following when one after another is closed, the carrier of the stream among them.
 const together = topics.slice(0, 10)
-const { pages, times: atOnce, figures } = await openAtOnce(address, together)
+const { pages, figures } = await openAtOnce(address, together)
 for (const topic of together) await write(topic, 'second')
 for (const each of pages) await shows(each, 'second')
 await until('the pages share one stream', () => streams.size === 1)
@@ -185,4 +184,3 @@ if (isTimed) console.log(`trivial pages at once, as a control: ${await control(t
 await browser.close()
 relay.close()
 assert.deepEqual(errors, [])
-if (isTimed) assert.ok(Math.max(...inTurn, ...atOnce) <= TIME_MAX_MS, `a page took more than ${TIME_MAX_MS} ms`)

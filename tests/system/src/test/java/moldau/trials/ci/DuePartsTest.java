@@ -1,64 +1,69 @@
 package moldau.trials.ci;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DuePartsTest {
-    private static final String LONG_AGO = "2020-01-01T00:00:00Z";
-
     private ScratchClone clone;
 
     @BeforeEach
     void begin(@TempDir Path home) throws Exception {
         clone = new ScratchClone(home, ".ci/due-parts", "pom.xml");
-        clone.commit(LONG_AGO);
+        clone.commit();
     }
 
     @Test
-    void changesOfTheBrokerRunEachPartInTurn() throws Exception {
-        var parts = new ArrayList<String>();
-        for (int i = 0; i < 8; i++) {
+    void aChangeOfTheBrokerAddsNoPartHoweverManyCommitsThereAre() throws Exception {
+        for (int i = 0; i < 3; i++) {
             clone.write("node/broker/src/main/java/moldau/broker/Node.java", "version " + i);
-            clone.commit("");
-            parts.addAll(due("its turn"));
-            assertEquals(List.of(), due("has changed"));
+            clone.commit();
+            assertEquals(List.of(), due(""));
         }
-        assertEquals(List.of("browser", "chart", "connect", "java-17", "libraries", "mixed", "packages", "services"),
-                parts.stream().sorted().toList());
     }
 
     @Test
-    void aPartIsDueFromItsChangeUntilARunHasPassed() throws Exception {
-        clone.commit(LONG_AGO);
-        clone.write("dist/helm/moldau/values.yaml", "replicas: 3");
-        assertEquals(List.of("chart"), due("has changed"));
-        clone.run(0, ".ci/due-parts --passed");
-        clone.commit("");
+    void aBranchIsComparedWithWhereItLeftMain() throws Exception {
+        String main = clone.run(0, "git checkout --quiet -b work && git rev-parse --short main").getFirst();
+        clone.write("dist/image/run", "changed");
+        assertEquals(List.of("packages", "chart"), due(""));
+        clone.commit();
         clone.write("libraries/client/src/main/java/moldau/client/Admin.java", "changed");
-        clone.commit("");
-        assertEquals(List.of("java-17", "chart", "libraries"), due("has changed"));
+        clone.commit();
 
-        clone.run(0, ".ci/due-parts --passed");
-        clone.write("services/console/src/main/resources/home.js", "changed");
-        clone.commit("");
-        assertEquals(List.of("browser", "services"), due("has changed"));
+        assertEquals(List.of("java-17", "packages", "chart", "libraries"), due(""));
+        assertEquals("ci: the base is " + main + " (change)", clone.run(0, ".ci/due-parts").getFirst());
     }
 
     @Test
-    void everyPartIsDueAfterAChangeOfTheBuildAndWithoutHistory() throws Exception {
-        assertEquals(8, due("has changed").size());
-        clone.run(0, "rm -rf .git");
-        assertEquals(8, due("no history").size());
+    void mainIsComparedWithItsParentUnlessABaseIsGiven() throws Exception {
+        clone.write("config/server.properties", "changed");
+        clone.commit();
+        clone.write("services/console/src/main/resources/home.js", "changed");
+        clone.commit();
+
+        assertEquals(List.of("browser", "services"), due(""));
+        assertEquals(List.of("packages", "browser", "services"), due("HEAD~2"));
+        assertTrue(clone.run(2, ".ci/due-parts misspelt").getFirst().contains("'misspelt' is no commit"));
     }
 
-    private List<String> due(String reason) throws Exception {
-        return clone.run(0, ".ci/due-parts").stream().filter(line -> line.contains(reason))
+    @Test
+    void everyPartIsDueAfterAChangeOfTheBuildAndWithoutABase() throws Exception {
+        assertEquals(8, due("").size());
+        clone.commit();
+        clone.write("pom.xml", "changed");
+        assertEquals(8, due("").size());
+        clone.run(0, "rm -rf .git");
+        assertEquals(8, due("").size());
+    }
+
+    private List<String> due(String base) throws Exception {
+        return clone.run(0, ".ci/due-parts " + base).stream().filter(line -> line.contains(" because "))
                 .map(line -> line.split(" ")[0]).toList();
     }
 }

@@ -34,7 +34,7 @@ class PublishCommandTest {
         assertFalse(Files.exists(home.resolve("published")));
 
         clone.write("README.md", packed);
-        clone.commit("");
+        clone.commit();
         clone.run(0, publish);
         assertEquals("archive", clone.read("../published/moldau-9.9.tar.gz"));
     }

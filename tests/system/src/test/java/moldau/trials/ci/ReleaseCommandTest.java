@@ -1,7 +1,6 @@
 package moldau.trials.ci;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -17,118 +16,67 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Tag("services")
 class ReleaseCommandTest {
-    private static final String STEPS = ".ci/release-steps.sh";
-
     private ScratchClone clone;
 
     @BeforeEach
     void begin(@TempDir Path home) throws Exception {
-        clone = new ScratchClone(home, ".ci/release", STEPS, ".ci/release-benchmarks.sh", ".ci/release-pages.sh",
-                ".ci/RaceFigures.java", ".ci/install.sh", "bin/launch.sh", "bin/memory.sh", "README.md",
-                "docs/get-started/quickstart.md", "docs/get-started/install.md", "docs/reference/benchmarks.md",
-                "docs/develop/kafka-connect.md");
-        clone.commit("");
+        clone = new ScratchClone(home, ".ci/release", ".ci/benchmarks", ".ci/endurance", ".ci/steps.sh",
+                ".ci/first-seed", ".ci/benchmark-pages.sh", ".ci/RaceFigures.java", ".ci/install.sh", "bin/launch.sh",
+                "bin/memory.sh", "README.md", "docs/reference/benchmarks.md");
+        clone.commit();
     }
 
     @Test
-    void aKilledRunStopsItsStepAndGoesOnThere() throws Exception {
+    void eachCommandListsItsSteps() throws Exception {
+        for (String each : List.of("release", "benchmarks", "endurance")) {
+            List<String> lines = clone.run(0, ".ci/" + each + " --list");
+            assertTrue(lines.getFirst().startsWith("usage: .ci/" + each), lines::toString);
+            assertTrue(lines.getLast().matches(".* take about [1-9]\\d+ minutes .*"), lines::toString);
+        }
+    }
+
+    @Test
+    void aKilledRunStopsItsStep() throws Exception {
         clone.run(0, "mkfifo ../began");
-        clone.write(STEPS, """
-                step first 'echo first >> ../ran' README.md
-                second() { trap 'echo cleaned >> ../ran' EXIT; sleep 600 & echo $! > ../began; wait; }
-                step second 'test -e ../resumed || second' README.md
-                step third 'echo third >> ../ran' README.md
+        declare("""
+                first() { trap 'echo cleaned >> ../ran' EXIT; sleep 600 & echo $! > ../began; wait; }
+                step first 1 first
+                step second 1 'echo second >> ../ran'
                 """);
         Process release = clone.start("exec .ci/release");
         String sleeper = clone.run(0, "cat ../began").getFirst();
-        assertTrue(clone.run(2, ".ci/release").getFirst().contains("another .ci/release is running"));
+        assertTrue(clone.run(2, ".ci/release").getFirst().contains("another list of steps is running"));
         release.destroyForcibly().waitFor();
 
-        assertEquals(List.of("first kept", "second passed", "third passed"),
-                table(0, "touch ../resumed && .ci/release"));
-        assertEquals("first\ncleaned\nthird\n", clone.read("../ran"));
+        assertEquals(List.of("second passed"), table(0, ".ci/release second"));
+        assertEquals("cleaned\nsecond\n", clone.read("../ran"));
         // Where nobody adopts orphans, a killed process stays as a zombie.
         clone.run(0, "for _ in $(seq 100); do grep -qs '^State:.[^Z]' /proc/" + sleeper
                 + "/status || exit 0; sleep 0.1; done; exit 1");
     }
 
     @Test
-    void onlyAStepThatPassedWithUnchangedInputsIsKept() throws Exception {
-        clone.write(STEPS, """
-                step fails 'test -e ../mended' bin
-                step edits 'echo more >> README.md' README.md
-                step passes true docs
+    void allStepsRunDespiteAFailureAndANamedStepRunsAlone() throws Exception {
+        declare("""
+                step fails 1 'test -e ../fixed'
+                step passes 1 'echo passes >> ../ran'
+                optional_step rare 1 true
                 """);
-        assertEquals(List.of("fails FAILED", "edits CHANGED", "passes passed"), table(1, ".ci/release"));
-        assertEquals(List.of("fails passed", "passes kept"), table(0, "touch ../mended && .ci/release fa pa"));
-        assertEquals(List.of("fails kept", "edits due", "passes due"),
-                table(0, "rm docs/get-started/install.md && .ci/release --plan"));
+        assertEquals(List.of("fails FAILED", "passes passed"), table(1, ".ci/release"));
+        assertTrue(clone.run(1, ".ci/release fails rare").getLast().endsWith(": .ci/release fails"));
+        assertEquals(List.of("fails passed", "rare passed"), table(0, "touch ../fixed && .ci/release fails rare"));
         clone.run(2, ".ci/release passes misspelt");
-        clone.run(0, ".ci/release --plan pa passes");
-    }
-
-    @Test
-    void anotherMachineGoesOnFromTheListOfPassedSteps() throws Exception {
-        clone.write(STEPS, """
-                step all 'echo all >> ../ran' .
-                step page 'echo page >> ../ran' README.md
-                step partial '. .ci/install.sh; missing chromium' bin
-                step fails false bin
-                """);
-        assertEquals(List.of("all passed", "page passed", "partial PARTIAL", "fails FAILED"), table(1, ".ci/release"));
-        clone.commit("");
-        assertEquals(List.of("all kept", "page kept", "partial due", "fails due"),
-                table(0, "rm -r ../cache && .ci/release --plan"));
-        assertEquals(List.of("all passed", "page kept"), table(0, "echo >> bin/memory.sh && .ci/release all page"));
-        assertEquals("all\npage\nall\n", clone.read("../ran"));
-        assertEquals(2, clone.read(".ci/release-passed").lines().count());
-    }
-
-    @Test
-    void aBenchmarkIsNotDueAgainOnAnotherMachine() throws Exception {
-        assertEquals(clone.run(0, ".ci/release --plan floors benchmarks"),
-                clone.run(0, "nproc() { echo 999; }; export -f nproc; .ci/release --plan floors benchmarks"));
-    }
-
-    @Test
-    void aStepThatLacksAProgramDoesNotPass() throws Exception {
-        clone.write(STEPS, """
-                step browser '. .ci/install.sh; printf "\\e[0m"; test -e ../installed || missing chromium' bin
-                """);
-        assertEquals(List.of("browser PARTIAL"), table(1, ".ci/release"));
-        assertEquals(List.of("browser PARTIAL"), table(1, "touch ../installed && .ci/release"));
-        assertEquals(List.of("browser passed"), table(0, ".ci/release browser"));
-        assertEquals(List.of("browser kept"), table(0, ".ci/release"));
+        assertEquals("passes\n", clone.read("../ran"));
     }
 
     @Test
     void aSkippedTestCountsUnlessItIsMeantForAnotherStep() throws Exception {
-        clone.write(STEPS, """
-                step nightly 'echo "skipped a.SlowTest#all: System property [rounds] does not exist"' bin
-                step rootless 'echo "skipped a.PowerCutTest#cut: needs root"' bin
+        declare("""
+                step nightly 1 'echo "skipped a.SlowTest#all: System property [rounds] does not exist"'
+                step rootless 1 'echo "skipped a.PowerCutTest#cut: needs root"'
+                step browser 1 'missing chromium'
                 """);
-        assertEquals(List.of("nightly passed", "rootless PARTIAL"), table(1, ".ci/release"));
-    }
-
-    @Test
-    void aChangeRepeatsOnlyTheStepsThatItCanAffect() throws Exception {
-        assertEquals(List.of("manual"), affectedBy("echo 'A sentence.' | tee -a README.md docs/*/*.md > docs/new.md"));
-        boolean emulatesArm = System.getProperty("os.arch").equals("amd64");
-        assertEquals(emulatesArm ? List.of("packages", "arm", "manual") : List.of("packages", "manual"),
-                affectedBy("printf '```sh\\nls\\n```\\n' >> README.md"));
-        assertEquals(List.of("lint", "verify", "services", "browser", "connect", "keycloak", "packages", "console-tabs",
-                "analytics", "manual"),
-                affectedBy("install -D /dev/null services/console/src/main/resources/web/home.js"));
-        List<String> byConsole = affectedBy("install -D /dev/null services/console/src/main/java/Console.java");
-        assertTrue(byConsole.containsAll(List.of("browser", "soak")), byConsole::toString);
-        assertFalse(byConsole.contains("swarm-01") || byConsole.contains("java-17"), byConsole::toString);
-        List<String> byCi = affectedBy("echo >> .ci/run");
-        assertTrue(byCi.containsAll(List.of("verify", "long", "browser")), byCi::toString);
-        assertTrue(affectedBy("install -D /dev/null dist/connect/worker.txt").contains("verify"));
-        assertEquals(List.of("lint", "manual"), affectedBy("install -D /dev/null docs/images/console.mjs"));
-        List<String> all = table(0, ".ci/release --plan").stream().filter(row -> row.endsWith(" due"))
-                .map(row -> row.split(" ")[0]).toList();
-        assertEquals(all, affectedBy("install -D /dev/null node/log/src/main/java/moldau/log/Log.java"));
+        assertEquals(List.of("nightly passed", "rootless PARTIAL", "browser PARTIAL"), table(1, ".ci/release"));
     }
 
     @Test
@@ -161,40 +109,36 @@ class ReleaseCommandTest {
     @Test
     void onlyABenchmarkThatHasPassedReplacesItsPage() throws Exception {
         String page = "docs/reference/benchmarks/speed.md";
-        clone.write(STEPS, """
-                . .ci/release-pages.sh
+        declare("""
+                . .ci/benchmark-pages.sh
                 speed() { printed '^took' 'cat ../figures; test ! -e ../broken'; }
-                benchmark speed 'How fast' speed README.md
+                benchmark speed 1 'How fast' speed
                 """);
         clone.run(0, "printf '#!/bin/sh\\necho Moldau 9.9\\n' > moldau && chmod +x moldau");
         clone.write("../figures", "starting\ntook 3 s\n");
-        clone.run(0, ".ci/release --plan && test ! -e " + page);
         assertEquals(List.of("speed passed"), table(0, ".ci/release"));
         String written = clone.read(page);
         assertTrue(written.startsWith("# How fast\n") && written.contains("Moldau 9.9"), written);
         assertTrue(written.endsWith("```text\ntook 3 s\n```\n"), written);
 
-        assertEquals(List.of("speed kept"), table(0, "rm " + page + " && .ci/release"));
         clone.write("../figures", "no figure\n");
-        assertEquals(List.of("speed FAILED"), table(1, "echo >> README.md && .ci/release"));
+        assertEquals(List.of("speed FAILED"), table(1, ".ci/release"));
         clone.write("../figures", "took 1 s\n");
         assertEquals(List.of("speed FAILED"), table(1, "touch ../broken && .ci/release"));
-        clone.write(STEPS, ". .ci/release-pages.sh; benchmark speed Title '. .ci/install.sh; missing peer' bin\n");
+        declare(". .ci/benchmark-pages.sh; benchmark speed 1 Title 'missing peer'\n");
         assertEquals(List.of("speed PARTIAL"), table(1, ".ci/release"));
         assertEquals(written, clone.read(page));
     }
 
-    /// Returns the steps whose hash the command changes.
-    private List<String> affectedBy(String command) throws Exception {
-        List<String> before = clone.run(0, ".ci/release --plan");
-        clone.run(0, command);
-        return clone.run(0, ".ci/release --plan").stream().filter(row -> !before.contains(row))
-                .map(row -> row.split(" ")[0]).toList();
+    /// Replaces the steps of `.ci/release`.
+    private void declare(String steps) throws Exception {
+        clone.write(".ci/release", "#!/usr/bin/env bash\n. .ci/steps.sh\n" + steps + "run_steps \"$@\"\n");
     }
 
     /// Returns the name and the result of each row of the closing table.
     private List<String> table(int status, String command) throws Exception {
         return clone.run(status, command).stream().dropWhile(line -> !line.startsWith("step ")).skip(1)
+                .takeWhile(line -> !line.startsWith("To repeat"))
                 .map(row -> String.join(" ", List.of(row.split(" +")).subList(0, 2))).toList();
     }
 }

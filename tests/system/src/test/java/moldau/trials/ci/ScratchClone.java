@@ -21,7 +21,7 @@ final class ScratchClone {
             Files.createDirectories(root.resolve(each).getParent());
             Files.copy(Path.of("../..", each), root.resolve(each), COPY_ATTRIBUTES);
         }
-        run(0, "git init --quiet");
+        run(0, "git init --quiet --initial-branch main");
     }
 
     void write(String file, String text) throws IOException {
@@ -33,9 +33,8 @@ final class ScratchClone {
         return Files.readString(root.resolve(file));
     }
 
-    /// @param date in a form that git reads, or empty for now
-    void commit(String date) throws Exception {
-        run(0, "git add --all && GIT_COMMITTER_DATE='" + date + "' git commit --quiet --allow-empty --message change");
+    void commit() throws Exception {
+        run(0, "git add --all && git commit --quiet --allow-empty --message change");
     }
 
     Process start(String command) throws IOException {

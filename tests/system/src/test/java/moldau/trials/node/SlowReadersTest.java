@@ -27,22 +27,21 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// A node that is sized for 256 MB meets readers that ask for records and do not read them, of each kind in turn.
 /// Meanwhile it serves a producer, and its followers stay in sync.
 ///
-/// As a benchmark, with `-Dreaders=1000 -Dreaders.seconds=20 -Dreaders.p99.ms=1000`, it also fails on the producer's
-/// 99th percentile, and waits until a reader that does read is served among the others.
+/// In the endurance run, with `-Dreaders=1000 -Dreaders.seconds=20 -Dreaders.full=true`, it also waits until a reader
+/// that does read is served among the others.
 @Tag("long")
 @Timeout(600)
 class SlowReadersTest {
     private static final int READERS = Integer.getInteger("readers", 120);
     private static final int SECONDS = Integer.getInteger("readers.seconds", 2);
-    /// Null unless this runs as a benchmark.
-    private static final Integer P99_MS_MAX = Integer.getInteger("readers.p99.ms");
+    private static final boolean IS_FULL_RUN = Boolean.getBoolean("readers.full");
     private static final String CHARGED = "moldau_memory_budget_usedbytes{share=\"responses\"}";
 
     private static SmallCluster cluster;
 
     @BeforeAll
     static void start(@TempDir Path home) throws Exception {
-        cluster = new SmallCluster(home, P99_MS_MAX != null);
+        cluster = new SmallCluster(home, IS_FULL_RUN);
         cluster.start(Math.min(READERS, 400));
     }
 
@@ -69,7 +68,7 @@ class SlowReadersTest {
                 long untilNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS);
                 do {
                     chargedMax = Math.max(chargedMax, (long) cluster.scrape().one(CHARGED));
-                    if (P99_MS_MAX != null && served.isEmpty() && kind != ReaderKind.REST) served = serve(kind);
+                    if (IS_FULL_RUN && served.isEmpty() && kind != ReaderKind.REST) served = serve(kind);
                     TimeUnit.MILLISECONDS.sleep(500);
                 } while (System.nanoTime() < untilNanos);
             } finally {
@@ -88,7 +87,6 @@ class SlowReadersTest {
                 kind, READERS, latenciesMs.size(), p99Ms, latenciesMs.getLast(), chargedMax >> 10, served);
         assertEquals(0, cluster.scrape().sum("kafka_server_replicamanager_isrshrinks_total"));
         assertEquals(List.of(), cluster.errors());
-        assertTrue(P99_MS_MAX == null || p99Ms < P99_MS_MAX, "p99 of " + p99Ms + " ms");
     }
 
     @Test

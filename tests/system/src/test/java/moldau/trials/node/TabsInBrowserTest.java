@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// More topic pages than a browser has connections, in Chromium with its back-forward cache, and what those pages show.
-/// With `-Dconsole.timed=true`, thirty pages are opened in turn and ten at once, and each has two seconds. Ten
+/// With `-Dconsole.timed=true`, thirty pages are opened in turn and ten at once, and their times are printed. Ten
 /// trivial pages are timed too, which shows how much of that the machine and the browser take.
 @Tag("long")
 @Tag("browser")

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// How long large state keeps an application waiting, under load: after a crash, on a new machine, in a deployment.
-/// `.ci/release deployment` runs it, and docs/internals/profiles.md has the other command. The state is made by writing
-/// its changelog.
+/// `.ci/benchmarks deployment` runs it, and docs/internals/profiles.md has the other command. The state is made by
+/// writing its changelog.
 class StateBenchmark {
     private static final long KEYS = Long.getLong("keys", 200_000);
     private static final int VALUE_BYTES = Integer.getInteger("value.bytes", 16);

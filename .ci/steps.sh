@@ -1,0 +1,95 @@
+# Sourced by release, benchmarks and endurance. Each declares a list of steps, and passes its arguments to `run_steps`.
+
+set -uo pipefail
+export AWS_EC2_METADATA_DISABLED=true
+MOLDAU_HOME=$PWD
+# shellcheck source=bin/launch.sh
+. bin/launch.sh
+# shellcheck source=.ci/install.sh
+. .ci/install.sh
+find_jdk
+export JAVA_HOME=$JDK
+LIST=${0##*/}
+names=() usual=() rows=()
+declare -A minutes_of command_of
+
+# Declares a step that runs only when it is named. MINUTES is its usual time on two cores, and limits nothing.
+optional_step() { # NAME MINUTES COMMAND
+  names+=("$1")
+  minutes_of[$1]=$2 command_of[$1]=$3
+}
+
+step() { # NAME MINUTES COMMAND
+  optional_step "$@"
+  usual+=("$1")
+}
+
+# Runs a command in a process group of its own, so that all its nodes can be stopped with it. If this script is
+# killed, the watcher reads the end of its pipe and stops them. They get five seconds to remove their files and namespaces.
+in_group() { # COMMAND
+  local status watcher group
+  set -m
+  (eval "$1") < /dev/null > "$RESULT/log" 2>&1 9>&- &
+  group=$!
+  exec {watcher}> >(exec setsid sh -c "read -r _; kill -TERM -$group
+    for _ in \$(seq 50); do kill -0 -$group || exit; sleep 0.1; done; kill -9 -$group" > /dev/null 2>&1)
+  set +m
+  wait "$group"
+  status=$?
+  exec {watcher}>&-
+  return $status
+}
+
+# Prints what .ci/install.sh could not install for the step in RESULT, and the trials and tests that it skipped. A test
+# that runs only with a system property, or only on another Java, is not meant for that step. Maven can leave escape
+# sequences in front of a note.
+lacking() {
+  sed -En -e 's/^[^ ]*note: (.*) cannot be had here.*/\1/p; s/^packages: (.*) is skipped: .*/\1/p' \
+    -e '/^skipped [^ ]*: (System property |-D|Disabled on JRE )/!s/^skipped ([^#:]*).*/\1/p' "$RESULT/log" \
+    | sort -u | paste -sd ' '
+}
+
+# The step's command may leave files in the directory RESULT. A skipped test has proved nothing, so its step is partial.
+run_step() { # NAME
+  local began=$SECONDS result=passed remark
+  RESULT=$PWD/target/$LIST/$1
+  remark=${RESULT#"$PWD"/}/log
+  say "$LIST: $1 began at $(date +%H:%M), and writes to $remark"
+  rm -rf "$RESULT" && mkdir -p "$RESULT" || exit 1
+  if ! in_group "${command_of[$1]}"; then
+    result=FAILED
+    tail -n 20 "$RESULT/log" >&2
+  elif [ -n "$(lacking)" ]; then
+    result=PARTIAL remark="it ran without $(lacking)"
+  fi
+  rows+=("$1" "$result" $(((SECONDS - began + 30) / 60)) "$remark")
+  [ $result = passed ]
+}
+
+print_steps() {
+  local name total=0 remark
+  echo "usage: .ci/$LIST [--list | STEP...]"
+  for name in "${names[@]}"; do
+    remark='  (only if named)'
+    [[ " ${usual[*]} " != *" $name "* ]] || remark='' total=$((total + ${minutes_of[$name]}))
+    printf '  %-20s %3d min%s\n' "$name" "${minutes_of[$name]}" "$remark"
+  done
+  echo "Without a name, the steps take about $total minutes on two cores."
+}
+
+# A step that fails does not keep the later ones from running.
+run_steps() { # [--list | STEP...]
+  local name repeat=()
+  case ${1:-} in --list | --help | -h) print_steps; return ;; esac
+  for name in "$@"; do
+    [[ -n $name && -n ${command_of[$name]:-} ]] || { say "$LIST: there is no step '$name'"; print_steps >&2; return 2; }
+  done
+  [ $# -gt 0 ] || set -- "${usual[@]}"
+  mkdir -p "$CACHES"
+  exec 9> "$CACHES/steps.lock"
+  # The watcher of a run that was just killed holds the lock until it has stopped that run's processes.
+  flock --wait 8 9 || { say "$LIST: another list of steps is running, and the two would disturb each other"; return 2; }
+  for name in "$@"; do run_step "$name" || repeat+=("$name"); done
+  printf '%-20s %-8s %7s  %s\n' step result minutes log "${rows[@]}"
+  [ ${#repeat[@]} = 0 ] || { echo "To repeat what has not passed: .ci/$LIST ${repeat[*]}"; return 1; }
+}
