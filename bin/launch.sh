@@ -20,22 +20,29 @@ jdk_feature() {
   [ "$JDK_FEATURE" -ge 25 ] 2> /dev/null
 }
 
-# A package's own runtime, then JAVA_HOME, then PATH, then the usual install directories.
+# A package's own runtime, then JAVA_HOME, then PATH, then the usual install directories. Version managers put a script
+# on the PATH, which does not lead to their JDKs.
 find_jdk() {
-  local on_path dir
+  local on_path dir home=${HOME:-/nonexistent} root=${MOLDAU_SYSTEM_ROOT:-}
   if jdk_feature "${MOLDAU_HOME:-.}/runtime"; then JDK=${MOLDAU_HOME:-.}/runtime; return; fi
   if [ -n "${JAVA_HOME:-}" ] && jdk_feature "$JAVA_HOME"; then JDK=$JAVA_HOME; return; fi
   if on_path=$(type -P java) && on_path=$(readlink -f "$on_path" 2> /dev/null); then
     if jdk_feature "${on_path%/bin/java}"; then JDK=${on_path%/bin/java}; return; fi
   fi
-  for dir in /usr/lib/jvm/* /usr/java/* /opt/java/* /opt/jdk* "${HOME:-/nonexistent}"/.sdkman/candidates/java/* \
-      "${HOME:-/nonexistent}"/.jdks/* /Library/Java/JavaVirtualMachines/*/Contents/Home \
-      /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home; do
+  for dir in "$root"/{usr/lib/jvm/,usr/java/,opt/java/,opt/jdk,Library/Java/JavaVirtualMachines/}* \
+      "${SDKMAN_DIR:-$home/.sdkman}"/candidates/java/* "$home"/{.jdks,Library/Java/JavaVirtualMachines}/* \
+      "${ASDF_DATA_DIR:-$home/.asdf}"/installs/java/* \
+      "${MISE_DATA_DIR:-${XDG_DATA_HOME:-$home/.local/share}/mise}"/installs/java/* \
+      "$root"/{opt/homebrew,usr/local,home/linuxbrew/.linuxbrew}/opt/openjdk*/libexec{/openjdk.jdk,}; do
+    [ ! -d "$dir/Contents/Home" ] || dir=$dir/Contents/Home
     if jdk_feature "$dir"; then JDK=$dir; return; fi
   done
   say "moldau: no JDK 25 or newer found (looked at JAVA_HOME, PATH and the usual directories)"
-  say "  install one:  Debian/Ubuntu: apt install openjdk-25-jdk | macOS: brew install openjdk@25 | any: adoptium.net"
-  say "  or point to:  JAVA_HOME=/path/to/jdk-25 $0"
+  say "  macOS:                  brew install openjdk@25"
+  say "  Debian 13, Ubuntu:      apt install openjdk-25-jdk"
+  say "  Debian 12, other Linux: download the .tar.gz of JDK 25 from https://adoptium.net/temurin/releases, and then run"
+  say "                          mkdir -p ~/.jdks && tar -C ~/.jdks -xzf OpenJDK25U-jdk_*.tar.gz"
+  say "  or point to one:        JAVA_HOME=/path/to/jdk-25 $0"
   exit 1
 }
 
