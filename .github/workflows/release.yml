@@ -1,0 +1,36 @@
+name: Release
+on:
+  push:
+    tags: ['v*']
+permissions:
+  contents: write
+jobs:
+  release:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 300
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The data of earlier releases is made from their commits.
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: ./.github/actions/setup
+      - name: Check that the tag names the version
+        run: grep -F "<revision>${GITHUB_REF_NAME#v}</revision>" pom.xml
+      - run: .github/as-root .ci/release
+      - name: Build and try the packages for both architectures
+        run: .github/as-root .ci/run packages chart arm
+      - name: Attach the packages to a draft of the release
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          .github/as-root dist/publish --files "$RUNNER_TEMP/packages"
+          mapfile -t files < <(find "$RUNNER_TEMP/packages" -type f)
+          gh release view "$GITHUB_REF_NAME" \
+            || gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes 'CHANGELOG.md has the upgrade notes.'
+          gh release upload "$GITHUB_REF_NAME" --clobber "${files[@]}"
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: logs
+          path: target/release/*/log
