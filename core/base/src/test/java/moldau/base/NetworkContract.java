@@ -19,6 +19,7 @@ import moldau.base.Network.Connection.Reason;
 import moldau.base.fault.NetworkFault;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What every network promises.
@@ -307,6 +308,7 @@ public abstract class NetworkContract {
     }
 
     @Test
+    @Tag("long")
     void aSlowReaderHoldsBackTheSender() {
         Peer client = opened();
         Peer server = server();
@@ -500,6 +502,7 @@ public abstract class NetworkContract {
     }
 
     @Test
+    @Tag("long")
     void connectionsComeAndGoWithoutATrace() {
         Network.Listener listener = listen(loop);
         for (int round = 0; round < 10; round++) {

@@ -16,6 +16,7 @@ import moldau.log.tier.RekeyOutcome;
 import moldau.log.tier.SegmentObjects;
 import moldau.log.tier.SegmentRekeying;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +56,7 @@ final class TierRekeyTest extends TieredLogFixture {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a/", "a/b-"})
+    @Tag("long")
     void afterEveryFailedRunAllIsReadableAndInTheEndWithoutTheOldPair(String prefix) {
         List<String> written = fillTier(prefix);
         Map<String, byte[]> before = Map.copyOf(store.objects);

@@ -13,15 +13,20 @@ import java.util.stream.Stream;
 import moldau.kafkatests.Lists.Listed;
 import moldau.kafkatests.SuiteRun.Result;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /// What has passed of Apache's tests goes on passing: in each class of `passing.tsv` no test fails but those of
 /// `left-out.tsv`, and no fewer pass than the list says.
 ///
 /// `-Dkafka.tests` chooses: `quick` for the classes that need no node, `all`, or simple names with commas between.
+@Tag("sampled")
+@Tag("libraries")
 class ApacheSuiteTest {
     private static final Path FOLDER =
             Path.of("target", "apache-suite", "java-" + Runtime.version().feature()).toAbsolutePath();
+    /// These are a part of `quick`, and show in seconds whether the replacement jars work at all.
+    private static final String SAMPLE = "SerializationTest,ConsumerConfigTest,MockProducerTest,TopologyTest";
 
     @TestFactory
     Stream<DynamicTest> whatHasPassedPasses() throws Exception {
@@ -40,7 +45,7 @@ class ApacheSuiteTest {
     private static boolean isChosen(Listed listed, String choice) {
         return switch (choice) {
             case "all" -> true;
-            case "quick" -> !listed.needsNodes();
+            case "quick" -> Boolean.getBoolean("moldau.sample") ? isChosen(listed, SAMPLE) : !listed.needsNodes();
             default -> List.of(choice.split(",")).contains(listed.simpleName());
         };
     }

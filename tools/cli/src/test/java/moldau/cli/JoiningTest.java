@@ -76,6 +76,7 @@ class JoiningTest {
     }
 
     @Test
+    @Tag("long")
     void threeNodesFindEachOtherByOneAddressAndAnyOfThemMayGo() throws Exception {
         String first = start("a", "--listen", "127.0.0.1");
         ok("", "topic", "create", "events", "-p", "3", "-r", "1", "-b", first);

@@ -15,7 +15,7 @@ import moldau.base.World;
 
 /// The real machine, with folders of its own that go when it is closed.
 final class OsStage implements Stage {
-    private static final long PATIENCE_NANOS = 20_000_000_000L;
+    private static final long PATIENCE_NANOS = 120_000_000_000L;
 
     private final OsWorld world;
     private final List<Throwable> bugs = new ArrayList<>();

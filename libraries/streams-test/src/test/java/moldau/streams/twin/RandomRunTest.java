@@ -8,8 +8,10 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import moldau.base.sim.KeptAnswers;
+import moldau.base.sim.SeedSample;
 import org.apache.kafka.common.utils.internals.AppInfoParser;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -17,8 +19,10 @@ import org.junit.jupiter.api.TestFactory;
 /// as with Apache Kafka Streams, and leave the same rows in their stores.
 ///
 /// `-Dstreams.seeds=10000` tries more of them, `-Dstreams.from=77` begins elsewhere.
+@Tag("libraries")
+@Tag("sampled")
 class RandomRunTest {
-    private static final int SEEDS = Integer.getInteger("streams.seeds", 200);
+    private static final int SEEDS = Integer.getInteger("streams.seeds", SeedSample.of(200));
     private static final int FROM = Integer.getInteger("streams.from", 0);
     private static final KeptAnswers KEPT = new KeptAnswers("kafka-streams-" + AppInfoParser.getVersion());
 

@@ -18,6 +18,7 @@ import moldau.state.cluster.ConfigResource;
 import moldau.state.cluster.Problem;
 import moldau.wire.record.ConfigRecord;
 import moldau.wire.record.RegisterBrokerRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -45,6 +46,7 @@ final class StoredValuesTest {
 
     @ParameterizedTest
     @MethodSource("layers")
+    @Tag("long")
     void whateverIsStoredResolvesAndWhatIsAcceptedIsUsed(ConfigResource layer) {
         int accepted = 0;
         for (Setting<?> setting : StoredValues.table(layer.type()).all()) {

@@ -6,15 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.function.Consumer;
+import moldau.base.sim.SeedSample;
 import moldau.base.sim.SimDisk;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.log.LogSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The process, the power or the target goes after every single event of a move between directories.
+@Tag("sampled")
 class LogMovesCrashTest extends MovingReplica {
-    private static final int SEEDS = 5;
+    private static final int SEEDS = SeedSample.of(5);
     /// Of tests that try every pair of moments.
     private static final int SEEDS_OF_PAIRS = 2;
 
@@ -94,16 +97,19 @@ class LogMovesCrashTest extends MovingReplica {
     /// The log has made way, the copy cannot be kept up, and the process ends before the log has its name
     /// again.
     @Test
+    @Tag("long")
     void aTargetThatFillsInTheLastMomentLosesNothing() {
         lateDepartures(false, LogSettings.Durability.REPLICATED, LogMovesCrashTest::fill);
     }
 
     @Test
+    @Tag("long")
     void aTargetThatFillsInTheLastMomentLosesNothingThatWasSynced() {
         lateDepartures(true, LogSettings.Durability.FSYNC, LogMovesCrashTest::fill);
     }
 
     @Test
+    @Tag("long")
     void aTargetThatCannotSyncInTheLastMomentLosesNothingThatWasSynced() {
         lateDepartures(true, LogSettings.Durability.FSYNC, disk -> disk.ills().failsSync(_ -> true));
     }

@@ -8,6 +8,7 @@ import moldau.base.sim.SimDisk;
 import moldau.base.sim.Universe;
 import moldau.base.sim.Weather;
 import moldau.log.Tiering;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Deleted records stay deleted (I67), after a power cut at any event of a move between log directories.
@@ -19,11 +20,13 @@ class MovedStartOffsetTest extends MovingReplica {
     private static final long SECOND_START = 4;
 
     @Test
+    @Tag("long")
     void aLogKeepsItsStartOffset() {
         everywhere(Tiering.OFF);
     }
 
     @Test
+    @Tag("long")
     void aTieredLogKeepsItsStartOffset() {
         everywhere(new Tiering(true, true, false, -1, 0, 0, -1));
     }

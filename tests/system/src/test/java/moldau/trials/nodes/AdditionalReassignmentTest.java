@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The throttles of `kafka-reassign-partitions.sh` when other moves run, or a topic of its plan is gone.
+@Tag("long")
 @Tag("services")
 class AdditionalReassignmentTest {
     @TempDir

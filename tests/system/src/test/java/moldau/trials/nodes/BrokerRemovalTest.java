@@ -45,6 +45,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `moldau broker drain`, `moldau balance` and `moldau broker remove` on real nodes.
+@Tag("long")
 @Tag("services")
 class BrokerRemovalTest {
     @TempDir
@@ -129,7 +130,6 @@ class BrokerRemovalTest {
     }
 
     @Test
-    @Tag("long")
     void aRemovalRespectsDeletedTopicsAndAFailedOneLeavesTheOperatorsCordon() throws Exception {
         int port = FreePort.next();
         String cordoned = dir.resolve("cordoned").toString();

@@ -13,12 +13,14 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Who leads while brokers come and go, under one controller and three brokers in four processes.
 @Timeout(value = 360, unit = TimeUnit.SECONDS)
+@Tag("long")
 class LeadershipTest {
     private static final int PARTITIONS = 6;
 
