@@ -6,6 +6,7 @@ import static moldau.state.group.Stage.committing;
 import static moldau.state.group.Stage.joining;
 import static moldau.state.group.Stage.syncing;
 import static moldau.state.group.Stage.text;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -23,6 +24,7 @@ import moldau.wire.Errors;
 import moldau.wire.WireWriter;
 import moldau.wire.message.DeleteGroupsRequest;
 import moldau.wire.message.DeleteGroupsResponse;
+import moldau.wire.message.DescribeGroupsRequest;
 import moldau.wire.message.ListGroupsRequest;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +46,23 @@ final class ReplayTest {
             assertEquals(each, text(stage.sync(syncing(each, 1)).answer().assignment()));
         }
         assertEquals(7, stage.committedOffset("orders", 0));
+    }
+
+    @Test
+    void afterARestartAMemberHasItsLatestAssignorSubscriptionAndTimeout() {
+        String member = stage.stableGroup(1).getFirst();
+        byte[] bills = Stage.subscription("bills");
+        stage.join(joining(member).withSessionTimeoutMs(3 * SESSION_MS)
+                .withProtocols(Stage.protocols(bills, "roundrobin")));
+        stage.sync(syncing(member, 2).withProtocolName("roundrobin"));
+        stage.restart();
+        stage.pass(2 * SESSION_MS);
+
+        var group = stage.coordinator.describeGroups(stage.caller(5),
+                DescribeGroupsRequest.DEFAULT.withGroups(List.of(Stage.GROUP))).answer().groups().getFirst();
+        assertArrayEquals(bills, group.members().getFirst().memberMetadata());
+        var newcomer = stage.join(joining("").withProtocols(Stage.protocols(bills, "roundrobin")));
+        assertEquals(Errors.MEMBER_ID_REQUIRED, newcomer.answer().errorCode());
     }
 
     @Test

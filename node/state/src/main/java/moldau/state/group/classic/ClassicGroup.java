@@ -170,8 +170,10 @@ public final class ClassicGroup implements Group {
         var known = new HashMap<>(members);
         clearMembers();
         for (GroupMetadataValue.Member each : next.members()) {
+            Member stored = MemberRecords.member(each, protocol);
             Member member = known.remove(each.memberId());
-            if (member == null) member = MemberRecords.member(each, protocol);
+            if (member == null) member = stored;
+            else member.adopt(stored);
             member.assign(each.assignment());
             put(member);
         }

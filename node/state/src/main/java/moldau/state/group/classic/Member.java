@@ -69,6 +69,12 @@ public final class Member {
         this.protocols = List.copyOf(protocols);
     }
 
+    /// Takes over what a record says of this member. The coordinator that wrote the record also knows the protocols
+    /// that were not chosen, and keeps them. In a replay, the protocol of an earlier record is replaced.
+    void adopt(Member stored) {
+        update(stored.origin, protocols.containsAll(stored.protocols) ? protocols : stored.protocols);
+    }
+
     public byte[] assignment() {
         return assignment;
     }
