@@ -59,8 +59,10 @@ public final class Asked {
     /// In place of `records`, while so many bytes are on their way from the disk into the page cache.
     int loadingBytes;
 
-    /// In place of `records`, where they come from the tier.
-    ByteBuffer remoteRecords;
+    /// In place of `records`, where they come from the tier or from several segments.
+    ByteBuffer heapRecords;
+    /// Only [EmptyBatches] were found, and what follows them is on its way from the tier.
+    boolean awaitsTier;
     List<AbortedTransaction> aborted;
 
     /// @param topic null where the client gave an id that we do not know
@@ -85,6 +87,7 @@ public final class Asked {
         holdsUpDeletion = false;
         throttle = null;
         loadingBytes = 0;
+        awaitsTier = false;
         aborted = null;
         releaseRecords();
     }
@@ -92,13 +95,13 @@ public final class Asked {
     void releaseRecords() {
         if (records != null) records.release();
         records = null;
-        remoteRecords = null;
+        heapRecords = null;
         // A session outlives its client, and must keep nothing that grows with the records.
         if (aborted != null) aborted = List.of();
     }
 
     int recordBytes() {
-        return records != null ? records.bytes() : remoteRecords != null ? remoteRecords.remaining() : 0;
+        return records != null ? records.bytes() : heapRecords != null ? heapRecords.remaining() : 0;
     }
 
     int abortedCount() {
@@ -106,7 +109,7 @@ public final class Asked {
     }
 
     boolean hasRecords() {
-        return records != null || remoteRecords != null;
+        return records != null || heapRecords != null;
     }
 
     /// Whether an incremental answer must speak of it (behaviour 93).

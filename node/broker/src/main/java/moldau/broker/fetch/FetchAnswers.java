@@ -86,8 +86,8 @@ final class FetchAnswers {
             else if (asked.throttle != null) asked.throttle.record(asked.records.bytes());
             out.records(asked.records, flexible);
             asked.records = null; // now the frame's
-        } else if (asked.remoteRecords != null) {
-            out.records(asked.remoteRecords, flexible);
+        } else if (asked.heapRecords != null) {
+            out.records(asked.heapRecords, flexible);
         } else {
             out.bytesSize(0, flexible);
         }

@@ -54,6 +54,9 @@ final class Lookup {
             return;
         }
         look(shard, partition, asked, terms, bytesLeft, first);
+        if (terms.follower() < 0 && asked.hasRecords()) {
+            EmptyBatches.extend(partition, asked, Math.min(asked.bytesMax, bytesLeft), first, terms.committedOnly());
+        }
         shard.traffic().lookedUp(partition.name().topic(), asked.error != Errors.NONE);
     }
 
@@ -171,7 +174,7 @@ final class Lookup {
         }
         RemoteRun run = partition.tier().read(asked.fetchOffset, Math.min(bytes, portion), first, committedOnly);
         if (run == null) return;
-        asked.remoteRecords = run.batchesToKeep();
+        asked.heapRecords = run.batchesToKeep();
         if (committedOnly) asked.aborted = run.aborted();
     }
 

@@ -85,7 +85,7 @@ final class Part {
             lookUp(each, Math.max(0, left), first);
             if (each.abortedCount() > 0) limitAborted(each, abortedCount, first);
             abortedCount += each.abortedCount();
-            foundBytes += each.recordBytes();
+            if (!each.awaitsTier) foundBytes += each.recordBytes();
             holdsUpDeletion |= each.holdsUpDeletion;
             // No more is loaded from the disk than a response can hold.
             left = Math.max(0, left - each.recordBytes() - each.loadingBytes);

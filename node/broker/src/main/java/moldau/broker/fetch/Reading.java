@@ -195,8 +195,9 @@ final class Reading implements Guard {
         int aborted = 0;
         for (Asked each : asked) {
             if (each.error != 0 || each.divergingEpoch >= 0 || each.preferredReplica >= 0) return true;
+            if (each.awaitsTier) continue;
             // Remote records keep their whole run in memory for as long as the fetch waits.
-            if (each.isUrgent || each.remoteRecords != null) return true;
+            if (each.isUrgent || each.heapRecords != null) return true;
             aborted += each.abortedCount();
             bytes += each.recordBytes();
         }
@@ -208,7 +209,7 @@ final class Reading implements Guard {
         end();
         try {
             cutToMaxBytes();
-            copyRemoteRecords();
+            copyHeapRecords();
             done.done();
         } catch (RuntimeException | Error bug) {
             for (Asked each : asked) each.releaseRecords();
@@ -218,10 +219,10 @@ final class Reading implements Guard {
 
     /// A response that waits for a slow client must hold only what it is charged for, and not the cache's whole run.
     /// Memory may have become short since another loop read: what does not fit is left for next time.
-    private void copyRemoteRecords() {
+    private void copyHeapRecords() {
         long left = -1;
         for (Asked each : asked) {
-            ByteBuffer records = each.remoteRecords;
+            ByteBuffer records = each.heapRecords;
             if (records == null) continue;
             boolean first = left < 0;
             if (first) left = home.memoryShares().responses().portionBytes();
@@ -229,7 +230,7 @@ final class Reading implements Guard {
                 each.releaseRecords();
             } else {
                 left = Math.max(0, left - records.remaining());
-                each.remoteRecords = ByteBuffer.allocate(records.remaining()).put(records.duplicate()).flip();
+                each.heapRecords = ByteBuffer.allocate(records.remaining()).put(records.duplicate()).flip();
             }
         }
     }

@@ -3,12 +3,11 @@ package moldau.broker.share;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import moldau.base.Disk;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
+import moldau.broker.partition.LogPiece;
 import moldau.broker.partition.Partition;
 import moldau.log.AbortedTransaction;
-import moldau.log.tier.RemoteRun;
 import moldau.state.share.Acquisition;
 import moldau.state.share.SharePartition;
 import moldau.state.share.StateBatch;
@@ -62,7 +61,7 @@ final class DeliveryReader {
             int pieceBytes = PIECE_BYTES_MIN;
             while (next != SharePartition.NOTHING && next < upTo && readBytes < READ_BYTES_MAX) {
                 ByteBuffer excerpt = excerpts.at(next, committedOnly);
-                LogPiece piece = excerpt != null ? new LogPiece(excerpt, List.of()) : piece(next, pieceBytes, upTo);
+                LogPiece piece = excerpt != null ? new LogPiece(excerpt, List.of()) : piece(next, pieceBytes);
                 if (piece == null) break;
                 readBytes += piece.bytes().remaining();
                 boolean hadNothing = kept.isEmpty();
@@ -118,29 +117,12 @@ final class DeliveryReader {
     }
 
     /// @return null if there is nothing, or the tier is being asked: the partition has news then
-    private LogPiece piece(long from, int bytesMax, long upTo) {
+    private LogPiece piece(long from, int bytesMax) {
         LogPiece piece = excerpts.pieceAt(from, committedOnly);
         if (piece != null) return piece;
-        piece = readLog(from, bytesMax, upTo);
+        piece = LogPiece.read(partition, from, bytesMax, committedOnly);
         if (piece != null) logBytes += piece.bytes().remaining();
         return piece;
-    }
-
-    private LogPiece readLog(long from, int bytesMax, long upTo) {
-        if (partition.isRemote(from)) {
-            RemoteRun run = partition.tier().read(from, bytesMax, true, committedOnly);
-            return run == null ? null : new LogPiece(run.batches(), committedOnly ? run.aborted() : List.of());
-        }
-        Disk.Slice slice = partition.read(from, bytesMax, true, upTo);
-        if (slice == null) return null;
-        var bytes = ByteBuffer.allocate(slice.bytes());
-        try {
-            slice.file().read(slice.position(), bytes);
-            return new LogPiece(bytes.flip(),
-                    committedOnly ? partition.log().abortedTransactions(from, upTo, slice) : List.of());
-        } finally {
-            slice.release();
-        }
     }
 
     /// @return whether there is room for more

@@ -3,6 +3,7 @@ package moldau.broker.share;
 import java.nio.ByteBuffer;
 import java.util.List;
 import moldau.base.fault.Malformed;
+import moldau.broker.partition.LogPiece;
 import moldau.state.share.QueueMemory;
 import moldau.state.share.StateBatch;
 import moldau.wire.batch.Batch;

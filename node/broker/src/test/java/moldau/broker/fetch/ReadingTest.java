@@ -14,6 +14,7 @@ import moldau.base.sim.Weather;
 import moldau.broker.config.ThrottledSet;
 import moldau.broker.config.TopicTuning;
 import moldau.broker.connection.Requester;
+import moldau.broker.partition.ForeignProducers;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.TwoLoops;
@@ -23,6 +24,7 @@ import moldau.log.LogSettings;
 import moldau.replication.isr.Leading;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.batch.Batches;
 import moldau.wire.batch.Rules;
 import moldau.wire.record.PartitionChangeRecord;
 import moldau.wire.record.RegisterBrokerRecord;
@@ -93,6 +95,37 @@ class ReadingTest {
             assertTrue(universe.runUntil(() -> done > before, 2 * PATIENCE_NANOS));
             return asked.getFirst().error;
         }
+    }
+
+    @Test
+    void emptyBatchesComeTogetherWithTheNextRecords() {
+        var broker = new Broker(1, Weather.CALM);
+        Shard shard = broker.shard(0);
+        Partition partition = shard.partition(TwoLoops.TOPIC, 0);
+        for (int segment = 0; segment < 2; segment++) {
+            broker.on(shard.loop(), () -> {
+                // A promotion writes a batch without records.
+                ForeignProducers.forget(partition);
+                assertTrue(partition.log().roll(shard.wallMs()));
+            });
+            broker.universe.run(SECOND);
+        }
+        assertEquals(List.of(false, false), whichBatchesHaveRecords(broker));
+        for (int i = 0; i < 2; i++) broker.append(0);
+        broker.universe.run(SECOND);
+
+        assertEquals(List.of(false, false, true), whichBatchesHaveRecords(broker));
+        broker.asked.getFirst().bytesMax = 1;
+        assertEquals(List.of(false, false, true), whichBatchesHaveRecords(broker));
+    }
+
+    private static List<Boolean> whichBatchesHaveRecords(Broker broker) {
+        assertEquals(Errors.NONE, broker.errorOfRead());
+        var found = new ArrayList<Boolean>();
+        for (var all = new Batches().over(broker.asked.getFirst().heapRecords); all.next(); ) {
+            found.add(all.batch().recordCount() > 0);
+        }
+        return found;
     }
 
     @Test
