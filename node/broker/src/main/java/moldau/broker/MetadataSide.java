@@ -158,6 +158,7 @@ final class MetadataSide implements MetadataListener, SnapshotSource {
                 new QuorumView(log, world.clock()), elsewhere.voterRequests(), vettings, log::endOffset,
                 containment, failovers);
         active.start();
+        world.witness().saw("controls", runtime, 0, 0);
         // Its first answers would otherwise wait for the next commit, which an idle cluster makes half a second later.
         active.committed(this.endOffset);
         channel.active(active);

@@ -2,6 +2,8 @@ package moldau.log;
 
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.NotReplayed;
+import moldau.base.Replayed;
 import moldau.wire.batch.Batch;
 
 /// What one log knows of one producer: its epoch, its newest batches, its open transaction.
@@ -19,14 +21,21 @@ final class Producer {
     /// First offset of the open transaction, or -1.
     long transactionStart = NONE;
     /// The gather in which it was changed last, see [Producers].
+    @NotReplayed("It serves only to undo a write.")
     long changedIn = NONE;
 
+    @NotReplayed("Earlier batches without a sequence are not stored.")
     private int count;
     /// Where the oldest batch kept stands in the rings.
+    @NotReplayed("The ring may begin at another slot.")
     private int oldest;
+    @NotReplayed("The ring may begin at another slot.")
     private final int[] lastSequences = new int[BATCHES_MAX];
+    @NotReplayed("The ring may begin at another slot.")
     private final int[] offsetDeltas = new int[BATCHES_MAX];
+    @NotReplayed("The ring may begin at another slot.")
     private final long[] lastOffsets = new long[BATCHES_MAX];
+    @NotReplayed("The ring may begin at another slot.")
     private final long[] timestamps = new long[BATCHES_MAX];
 
     Producer(long id) {
@@ -41,10 +50,12 @@ final class Producer {
         return count;
     }
 
+    @Replayed
     int lastSequence() {
         return count == 0 ? NONE : lastSequences[slot(count - 1)];
     }
 
+    @Replayed
     long lastOffset() {
         return count == 0 ? NONE : lastOffsets[slot(count - 1)];
     }
@@ -54,14 +65,17 @@ final class Producer {
         return count > 0 && lastOffset() < offset;
     }
 
+    @Replayed
     int lastOffsetDelta() {
         return count == 0 ? 0 : offsetDeltas[slot(count - 1)];
     }
 
     /// A batch that is remembered.
-    record Kept(int lastSequence, long lastOffset, int offsetDelta, long timestampMs) {}
+    record Kept(int lastSequence, long lastOffset, int offsetDelta,
+            @NotReplayed("A snapshot lowers it to that of the producer's last batch.") long timestampMs) {}
 
     /// The batches before the last one that a client could send again, the oldest first.
+    @Replayed
     List<Kept> earlierBatches() {
         var earlier = new ArrayList<Kept>();
         for (int i = 0; i < count - 1; i++) {

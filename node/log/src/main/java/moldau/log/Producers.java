@@ -4,6 +4,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Set;
+import moldau.base.NotReplayed;
+import moldau.base.Replayed;
 import moldau.base.fault.Malformed;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.ControlType;
@@ -25,20 +27,28 @@ public final class Producers {
     private static final int REPLAYED_RECENT_BATCHES = 128;
 
     /// Open addressing, linear probing; a power of two, at most half full.
+    @NotReplayed("Their order depends on who came and went.")
     private Producer[] slots = new Producer[SLOTS_MIN];
     private int count;
 
+    @NotReplayed("It follows from the producers and the high watermark.")
     final Transactions transactions = new Transactions();
     /// Null until a marker is read.
+    @NotReplayed("It is scratch memory.")
     private Records records;
 
+    @NotReplayed("It serves only to undo a write.")
     private long gather;
+    @NotReplayed("It serves only to undo a write.")
     private Producer[] saved = new Producer[0];
+    @NotReplayed("It serves only to undo a write.")
     private boolean[] wasNew = new boolean[0];
+    @NotReplayed("It serves only to undo a write.")
     private Producer[] changed = new Producer[0];
     private int changes;
     private boolean isResetGathered;
     /// With so many producers, a replay forgets the expired ones.
+    @NotReplayed("Only a replay uses it.")
     private int replayedMax = REPLAYED_FEW;
 
     Producers() {}
@@ -355,6 +365,7 @@ public final class Producers {
         return (int) (mixed >>> 40) & slots.length - 1;
     }
 
+    @Replayed
     Producer[] sorted() {
         Producer[] sorted = new Producer[count];
         int at = 0;

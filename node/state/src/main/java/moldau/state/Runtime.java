@@ -139,6 +139,10 @@ public final class Runtime<R> {
         return state == State.ACTIVE;
     }
 
+    public Machine<R> machine() {
+        return machine;
+    }
+
     /// The end of the log as the machine has applied it.
     public long appliedEnd() {
         return appliedEnd;

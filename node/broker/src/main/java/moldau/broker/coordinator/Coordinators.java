@@ -46,6 +46,8 @@ final class Coordinators<R, M extends Machine<R>> {
         var hosted = new Hosted<>(partition, making.get(), format, commitTimeoutMs, complaints);
         byPartition.put(partition.name().partition(), hosted);
         first.accept(hosted);
+        partition.shard().witness().saw("coordinates", new ObservedCoordinator<>(partition, hosted, format, making),
+                partition.name().partition(), partition.leaderEpoch());
         hosted.start(ms -> loadTimes = loadTimes.plus(ms));
     }
 

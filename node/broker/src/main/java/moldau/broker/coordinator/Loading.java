@@ -2,6 +2,7 @@ package moldau.broker.coordinator;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.List;
 import moldau.base.Disk;
 import moldau.base.Guard;
 import moldau.base.fault.DiskFault;
@@ -93,7 +94,23 @@ final class Loading<R> {
     private void apply(Piece<R> piece) {
         // While the piece was read the log may have been cut under it, by who follows another now.
         if (isOver()) return;
-        for (Step<R> step : piece.steps()) {
+        replay(piece.steps(), runtime);
+        assert piece.nextOffset() > next : piece.nextOffset() + " <= " + next;
+        next = piece.nextOffset();
+        step();
+    }
+
+    /// Replays `batches` from the offset `from` on, all at once and on the caller's thread.
+    static <R> void replay(List<Batch> batches, long from, RecordFormat<R> format, Runtime<R> runtime) {
+        var steps = new ArrayList<Step<R>>();
+        try (var records = Records.withinHeap()) {
+            for (Batch each : batches) decode(each, from, format, records, steps);
+        }
+        replay(steps, runtime);
+    }
+
+    private static <R> void replay(List<Step<R>> steps, Runtime<R> runtime) {
+        for (Step<R> step : steps) {
             if (step.marker() != null) {
                 runtime.marker(step.transaction(), step.marker().committed(), step.offset());
             } else if (step.transaction().equals(Transaction.NONE)) {
@@ -102,9 +119,6 @@ final class Loading<R> {
                 runtime.replay(step.record(), step.offset(), step.transaction());
             }
         }
-        assert piece.nextOffset() > next : piece.nextOffset() + " <= " + next;
-        next = piece.nextOffset();
-        step();
     }
 
     /// Off the loop.
@@ -118,19 +132,20 @@ final class Loading<R> {
             while (batches.next()) {
                 Batch batch = batches.batch();
                 nextOffset = batch.lastOffset() + 1;
-                if (batch.lastOffset() >= next) decode(batch, records, steps);
+                if (batch.lastOffset() >= next) decode(batch, next, format, records, steps);
             }
         }
         return new Piece<>(steps, nextOffset);
     }
 
-    private void decode(Batch batch, Records records, ArrayList<Step<R>> steps) {
+    private static <R> void decode(
+            Batch batch, long from, RecordFormat<R> format, Records records, List<Step<R>> steps) {
         Transaction transaction = batch.isTransactional()
                 ? new Transaction(batch.producerId(), batch.producerEpoch())
                 : Transaction.NONE;
         records.over(batch);
         while (records.next()) {
-            if (records.offset() < next) continue;
+            if (records.offset() < from) continue;
             if (batch.isControl()) {
                 ControlType type = ControlType.of(records.key());
                 if (type != ControlType.COMMIT && type != ControlType.ABORT) continue;

@@ -153,6 +153,7 @@ final class HostedShare implements Requester {
         machine.resume(formerDelays, terms().rules());
         formerDelays = List.of();
         shard.witness().saw("servesShare", machine, key.partition(), leaderEpoch);
+        shard.witness().saw("loadedShare", new ObservedShare(key, machine, () -> isEnded), stateEpoch, leaderEpoch);
         changed();
     }
 

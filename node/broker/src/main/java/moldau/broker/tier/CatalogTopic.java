@@ -14,6 +14,7 @@ import moldau.broker.coordinator.Brokers;
 import moldau.broker.logging.Seldom;
 import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Shard;
+import moldau.broker.partition.Shards;
 import moldau.log.tier.TierCatalog;
 import moldau.log.tier.TieredId;
 import moldau.state.cluster.TopicImage;
@@ -37,6 +38,7 @@ final class CatalogTopic {
     private static final long READ_BACK_MS = 60_000;
 
     private final Shard shard;
+    private final Shards shards;
     private final BrokerTier tier;
     private final Brokers brokers;
     private final Seldom troubles;
@@ -70,8 +72,9 @@ final class CatalogTopic {
         }
     }
 
-    CatalogTopic(Shard shard, BrokerTier tier, Brokers brokers) {
+    CatalogTopic(Shard shard, Shards shards, BrokerTier tier, Brokers brokers) {
         this.shard = shard;
+        this.shards = shards;
         this.tier = tier;
         this.brokers = brokers;
         this.troubles = new Seldom(shard.clock());
@@ -99,6 +102,9 @@ final class CatalogTopic {
                 read.records().forEach(feed.catalog::apply);
                 feed.position = read.position();
                 feed.isCaughtUp = read.isCaughtUp();
+                var observed = new ObservedCatalog(
+                        feed.catalog, feed.topicId, of -> shards.of(of.topicId(), of.partition()) == shard);
+                shard.witness().saw("readCatalog", observed, read.partition(), read.position());
                 feed.tell();
             }
         }

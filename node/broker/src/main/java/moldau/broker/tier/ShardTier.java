@@ -62,7 +62,7 @@ public final class ShardTier implements Component {
         this.configs = configs;
         this.reads = bug -> shard.containment().report(Containment.Part.JOB, "reading from remote storage", bug);
         Brokers writing = brokers.apply("tier-writer");
-        this.topic = new CatalogTopic(shard, tier, writing);
+        this.topic = new CatalogTopic(shard, shards, tier, writing);
         this.reader = shard.loop().index() > 0 ? null : new CatalogReader(
                 shard, shards, tier, new CatalogReader.Ways(brokers.apply("tier-reader"), writing, controller));
         this.steps = new TierSteps(shard, tier, topic, meters);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import moldau.base.NotReplayed;
 import moldau.base.Random;
 import moldau.base.Saturating;
 import moldau.state.Decision;
@@ -106,6 +107,7 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     private final GroupReplay replay = new GroupReplay(groups);
     private final Offsets offsets = new Offsets();
 
+    @NotReplayed("Members connect to the new leader.")
     private final MemberConnections connections;
     private final Rebalances rebalances;
     private final Joins joins;
@@ -124,15 +126,22 @@ public final class GroupCoordinator implements Machine<GroupRecord> {
     private final ShareMembers shareMembers;
     private final ShareOffsets shareOffsets;
     private final StreamsAssignments streamsAssignments;
+    @NotReplayed("Metrics count from the start of a leadership.")
     private long commitCount;
+    @NotReplayed("Metrics count from the start of a leadership.")
     private long consumerEpochCount;
     private final StreamsMembers streamsMembers;
     private final Topics topics;
+    @NotReplayed("Only a leader is active.")
     private boolean active;
+    @NotReplayed("Each leader reads its own clock.")
     private long wallAheadMs;
+    @NotReplayed("Timers start again with each leader.")
     private long expiryDeadlineMs = NEVER;
+    @NotReplayed("Timers start again with each leader.")
     private long keptDeadlineMs = NEVER;
     /// A tick moves kept offsets or does the other work, never both. What it leaves waits for the next millisecond.
+    @NotReplayed("Timers start again with each leader.")
     private long pausedUntilMs = Long.MIN_VALUE;
 
     /// @param random member ids come from it, so it must not be guessable

@@ -1,5 +1,6 @@
 package moldau.state.group;
 
+import moldau.base.NotReplayed;
 import moldau.state.group.classic.ClassicGroup;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.GroupRecords;
@@ -16,6 +17,7 @@ final class GroupReplay {
     private final Groups groups;
     /// The group of the previous record if that was a tombstone of a consumer group, or null. A downgrade is one batch
     /// of such tombstones followed by the record of the classic group.
+    @NotReplayed("It matters only within one batch.")
     private String endedConsumerGroup;
 
     GroupReplay(Groups groups) {

@@ -1,6 +1,8 @@
 package moldau.state.share;
 
 import java.nio.ByteBuffer;
+import moldau.base.NotReplayed;
+import moldau.base.Replayed;
 import moldau.base.fault.Malformed;
 import moldau.wire.WireReader;
 import moldau.wire.WireWriter;
@@ -30,6 +32,7 @@ public final class OffsetSet {
     private static final int ENTRY_BYTES_MAX = 17;
 
     /// From the number of a word to its bits.
+    @NotReplayed("Its arrays have spare room.")
     private final Steps words;
     private long count;
 
@@ -164,6 +167,7 @@ public final class OffsetSet {
         return (long) ENTRY_BYTES * words.size();
     }
 
+    @Replayed
     public byte[] toBytes() {
         return toBytes(Integer.MAX_VALUE);
     }

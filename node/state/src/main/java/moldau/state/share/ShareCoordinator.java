@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
+import moldau.base.NotReplayed;
 import moldau.state.Decision;
 import moldau.state.Machine;
 import moldau.state.share.ShareStateRecord.Snapshot;
@@ -34,13 +35,19 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
     private final PartitionCounts partitions;
     private final IntSupplier batchBytesMax;
     private final Map<SharePartitionKey, Kept> kept = new TreeMap<>();
+    @NotReplayed("The log may have been cut up to its end.")
     private long end;
     /// The log's end at the last sweep: snapshots before it are old.
+    @NotReplayed("It only decides when snapshots are renewed.")
     private long sweptEnd;
     /// Behind the last record that made an earlier one useless.
+    @NotReplayed("It only decides when snapshots are renewed.")
     private long changedEnd;
+    @NotReplayed("Timers start again with each leader.")
     private long sweepMs = NEVER;
+    @NotReplayed("Each leader reads its own clock.")
     private long wallAheadMs;
+    @NotReplayed("It includes the spare room of arrays.")
     private long heapBytes;
 
     /// @param updatesPerSnapshot `share.coordinator.snapshot.update.records.per.snapshot`

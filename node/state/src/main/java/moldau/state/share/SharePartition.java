@@ -5,6 +5,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import moldau.base.NotReplayed;
+import moldau.base.Replayed;
 import moldau.state.Machine;
 import moldau.wire.Errors;
 
@@ -23,6 +25,8 @@ import moldau.wire.Errors;
 /// count. If a write fails, this is thrown away and read anew. That a record is acquired is never written: after a
 /// change of leader it is available again. Neither is why a record waits ([Scheduling]): what its key and header say
 /// is read from the log again, and the delay of one that came back ends with the leadership.
+@NotReplayed(value = "No member has been told yet that these changes count.",
+        when = "hasUnwrittenChanges")
 public final class SharePartition {
     /// No offset.
     public static final long NOTHING = -1;
@@ -39,30 +43,43 @@ public final class SharePartition {
     private static final long HELD_BACK_MS = 10_000;
 
     /// By their first offsets.
+    @NotReplayed("Locks end with the leadership.")
     private final TreeMap<Long, OffsetRun> runs = new TreeMap<>();
     /// From `start` on.
     private final OffsetSet finished;
+    @NotReplayed("Each node has its own.")
     private final QueueMemory.Account memory;
     private List<StateBatch> changes = new ArrayList<>();
+    @NotReplayed("A new leader reads the unfinished records again.")
     private Backlog backlog;
     private long start;
+    @NotReplayed("A new leader reads the unfinished records again.")
     private long end;
     /// No lock ends earlier, and no delay of a run.
+    @NotReplayed("Timers start again with each leader.")
     private long expiryMs = Machine.NEVER;
+    @NotReplayed("It follows the group's settings.")
     private Scheduling scheduling = Scheduling.NONE;
     /// How many records are in runs, and how many of them are acquired.
+    @NotReplayed("Locks end with the leadership.")
     private long runCount;
+    @NotReplayed("Locks end with the leadership.")
     private long lockedCount;
     private boolean isWriting;
+    @NotReplayed("Each leader counts its own writes.")
     private long writesDone;
     private int batchesBeingWritten;
     /// Records whose keys are not known have been finished. Nothing is delivered before so many more writes are done.
     private int writesAwaited;
     /// See [StateAnswer#roomBytes].
+    @NotReplayed("A new leader finds its limits again.")
     private int roomBytes;
+    @NotReplayed("A new leader finds its limits again.")
     private boolean hasRoomInState = true;
     /// The limit that last held a record back, and until when that counts.
+    @NotReplayed("A new leader finds its limits again.")
     private QueueLimit limit;
+    @NotReplayed("A new leader finds its limits again.")
     private long limitUntilMs;
 
     /// Records that came back, and are not delivered before a time.
@@ -519,6 +536,25 @@ public final class SharePartition {
         roomBytes = room;
         backlog.keys().written();
         measure();
+    }
+
+    boolean hasUnwrittenChanges() {
+        return isWriting || hasChanged();
+    }
+
+    /// The runs as the share coordinator knows them, which is without the deliveries that are under way.
+    @Replayed
+    List<StateBatch> storedRuns() {
+        var stored = new ArrayList<StateBatch>();
+        for (OffsetRun each : runs.values()) {
+            if (each.state != DeliveryState.ACQUIRED) {
+                StateBatch.append(stored, each.batch());
+            } else if (each.deliveries > 1) {
+                StateBatch.append(
+                        stored, new StateBatch(each.first, each.last, DeliveryState.AVAILABLE, each.deliveries - 1));
+            }
+        }
+        return stored;
     }
 
     /// Whether nothing but its [#delays] would be lost if this were dropped and read anew.

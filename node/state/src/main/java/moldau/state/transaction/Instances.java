@@ -3,6 +3,7 @@ package moldau.state.transaction;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import moldau.base.NotReplayed;
 import moldau.state.Decision;
 import moldau.wire.Errors;
 import moldau.wire.message.InitProducerIdRequest;
@@ -22,6 +23,7 @@ final class Instances {
     private final TransactionLimits limits;
     /// The previous epoch, if its holder may still ask for the current one: it may have missed the response, or the
     /// end of its transaction. No record has it, so after a change of leaders such a producer is fenced.
+    @NotReplayed("Kafka's records have no field for it.")
     private final Map<String, Short> epochBefore = new HashMap<>();
 
     Instances(Ids ids, TransactionLimits limits) {

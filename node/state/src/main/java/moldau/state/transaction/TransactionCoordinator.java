@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import moldau.base.NotReplayed;
 import moldau.state.Decision;
 import moldau.state.Machine;
 import moldau.wire.message.AddPartitionsToTxnRequest;
@@ -34,10 +35,15 @@ public final class TransactionCoordinator implements Machine<TransactionRecord> 
     private final Endings endings;
     private final Descriptions descriptions;
 
+    @NotReplayed("Only a leader is active.")
     private boolean active;
+    @NotReplayed("Each leader reads its own clock.")
     private long wallAheadMs;
+    @NotReplayed("Each leader reads its own clock.")
     private long wallMs;
+    @NotReplayed("Timers start again with each leader.")
     private long timeoutCheckMs = NEVER;
+    @NotReplayed("Timers start again with each leader.")
     private long expiryCheckMs = NEVER;
 
     public TransactionCoordinator(TransactionLimits limits) {

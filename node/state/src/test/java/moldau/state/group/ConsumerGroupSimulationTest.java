@@ -40,6 +40,7 @@ final class ConsumerGroupSimulationTest {
             model.checkOwners(consumers);
             model.checkLog();
             if (i % 10 == 0) model.checkReplay();
+            if (choices.rarely(15)) stage.checkReplay(choices);
         }
         rest(choices, stage, model, consumers);
     }

@@ -35,6 +35,7 @@ final class GroupSimulationTest {
             step(choices, stage, model, choices.pick(members));
             model.checkLog();
             model.checkReplay();
+            if (choices.rarely(15)) stage.checkReplay(choices);
         }
         rest(stage, model, members);
     }

@@ -2,14 +2,20 @@ package moldau.state.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import moldau.base.sim.Choices;
+import moldau.base.sim.ReplayComparison;
 import moldau.state.Decision;
 import moldau.state.FakeLog;
 import moldau.state.PendingReply;
@@ -18,6 +24,7 @@ import moldau.state.group.common.Caller;
 import moldau.state.group.common.DisconnectPolicy;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
+import moldau.state.group.common.GroupRecords;
 import moldau.state.group.common.TopicDigest;
 import moldau.state.group.common.Topics;
 import moldau.state.group.consumer.ConsumerLimits;
@@ -25,6 +32,7 @@ import moldau.state.group.share.ShareLimits;
 import moldau.state.group.streams.StreamsLimits;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.WireWriter;
 import moldau.wire.message.HeartbeatRequest;
 import moldau.wire.message.HeartbeatResponse;
 import moldau.wire.message.JoinGroupRequest;
@@ -88,7 +96,40 @@ final class Stage implements Topics {
     /// A new coordinator replays the log, and leads.
     void restart() {
         if (runtime != null) runtime.fail(moldau.state.Refusal.NOT_LEADER);
-        coordinator = new GroupCoordinator(limits, _ -> consumerLimits, _ -> ShareLimits.DEFAULT,
+        coordinator = emptyCoordinator();
+        runtime = new Runtime<>(coordinator, log, 5_000);
+        for (int i = 0; i < log.records.size(); i++) runtime.replay(log.records.get(i), i);
+        coordinator.calendar(nowMs, wallMs());
+        runtime.activate(log.endOffset(), nowMs);
+        commitUpTo(commitsByItself ? log.endOffset() : committedEnd);
+        coordinator.checkInvariants();
+    }
+
+    /// Requires that the bytes of the log replay to the live state, also after compaction up to a random offset.
+    void checkReplay(Choices choices) {
+        int cleanEnd = choices.flip() ? 0 : choices.below(log.records.size() + 1);
+        boolean dropsTombstones = choices.flip();
+        var newest = new HashMap<ByteBuffer, Integer>();
+        for (int i = 0; i < cleanEnd; i++) newest.put(written(log.records.get(i), GroupRecords::writeKey), i);
+        GroupCoordinator replayed = emptyCoordinator();
+        for (int i = 0; i < log.records.size(); i++) {
+            GroupRecord record = log.records.get(i);
+            ByteBuffer key = written(record, GroupRecords::writeKey);
+            ByteBuffer value = GroupRecords.isTombstone(record) ? null : written(record, GroupRecords::writeValue);
+            boolean isRemoved = i < cleanEnd && (newest.get(key) != i || value == null && dropsTombstones);
+            if (!isRemoved) replayed.apply(GroupRecords.read(key, value), i);
+        }
+        assertNull(ReplayComparison.difference(coordinator, replayed), "compacted up to " + cleanEnd);
+    }
+
+    private static ByteBuffer written(GroupRecord record, BiConsumer<GroupRecord, WireWriter> part) {
+        var out = new WireWriter().begin();
+        part.accept(record, out);
+        return ByteBuffer.wrap(out.toBytes());
+    }
+
+    private GroupCoordinator emptyCoordinator() {
+        return new GroupCoordinator(limits, _ -> consumerLimits, _ -> ShareLimits.DEFAULT,
                 _ -> streamsLimits, (_, _) -> disconnects, this, new moldau.base.Random() {
             @Override
             public int below(int bound) {
@@ -100,12 +141,6 @@ final class Stage implements Topics {
                 return ++lastBits;
             }
         });
-        runtime = new Runtime<>(coordinator, log, 5_000);
-        for (int i = 0; i < log.records.size(); i++) runtime.replay(log.records.get(i), i);
-        coordinator.calendar(nowMs, wallMs());
-        runtime.activate(log.endOffset(), nowMs);
-        commitUpTo(commitsByItself ? log.endOffset() : committedEnd);
-        coordinator.checkInvariants();
     }
 
     /// Replicas have caught up.
@@ -169,7 +204,7 @@ final class Stage implements Topics {
 
     /// A ConsumerProtocolSubscription, version 0, without user data.
     static byte[] subscription(String... topics) {
-        var out = java.nio.ByteBuffer.allocate(200);
+        var out = ByteBuffer.allocate(200);
         out.putShort((short) 0).putInt(topics.length);
         for (String each : topics) {
             byte[] name = each.getBytes(StandardCharsets.UTF_8);

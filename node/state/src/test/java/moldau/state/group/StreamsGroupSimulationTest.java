@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import moldau.base.sim.Choices;
 import moldau.state.group.streams.StreamsLimits;
 import moldau.state.streams.GroupTask;
 import moldau.state.streams.TaskStanding;
@@ -36,10 +37,12 @@ class StreamsGroupSimulationTest {
         private final Stage stage = new Stage();
         private final List<StreamsThread> threads = new ArrayList<>();
         private final Random random;
+        private final Choices replays;
         private int born;
 
         Run(int seed) {
             random = new Random(seed);
+            replays = Choices.ofSeed(seed);
             resize(3);
             standbys(random.nextInt(3));
         }
@@ -47,6 +50,7 @@ class StreamsGroupSimulationTest {
         void all() {
             for (int i = 0; i < STEPS; i++) {
                 step();
+                if (replays.rarely(15)) stage.checkReplay(replays);
                 checkOwners();
             }
             if (threads.isEmpty()) join();

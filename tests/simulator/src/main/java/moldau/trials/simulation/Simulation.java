@@ -50,6 +50,7 @@ public final class Simulation {
     private final Harm harm;
     private final ReplicaLedger replicas;
     private final Presidents presidents;
+    private final ReplayLedger replays;
     private final RequestTally requests = new RequestTally();
     private Guest guest = Guest.NONE;
     private boolean isDeserted;
@@ -76,6 +77,7 @@ public final class Simulation {
         this.harm = new Harm(stage, cluster, residents, operators, scenarios);
         var quorum = new QuorumLedger(stage.verdict(), cluster);
         this.presidents = new Presidents(stage, cluster);
+        this.replays = new ReplayLedger(stage, cluster, replicas);
         var images = new ImageLedger(stage, cluster, replicas);
         universe.fabric().tap(requests::newTap);
         universe.witness(new Witness() {
@@ -84,6 +86,7 @@ public final class Simulation {
                 quorum.saw(what, subject, a, b);
                 replicas.saw(what, subject, a, b);
                 images.saw(what, subject, a, b);
+                replays.saw(what, subject, a, b);
                 if (operators.accounts() != null) operators.accounts().saw(what, subject, a, b);
                 operators.look();
                 if (operators.everything() != null) operators.everything().saw(what, subject, a, b);
@@ -194,6 +197,7 @@ public final class Simulation {
         presidents.look(LOOK_NANOS / 1_000_000);
         if (operators.everything() != null) operators.everything().look();
         scenarios.look();
+        replays.look();
         if (done.getAsBoolean()) over[0] = true;
         else universe.after(LOOK_NANOS, () -> look(done, over, end));
     }

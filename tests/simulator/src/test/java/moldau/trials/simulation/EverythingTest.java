@@ -27,6 +27,9 @@ class EverythingTest {
             "fault " + FaultKind.FILL_DISK.code(), "fault " + FaultKind.REPLICATE.code(),
             "fault " + FaultKind.STALL_STORE.code());
 
+    private static final List<String> REPLAYED = List.of("__consumer_offsets", "__transaction_state",
+            "__share_group_state", "a queue", "producers", "the metadata", "the controller", "a snapshot", "the tier");
+
     @BeforeAll
     static void quiet() {
         LogProvider.install();
@@ -40,6 +43,7 @@ class EverythingTest {
     @Test
     void everyPromiseIsKeptWithEveryFeatureInUse() {
         var unused = new TreeSet<>(EXERCISED);
+        REPLAYED.forEach(each -> unused.add("a replay of " + each + " was compared"));
         var unsent = EnumSet.of(Api.JOIN_GROUP, Api.CONSUMER_GROUP_HEARTBEAT, Api.TXN_OFFSET_COMMIT);
 
         for (long seed : SEEDS) {

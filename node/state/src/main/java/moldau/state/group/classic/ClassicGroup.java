@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import moldau.base.NotReplayed;
+import moldau.base.Replayed;
 import moldau.state.Machine;
 import moldau.state.group.common.Group;
 import moldau.state.group.common.GroupLimits;
@@ -22,6 +24,8 @@ import moldau.wire.record.GroupMetadataValue;
 ///
 /// Only `apply` changes what the log knows. The other methods change what a rebalance is made of,
 /// which is never logged until its end.
+@NotReplayed(value = "A rebalance is stored when it ends. A new leader begins it again.",
+        when = "isRebalancing")
 public final class ClassicGroup implements Group {
     private final String id;
 
@@ -36,10 +40,13 @@ public final class ClassicGroup implements Group {
     private GroupState state = GroupState.EMPTY;
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final Map<String, String> memberByInstance = new HashMap<>();
+    @NotReplayed("Only the chosen protocol is stored.")
     private final Map<String, Integer> supporters = new HashMap<>();
     private Set<String> subscribedTopics;
 
+    @NotReplayed("A member whose id is not known asks for another.")
     private final Map<String, Long> pending = new TreeMap<>();
+    @NotReplayed("A new leader waits only for heartbeats.")
     private final Set<String> awaitedSyncs = new TreeSet<>();
     private int joiningCount;
 
@@ -369,6 +376,17 @@ public final class ClassicGroup implements Group {
         for (long each : pending.values()) next = Math.min(next, each);
         assert next > 0 || next == Machine.NEVER : next;
         return next;
+    }
+
+    boolean isRebalancing() {
+        return state == GroupState.PREPARING || state == GroupState.COMPLETING;
+    }
+
+    /// What each member has sent for the chosen protocol, in the order of the members.
+    @Replayed
+    List<Member.Protocol> subscriptions() {
+        return members.values().stream().flatMap(each -> each.protocols().stream())
+                .filter(each -> each.name().equals(protocol)).toList();
     }
 
     public void checkInvariants() {

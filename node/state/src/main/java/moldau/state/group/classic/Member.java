@@ -2,6 +2,7 @@ package moldau.state.group.classic;
 
 import java.util.Arrays;
 import java.util.List;
+import moldau.base.NotReplayed;
 import moldau.state.Machine;
 import moldau.state.PendingReply;
 import moldau.wire.message.JoinGroupResponse;
@@ -35,14 +36,19 @@ public final class Member {
     public final String instanceId;
 
     private Origin origin;
+    @NotReplayed("Only the chosen protocol is stored.")
     private List<Protocol> protocols;
     private byte[] assignment = NOTHING;
 
-    // The leader's alone, never logged.
+    @NotReplayed("A request that waits is refused when the leadership ends.")
     private PendingReply<JoinGroupResponse> joining;
+    @NotReplayed("A request that waits is refused when the leadership ends.")
     private int joiningVersion;
+    @NotReplayed("A request that waits is refused when the leadership ends.")
     private PendingReply<SyncGroupResponse> syncing;
+    @NotReplayed("Each member gets a new session from a new leader.")
     private boolean fresh;
+    @NotReplayed("Each member gets a new session from a new leader.")
     private long sessionDeadlineMs = Machine.NEVER;
 
     Member(String id, String instanceId, Origin origin, List<Protocol> protocols) {

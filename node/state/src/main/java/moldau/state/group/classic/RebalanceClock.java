@@ -1,8 +1,10 @@
 package moldau.state.group.classic;
 
+import moldau.base.NotReplayed;
 import moldau.state.Machine;
 
 /// The deadlines of one group's rebalance.
+@NotReplayed("Timers start again with each leader.")
 final class RebalanceClock {
     private long joinDeadlineMs = Machine.NEVER;
     private long syncDeadlineMs = Machine.NEVER;

@@ -8,6 +8,7 @@ import static moldau.state.group.common.GroupState.STABLE;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import moldau.base.NotReplayed;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Records;
@@ -21,6 +22,7 @@ import moldau.wire.Errors;
 /// Whoever shows no sign of life in either is removed.
 public final class Rebalances {
     private final GroupLimits limits;
+    @NotReplayed("Metrics count from the start of a leadership.")
     private long count;
 
     public Rebalances(GroupLimits limits) {

@@ -3,12 +3,14 @@ package moldau.state.group.common;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.PriorityQueue;
+import moldau.base.NotReplayed;
 import moldau.state.Machine;
 
 /// When which group needs a tick.
 ///
 /// An alarm may ring early, never late: heartbeats and commits move deadlines back without touching
 /// it, which makes them cheap; the group's true deadline is looked up when the alarm rings.
+@NotReplayed("Timers start again with each leader.")
 public final class Alarms {
     /// `order` makes equal times ring in the order they were set.
     private record Alarm(long atMs, long order, Group group) implements Comparable<Alarm> {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import moldau.base.NotReplayed;
 import moldau.state.Machine;
 import moldau.state.group.common.Assignment;
 import moldau.state.group.common.ConsumerState;
@@ -40,8 +41,10 @@ public final class ConsumerGroup implements Group {
     private final Map<String, Assignment> targets = new HashMap<>();
     private final Map<String, Resolved> patterns = new TreeMap<>();
     private final Owners owners = new Owners();
+    @NotReplayed("It is computed when it is needed.")
     private Set<String> subscribedTopics;
 
+    @NotReplayed("Each member gets a new session from a new leader.")
     private final Map<String, Patience> patience = new HashMap<>();
     private final Freshness freshness = new Freshness();
 

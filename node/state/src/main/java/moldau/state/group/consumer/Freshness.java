@@ -1,7 +1,10 @@
 package moldau.state.group.consumer;
 
+import moldau.base.NotReplayed;
+
 /// What a consumer group has yet to look at in the cluster's metadata. The leader's alone: a new
 /// leader looks at everything once.
+@NotReplayed("A new leader looks at all topics once.")
 public final class Freshness {
     /// Also without any sign of change the topics are looked at this often.
     private static final long TOPICS_MS = 60 * 60_000L;

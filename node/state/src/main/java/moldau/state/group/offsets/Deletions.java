@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import moldau.base.NotReplayed;
 import moldau.state.Decision;
 import moldau.state.group.classic.ClassicGroup;
 import moldau.state.group.common.Group;
@@ -27,6 +28,7 @@ public final class Deletions {
     private final Groups groups;
     private final Offsets offsets;
     private final Topics topics;
+    @NotReplayed("Metrics count from the start of a leadership.")
     private long count;
 
     public Deletions(Groups groups, Offsets offsets, Topics topics) {

@@ -3,6 +3,7 @@ package moldau.state.group.offsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import moldau.base.NotReplayed;
 import moldau.state.group.classic.ClassicGroup;
 import moldau.state.group.common.Group;
 import moldau.state.group.common.GroupLimits;
@@ -36,6 +37,7 @@ public final class Expiry {
     private final GroupLimits limits;
     private final Groups groups;
     private final Offsets offsets;
+    @NotReplayed("Metrics count from the start of a leadership.")
     private long count;
 
     public Expiry(GroupLimits limits, Groups groups, Offsets offsets) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import moldau.base.NotReplayed;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.common.GroupRecord;
 import moldau.state.group.common.Records;
@@ -21,6 +22,7 @@ public final class KeptOffsets {
 
     private final Offsets offsets;
     private final Topics topics;
+    @NotReplayed("A new leader looks at all kept offsets.")
     private boolean waitsForTransaction;
 
     public KeptOffsets(Offsets offsets, Topics topics) {

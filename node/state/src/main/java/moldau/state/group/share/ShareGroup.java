@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import moldau.base.NotReplayed;
 import moldau.state.Machine;
 import moldau.state.group.common.Assignment;
 import moldau.state.group.common.Group;
@@ -42,9 +43,11 @@ public final class ShareGroup implements Group {
     private ShareGroupTargetAssignmentMetadataValue targetHead;
     private SharedTopics topics;
 
-    // The leader's alone.
+    @NotReplayed("Each member gets a new session from a new leader.")
     private final Map<String, Long> sessionEndsMs = new HashMap<>();
+    @NotReplayed("A new leader checks each group once.")
     private boolean isChecked;
+    @NotReplayed("Timers start again with each leader.")
     private long errandsEndMs = Long.MIN_VALUE;
 
     /// What a member was told last.

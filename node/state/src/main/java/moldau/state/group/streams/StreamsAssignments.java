@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import moldau.base.NotReplayed;
 import moldau.state.Decision;
 import moldau.state.Machine;
 import moldau.state.group.common.Alarms;
@@ -39,6 +40,7 @@ public final class StreamsAssignments {
 
     private final Topics topics;
     private final Alarms alarms;
+    @NotReplayed("Metrics count from the start of a leadership.")
     private long count;
 
     public StreamsAssignments(Topics topics, Alarms alarms) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import moldau.base.NotReplayed;
 import moldau.state.Machine;
 import moldau.state.group.common.ConsumerState;
 import moldau.state.group.common.Group;
@@ -50,17 +51,23 @@ public final class StreamsGroup implements Group {
     private StreamsGroupTargetAssignmentMetadataValue targetHead;
     private GroupTopology topology;
 
-    // The leader's alone.
+    @NotReplayed("Each member gets a new session from a new leader.")
     private final Map<String, Presence> presences = new HashMap<>();
     /// Null when they have to be reckoned anew.
+    @NotReplayed("It is computed when it is needed.")
     private TopologyLayout layout;
+    @NotReplayed("It is computed when it is needed.")
     private Directory endpoints;
+    @NotReplayed("It is computed when it is needed.")
     private long digest;
     /// Until then it waits for more members before it gives out tasks.
+    @NotReplayed("Timers start again with each leader.")
     long gathersUntilMs = Long.MIN_VALUE;
     /// When its epoch began.
+    @NotReplayed("Timers start again with each leader.")
     long changedMs;
     /// The member that has asked all to stop; null if none has.
+    @NotReplayed("Kafka's records have no field for it.")
     String stoppedBy;
 
     /// What is known of a member beside its records.

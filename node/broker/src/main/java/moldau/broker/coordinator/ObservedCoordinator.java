@@ -1,0 +1,43 @@
+package moldau.broker.coordinator;
+
+import java.util.List;
+import java.util.function.Supplier;
+import moldau.broker.partition.Partition;
+import moldau.state.Machine;
+import moldau.state.Runtime;
+import moldau.wire.batch.Batch;
+
+/// A coordinator as a [moldau.base.Witness] sees it, who compares it with a replay of its log.
+public final class ObservedCoordinator<R> {
+    private final Partition partition;
+    private final Hosted<R, ?> hosted;
+    private final RecordFormat<R> format;
+    private final Supplier<? extends Machine<R>> making;
+
+    ObservedCoordinator(
+            Partition partition, Hosted<R, ?> hosted, RecordFormat<R> format, Supplier<? extends Machine<R>> making) {
+        this.partition = partition;
+        this.hosted = hosted;
+        this.format = format;
+        this.making = making;
+    }
+
+    public Partition partition() {
+        return partition;
+    }
+
+    /// Null while it is loading, and after its leadership.
+    public Machine<R> live() {
+        return hosted.isActive() ? hosted.machine() : null;
+    }
+
+    /// The machine that a new leader would load from `batches`.
+    public Machine<R> replay(List<Batch> batches) {
+        Machine<R> fresh = making.get();
+        var runtime = new Runtime<>(fresh, (_, _) -> {
+            throw new IllegalStateException("a replay appends nothing");
+        }, Integer.MAX_VALUE);
+        Loading.replay(batches, partition.log().startOffset(), format, runtime);
+        return fresh;
+    }
+}
