@@ -155,6 +155,12 @@ public final class Batch {
         recordCount = (attributes & CODEC_MASK) == 0 ? 1 : -1;
     }
 
+    /// Looks at the header of an uncompressed batch and one of its records, which fill `bytes`, as a batch of that
+    /// record alone. The header is changed in place, except for its checksum.
+    public Batch wrapOneRecord(ByteBuffer bytes) {
+        return wrap(bytes.putInt(AT_LENGTH, bytes.limit() - LENGTH_END).putInt(AT_RECORD_COUNT, 1), 0, bytes.limit());
+    }
+
     /// As [#wrap(ByteBuffer, int, int)] at the buffer's position, up to its limit.
     public Batch wrap(ByteBuffer buffer) {
         return wrap(buffer, buffer.position(), buffer.limit());

@@ -308,7 +308,7 @@ public final class Records implements AutoCloseable {
     }
 
     /// Bytes of the records walked so far, unpacked.
-    long consumed() {
+    public long consumed() {
         return bytes.consumed();
     }
 

@@ -37,6 +37,8 @@ final class DeliveryReader {
     private int keptBytes;
     /// The offset behind the last batch that has been read.
     private long pieceEnd;
+    /// Of the piece that is being shown.
+    private RecordPlaces.Storage storage;
     /// Of the log, without what was found in memory.
     private long logBytes;
 
@@ -64,6 +66,7 @@ final class DeliveryReader {
                 LogPiece piece = excerpt != null ? new LogPiece(excerpt, List.of()) : piece(next, pieceBytes);
                 if (piece == null) break;
                 readBytes += piece.bytes().remaining();
+                storage = excerpt != null ? RecordPlaces.Storage.ELSEWHERE : RecordPlaces.Storage.of(partition, next);
                 boolean hadNothing = kept.isEmpty();
                 boolean hasRoom = show(piece.bytes(), piece.aborted(), upTo, bytesMax, isFirst);
                 if (hadNothing && !kept.isEmpty() && excerpt == null) keepForSearches(piece, next);
@@ -82,7 +85,7 @@ final class DeliveryReader {
         } catch (DiskFault fault) {
             error = failed(fault, next);
         }
-        takeCopies(bytesMax, isFirst);
+        takeUpcoming(bytesMax, isFirst);
         if (acquisition.count() > 0) partition.shard().traffic().lookedUp(partition.name().topic(), false);
         return new Delivery(acquisition.acquired(), acquisition.count(), joined(),
                 acquisition.count() > 0 ? Errors.NONE : error,
@@ -93,13 +96,16 @@ final class DeliveryReader {
         return logBytes;
     }
 
-    private void takeCopies(int bytesMax, boolean isFirst) {
+    private void takeUpcoming(int bytesMax, boolean isFirst) {
         if (!traits.scheduling().readsRecords()) return;
-        try (var records = Records.withinHeap()) {
-            for (byte[] each : acquisition.takeCopies(bytesMax, isFirst, copy -> traits.of(copy, records))) {
+        try (var loader = new UpcomingLoader(partition, traits)) {
+            for (byte[] each : acquisition.takeUpcoming(bytesMax, isFirst, loader)) {
                 kept.add(ByteBuffer.wrap(each));
                 keptBytes += each.length;
             }
+            logBytes += loader.logBytes();
+            // What is kept of the log may be as outdated as the place, and must not be indexed again.
+            if (loader.hasMissed()) excerpts.forget();
         }
     }
 
@@ -180,7 +186,7 @@ final class DeliveryReader {
             acquisition.offer(first, batch.lastOffset(), _ -> null);
         } else {
             try (var records = Records.withinHeap()) {
-                acquisition.offer(first, batch.lastOffset(), traits.of(batch, records));
+                acquisition.offer(first, batch.lastOffset(), traits.of(batch, records, storage));
             }
         }
     }

@@ -81,8 +81,8 @@ final class HostedShare implements Requester {
     private boolean isWriting;
     private boolean isSendingLetters;
     private boolean isEnded;
-    /// As the group's setting was when the machine's copies of records were made.
-    private boolean copiesCommittedOnly;
+    /// As the group's setting was when the machine's index entries were made.
+    private boolean entriesCommittedOnly;
     private Objection loadFailure;
     /// The limit that the node has been told of; null for none.
     private QueueLimit limit;
@@ -211,10 +211,10 @@ final class HostedShare implements Requester {
     long bytesAhead() {
         if (!hasWork()) return 0;
         long next = machine.nextOffset(terms().rules());
-        long copied = machine.dueCopyBytes(terms().rules());
-        if (next == SharePartition.NOTHING) return copied;
+        long indexed = machine.dueUpcomingBytes(terms().rules());
+        if (next == SharePartition.NOTHING) return indexed;
         try {
-            return copied + partition.log().bytesFrom(Math.max(next, partition.log().earliestOffset()));
+            return indexed + partition.log().bytesFrom(Math.max(next, partition.log().earliestOffset()));
         } catch (DiskFault fault) {
             shard.broken(partition, fault);
             return 0;
@@ -236,9 +236,9 @@ final class HostedShare implements Requester {
         forgetDeleted();
         ShareGroupConfigs.Terms terms = terms();
         if (terms.committedOnly() && !shard.loadProducers(partition)) return false;
-        if (terms.committedOnly() != copiesCommittedOnly) machine.dropCopies();
-        copiesCommittedOnly = terms.committedOnly();
-        if (machine.dueCopyBytes(terms.rules()) > 0) return true;
+        if (terms.committedOnly() != entriesCommittedOnly) machine.dropUpcoming();
+        entriesCommittedOnly = terms.committedOnly();
+        if (machine.dueUpcomingBytes(terms.rules()) > 0) return true;
         long next = machine.nextOffset(terms.rules());
         return next != SharePartition.NOTHING && next < partition.visibleEnd(terms.committedOnly());
     }

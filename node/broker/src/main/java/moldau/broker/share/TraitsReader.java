@@ -6,9 +6,9 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
-import moldau.state.share.RecordCopy;
 import moldau.state.share.RecordTraits;
 import moldau.state.share.Scheduling;
+import moldau.state.share.UpcomingRecord;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Compression;
@@ -27,27 +27,40 @@ record TraitsReader(Scheduling scheduling, long wallMs, LongConsumer unreadable)
     private static final long HASH_BASIS = 0xcbf29ce484222325L;
     private static final long HASH_PRIME = 0x100000001b3L;
 
-    RecordTraits of(RecordCopy copy, Records records) {
-        return of(new Batch().wrap(ByteBuffer.wrap(copy.batch())), records).from(copy.offset());
-    }
-
     /// @param records is used to walk through the batch
     RecordTraits.Source of(Batch batch, Records records) {
+        return of(batch, records, RecordPlaces.Storage.ELSEWHERE);
+    }
+
+    /// As above, for records that may get an entry in an index.
+    RecordTraits.Source of(Batch batch, Records records, RecordPlaces.Storage storage) {
         records.over(batch);
         return new RecordTraits.Source() {
             private RecordTraits current;
             private boolean isAtEnd;
             private long keyHash;
+            private long position;
 
             @Override
             public RecordTraits from(long offset) {
                 while (!isAtEnd && (current == null || current.offset() < offset)) {
+                    position = records.consumed();
                     boolean fits = records.nextSize() <= records.pieceBytesMax();
                     keyHash = HASH_BASIS;
                     isAtEnd = !(fits ? records.next() : records.pass(piece -> keyHash = hash(keyHash, piece)));
                     current = isAtEnd || records.offset() < offset ? null : traitsOf(records, fits, keyHash);
                 }
                 return current;
+            }
+
+            @Override
+            public UpcomingRecord.Place place() {
+                return RecordPlaces.of(batch, position, records.consumed(), storage);
+            }
+
+            @Override
+            public boolean isWorthACopy() {
+                return RecordPlaces.isWorthACopy(batch, records.size(), storage);
             }
 
             /// Only a record whose header has been read is asked for, so it is unpacked as a whole.

@@ -1,16 +1,15 @@
 package moldau.state.share;
 
-import static moldau.state.share.UpcomingRecords.Fate.NOT_COPIED;
+import static moldau.state.share.UpcomingRecords.Fate.NOT_INDEXED;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Function;
 import moldau.state.Machine;
 
 /// One member takes records of one share partition, in ascending order. Whoever has the log reads from
 /// [#nextOffset] and shows its batches one by one, until there is no next offset or no more log. It then
-/// calls [#takeCopies].
+/// calls [#takeUpcoming].
 public final class Acquisition {
     /// A record that is due later is looked at again after so long, in case a clock was set meanwhile.
     static final long WAIT_MS_MAX = 3_600_000;
@@ -50,7 +49,7 @@ public final class Acquisition {
     private long refused = SharePartition.NOTHING;
     private boolean isOver;
     private boolean isAlone;
-    private boolean hasUsedCopies;
+    private boolean hasUsedEntries;
 
     /// @param recordsMax how many records the member wants
     /// @param isExact whether that is a limit; if not, the batch that reaches it is taken whole
@@ -73,7 +72,7 @@ public final class Acquisition {
         this.untilMs = nowMs + rules.lockMs();
         long frontier = backlog.frontier();
         this.frontierAtFirst = frontier;
-        this.skipsLog = backlog.isCopiesTurn();
+        this.skipsLog = backlog.isEntriesTurn();
         this.isOver = skipsLog;
         boolean takesTurns = !skipsLog && rules.scheduling().readsRecords() && rules.scheduling().holdsBack();
         boolean readsNew = takesTurns && backlog.takeFrontiersTurn(hasWork(frontier, logEnd));
@@ -223,11 +222,11 @@ public final class Acquisition {
             return Machine.NEVER;
         }
         if (!hasTurn && !isGivenUp) return Machine.NEVER;
-        return switch (isWorthACopy(record) ? backlog.upcoming().offer(record, source, nowMs) : NOT_COPIED) {
-            case COPIED -> Machine.NEVER;
+        return switch (isWorthAnEntry(record) ? backlog.upcoming().offer(record, source, nowMs) : NOT_INDEXED) {
+            case INDEXED -> Machine.NEVER;
             case LATER -> dueMs == OffsetRun.AT_ONCE && backlog.upcoming().isTooSmallFor(partition.unfinishedCount())
                     ? handOut(offset, key, false) : nowMs + record.dueInMs();
-            case NOT_COPIED -> dueMs != OffsetRun.AT_ONCE ? dueMs
+            case NOT_INDEXED -> dueMs != OffsetRun.AT_ONCE ? dueMs
                     : handOut(offset, hasTurn ? key : RecordTraits.NO_KEY, isGivenUp);
         };
     }
@@ -236,9 +235,9 @@ public final class Acquisition {
         return rules.scheduling().isOrderedByKey() ? record.key() : RecordTraits.NO_KEY;
     }
 
-    /// Records that are due already are copied too, because others may have been due for longer. At a limit, records
+    /// Records that are due already are indexed too, because others may have been due for longer. At a limit, records
     /// go out in the order of the log, which is what ends the limit.
-    private boolean isWorthACopy(RecordTraits record) {
+    private boolean isWorthAnEntry(RecordTraits record) {
         if (record.notBeforeMs() < 0 || record.isExpired() || record.dueInMs() >= WAIT_MS_MAX) return false;
         return !partition.isFull(record.offset(), rules) && (record.dueInMs() > 0 || partition.mayFinishAnywhere());
     }
@@ -257,46 +256,49 @@ public final class Acquisition {
     /// Gives the member the [UpcomingRecords] that have been due for longest, unless it has got records of the log:
     /// one response cannot have both a batch and the copy of one of its records.
     ///
-    /// @param isFirst whether one copy may exceed `bytesMax`
-    /// @param reader tells what a copy is like at this time
+    /// @param isFirst whether one record may exceed `bytesMax`
     /// @return the batches of the records that the member gets, in ascending order
-    public List<byte[]> takeCopies(int bytesMax, boolean isFirst, Function<RecordCopy, RecordTraits> reader) {
+    public List<byte[]> takeUpcoming(int bytesMax, boolean isFirst, UpcomingRecord.Loader loader) {
         backlog.hadTurn(count > 0);
-        if (count > 0 || partition.dueCopyBytes(rules) == 0) return List.of();
-        List<DueCopy> chosen = chooseCopies(bytesMax, isFirst, reader);
-        chosen.sort(Comparator.comparingLong(each -> each.record.offset()));
+        if (count > 0 || partition.dueUpcomingBytes(rules) == 0) return List.of();
+        List<UpcomingRecord.Loaded> chosen = loadDue(bytesMax, isFirst, loader);
+        chosen.sort(Comparator.comparingLong(each -> each.traits().offset()));
         batchSize = chosen.size();
         var batches = new ArrayList<byte[]>();
-        for (DueCopy each : chosen) {
-            long offset = each.record.offset();
-            if (partition.isFull(offset, rules)) backlog.dropCopies();
-            long againMs = handOut(offset, keyOf(each.record), each.record.isExpired());
-            if (againMs != Machine.NEVER) backlog.readAgainAt(offset, againMs);
-            else if (!each.record.isExpired()) batches.add(each.batch);
+        for (UpcomingRecord.Loaded each : chosen) {
+            RecordTraits record = each.traits();
+            if (partition.isFull(record.offset(), rules)) backlog.dropUpcoming();
+            long againMs = handOut(record.offset(), keyOf(record), record.isExpired());
+            if (againMs != Machine.NEVER) backlog.readAgainAt(record.offset(), againMs);
+            else if (!record.isExpired()) batches.add(each.batch());
         }
         partition.tidy();
         return batches;
     }
 
-    private record DueCopy(RecordTraits record, byte[] batch) {}
-
-    private List<DueCopy> chooseCopies(long bytesMax, boolean isFirst, Function<RecordCopy, RecordTraits> reader) {
+    private List<UpcomingRecord.Loaded> loadDue(long bytesMax, boolean isFirst, UpcomingRecord.Loader loader) {
         UpcomingRecords upcoming = backlog.upcoming();
         long countMax = Math.min(demand.recordsMax(), partition.locksLeft(rules));
-        var chosen = new ArrayList<DueCopy>();
+        var chosen = new ArrayList<UpcomingRecord.Loaded>();
         long bytes = 0;
-        while (chosen.size() < countMax && backlog.hasDueCopy()) {
-            RecordCopy copy = upcoming.first();
-            // The record may have been deleted since it was copied, or have gone out from the log.
-            if (partition.nextUnfinished(copy.offset()) == copy.offset() && partition.runAt(copy.offset()) == null) {
-                RecordTraits record = reader.apply(copy);
-                upcoming.setClock(record, nowMs);
-                bytes += copy.batch().length;
-                if (record.dueInMs() > 0 || bytes > bytesMax && !(isFirst && chosen.isEmpty())) break;
-                chosen.add(new DueCopy(record, copy.batch()));
+        while (chosen.size() < countMax && backlog.hasDueEntry() && (chosen.isEmpty() || !loader.isOutOfTime())) {
+            UpcomingRecord entry = upcoming.first();
+            // The record may have been deleted since it was indexed, or have gone out with its batch.
+            if (partition.nextUnfinished(entry.offset()) == entry.offset() && partition.runAt(entry.offset()) == null) {
+                UpcomingRecord.Loaded loaded = loader.load(entry);
+                if (loaded == null) {
+                    // Compaction and tiering move whole segments, so one pass finds all records again.
+                    backlog.dropUpcoming();
+                    hasUsedEntries = true;
+                    break;
+                }
+                upcoming.setClock(loaded.traits(), nowMs);
+                bytes += loaded.batch().length;
+                if (loaded.traits().dueInMs() > 0 || bytes > bytesMax && !(isFirst && chosen.isEmpty())) break;
+                chosen.add(loaded);
             }
             upcoming.removeFirst();
-            hasUsedCopies = true;
+            hasUsedEntries = true;
             examined++;
         }
         return chosen;
@@ -399,8 +401,8 @@ public final class Acquisition {
         return examined;
     }
 
-    /// Whether any part of the log or any copy has been dealt with, or the log has been left to the next fetch.
+    /// Whether any part of the log or any entry has been dealt with, or the log has been left to the next fetch.
     public boolean hasMoved() {
-        return cursor > began || hasUsedCopies || skipsLog;
+        return cursor > began || hasUsedEntries || skipsLog;
     }
 }

@@ -12,8 +12,8 @@ import moldau.state.Machine;
 /// ```
 ///
 /// Fetches sweep from the start to the frontier, each going on where the last one stopped, and take turns with
-/// fetches that read at the frontier, and with those that take copies. So neither old nor new records starve when
-/// members cannot keep up.
+/// fetches that read at the frontier, and with those that take upcoming records. So neither old nor new records starve
+/// when members cannot keep up.
 final class Backlog {
     /// The [DueIndex] gets one due time for so many offsets in a row.
     static final int STRETCH = 256;
@@ -28,8 +28,8 @@ final class Backlog {
     private long nowMs;
     private long sweepFrom;
     private boolean isFrontiersTurn;
-    private boolean isCopiesTurn;
-    /// Where the pass goes on that copies the next records; [OffsetSet#NO_MORE] between such passes.
+    private boolean isEntriesTurn;
+    /// Where the pass goes on that indexes the next records; [OffsetSet#NO_MORE] between such passes.
     private long refillFrom = OffsetSet.NO_MORE;
 
     /// @param finished of the share partition, which keeps it up to date
@@ -59,24 +59,29 @@ final class Backlog {
         indexDropped();
     }
 
-    boolean hasDueCopy() {
+    boolean hasDueEntry() {
         return upcoming.firstDueMs() <= nowMs;
     }
 
-    /// All records that were copied are looked for in the log again.
-    void dropCopies() {
+    /// All records that were indexed are looked for in the log again.
+    void dropUpcoming() {
         upcoming.dropAll();
         indexDropped();
     }
 
     private void indexDropped() {
-        for (UpcomingRecords.Dropped each : upcoming.takeDropped()) readAgainAt(each.offset(), each.dueMs());
+        upcoming.takeDropped().forEach(this::readAgainAt);
+    }
+
+    /// The first offset of the stretch that holds `offset`.
+    static long stretchOf(long offset) {
+        return offset - offset % STRETCH;
     }
 
     /// Has an offset that was read before looked at again. Its neighbours come along, so that the ranges stay few.
     void readAgainAt(long offset, long dueMs) {
         assert offset < frontier : offset + " >= " + frontier;
-        long from = offset - offset % STRETCH;
+        long from = stretchOf(offset);
         due.lower(from, Math.min(frontier, from + STRETCH), dueMs);
     }
 
@@ -85,14 +90,14 @@ final class Backlog {
         return frontier;
     }
 
-    /// The first offset from `from` on that may be due, or worth a copy; [OffsetSet#NO_MORE] if there is none.
-    /// Records beyond the horizon wait for the copies, also if they are due.
+    /// The first offset from `from` on that may be due, or worth an entry; [OffsetSet#NO_MORE] if there is none.
+    /// Records beyond the horizon wait for the entries, also if they are due.
     long nextDue(long from) {
-        if (upcoming.horizonMs() <= nowMs && !hasDueCopy() && upcoming.openHorizon()) refillFrom = 0;
-        return Math.min(due.next(from, Math.min(nowMs, upcoming.horizonMs() - 1), finished), nextToCopy(from));
+        if (upcoming.horizonMs() <= nowMs && !hasDueEntry() && upcoming.openHorizon()) refillFrom = 0;
+        return Math.min(due.next(from, Math.min(nowMs, upcoming.horizonMs() - 1), finished), nextToIndex(from));
     }
 
-    private long nextToCopy(long from) {
+    private long nextToIndex(long from) {
         if (refillFrom == OffsetSet.NO_MORE) return OffsetSet.NO_MORE;
         // Ranges that only wait for their hourly look are left alone.
         long byMs = Math.min(nowMs + Acquisition.WAIT_MS_MAX / 2, upcoming.horizonMs() - 1);
@@ -140,16 +145,16 @@ final class Backlog {
     }
 
     long nextDeadlineMs() {
-        return Math.min(due.nextDueMs(nowMs), hasDueCopy() ? Machine.NEVER : upcoming.firstDueMs());
+        return Math.min(due.nextDueMs(nowMs), hasDueEntry() ? Machine.NEVER : upcoming.firstDueMs());
     }
 
-    /// Whether the next fetch is to take copies without a look at the log.
-    boolean isCopiesTurn() {
-        return isCopiesTurn && hasDueCopy();
+    /// Whether the next fetch is to take upcoming records without a look at the log.
+    boolean isEntriesTurn() {
+        return isEntriesTurn && hasDueEntry();
     }
 
     void hadTurn(boolean deliveredFromLog) {
-        isCopiesTurn = deliveredFromLog;
+        isEntriesTurn = deliveredFromLog;
     }
 
     /// Whether the next fetch is to read new records first. Each call takes a turn.
@@ -174,7 +179,7 @@ final class Backlog {
         isFrontiersTurn = false;
     }
 
-    /// Without the copies, which are charged as they are made.
+    /// Without the entries, which are charged as they are made.
     long heapBytes() {
         return due.heapBytes() + keys.heapBytes();
     }

@@ -8,21 +8,21 @@ import java.util.concurrent.atomic.AtomicLong;
 /// Three quarters of it go to whoever comes first, and only half for what merely saves reading. The last quarter goes
 /// to accounts that have less than an equal share, so that one large queue does not stop the others.
 ///
-/// Copies of [UpcomingRecords] may take one quarter, and shrink to nothing while the rest grows from a half to three
-/// quarters. So they never keep a queue from its first three quarters. Accounts that want copies share them equally.
+/// Entries of [UpcomingRecords] may take one quarter, and shrink to nothing while the rest grows from a half to three
+/// quarters. So they never keep a queue from its first three quarters. Accounts that want entries share them equally.
 public final class QueueMemory {
     /// An account may always grow to so much, or to a 256th of a small budget.
     private static final long GRANTED_BYTES = 4_096;
     private static final int GRANTED_PARTS = 256;
-    /// With less room than this, making copies would read more of the log than it saves.
-    private static final long COPIES_BYTES_MIN = 16 << 10;
+    /// With less room than this, making entries would read more of the log than it saves.
+    private static final long ENTRIES_BYTES_MIN = 16 << 10;
 
     private final long limitBytes;
-    /// Without the copies.
+    /// Without the entries.
     private final AtomicLong heldBytes = new AtomicLong();
-    private final AtomicLong copiedBytes = new AtomicLong();
+    private final AtomicLong entryBytes = new AtomicLong();
     private final AtomicInteger accountsInUse = new AtomicInteger();
-    private final AtomicInteger accountsThatCopy = new AtomicInteger();
+    private final AtomicInteger accountsThatIndex = new AtomicInteger();
 
     public QueueMemory(long limitBytes) {
         this.limitBytes = limitBytes;
@@ -33,7 +33,7 @@ public final class QueueMemory {
     }
 
     public long usedBytes() {
-        return heldBytes.get() + copiedBytes.get();
+        return heldBytes.get() + entryBytes.get();
     }
 
     public boolean isUsedUp() {
@@ -47,10 +47,10 @@ public final class QueueMemory {
     /// What one owner holds. It is used on the owner's event loop only.
     public final class Account {
         private long bytes;
-        private long bytesOfCopies;
-        private boolean wantsCopies;
+        private long bytesOfEntries;
+        private boolean wantsEntries;
 
-        /// The owner holds so much now, apart from copies.
+        /// The owner holds so much now, apart from entries.
         public void holds(long now) {
             if (now == bytes) return;
             heldBytes.addAndGet(now - bytes);
@@ -61,31 +61,31 @@ public final class QueueMemory {
         /// The owner has ended, and holds nothing.
         public void close() {
             holds(0);
-            needsNoCopies();
+            needsNoEntries();
         }
 
-        void holdsCopies(long now) {
-            copiedBytes.addAndGet(now - bytesOfCopies);
-            bytesOfCopies = now;
+        void holdsEntries(long now) {
+            entryBytes.addAndGet(now - bytesOfEntries);
+            bytesOfEntries = now;
         }
 
-        /// How many bytes of copies the owner may hold in all. From now on, others leave it its share.
-        long askRoomForCopies() {
-            if (!wantsCopies) accountsThatCopy.incrementAndGet();
-            wantsCopies = true;
+        /// How many bytes of entries the owner may hold in all. From now on, others leave it its share.
+        long askRoomForEntries() {
+            if (!wantsEntries) accountsThatIndex.incrementAndGet();
+            wantsEntries = true;
             long all = Math.min(limitBytes / 4, limitBytes / 4 * 3 - heldBytes.get());
-            long ofOthers = copiedBytes.get() - bytesOfCopies;
+            long ofOthers = entryBytes.get() - bytesOfEntries;
             // While others leave their shares unused, one large queue may have up to half.
-            long share = Math.max(Math.max(all / accountsThatCopy.get(), COPIES_BYTES_MIN), all / 2 - ofOthers);
+            long share = Math.max(Math.max(all / accountsThatIndex.get(), ENTRIES_BYTES_MIN), all / 2 - ofOthers);
             long room = Math.min(share, all - ofOthers);
-            return room < COPIES_BYTES_MIN ? 0 : room;
+            return room < ENTRIES_BYTES_MIN ? 0 : room;
         }
 
-        void needsNoCopies() {
-            if (!wantsCopies) return;
-            holdsCopies(0);
-            accountsThatCopy.decrementAndGet();
-            wantsCopies = false;
+        void needsNoEntries() {
+            if (!wantsEntries) return;
+            holdsEntries(0);
+            accountsThatIndex.decrementAndGet();
+            wantsEntries = false;
         }
 
         /// Whether it may grow for what merely saves reading.

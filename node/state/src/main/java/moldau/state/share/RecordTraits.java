@@ -15,6 +15,16 @@ public record RecordTraits(long offset, long key, long notBeforeMs, long dueInMs
         /// The first record at `offset` or behind it; null if there is none. Offsets never fall from call to call.
         RecordTraits from(long offset);
 
+        /// Where the record lies that [#from] has returned last; null if reading it again would cost too much.
+        default UpcomingRecord.Place place() {
+            return null;
+        }
+
+        /// Whether a copy of that record is better than its place while there is plenty of memory.
+        default boolean isWorthACopy() {
+            return false;
+        }
+
         /// A batch that holds only the record that [#from] has returned last; null if that cannot be had within
         /// about `bytesMax`.
         default byte[] copy(long bytesMax) {

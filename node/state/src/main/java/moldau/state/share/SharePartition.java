@@ -24,7 +24,7 @@ import moldau.wire.Errors;
 /// ([#takeChange]), has it written, says so ([#written]), and only then tells members that their acknowledgements
 /// count. If a write fails, this is thrown away and read anew. That a record is acquired is never written: after a
 /// change of leader it is available again. Neither is why a record waits ([Scheduling]): what its key and header say
-/// is read from the log again, and the delay of one that came back ends with the leadership.
+/// is read from the log again, and the backoff of one that came back follows from [StateBatch#releasedWallMs].
 @NotReplayed(value = "No member has been told yet that these changes count.",
         when = "hasUnwrittenChanges")
 public final class SharePartition {
@@ -137,14 +137,14 @@ public final class SharePartition {
     }
 
     /// About how many bytes a member could get from [UpcomingRecords]; 0 if none is due, or too much is in flight.
-    public long dueCopyBytes(DeliveryRules rules) {
+    public long dueUpcomingBytes(DeliveryRules rules) {
         follow(rules.scheduling());
-        return backlog.hasDueCopy() && !isPaused(rules) ? backlog.upcoming().heapBytes() : 0;
+        return backlog.hasDueEntry() && !isPaused(rules) ? backlog.upcoming().recordBytes() : 0;
     }
 
-    /// The group sees other records of the log from now on, so those that were copied have to be read again.
-    public void dropCopies() {
-        backlog.dropCopies();
+    /// The group sees other records of the log from now on, so those that were indexed have to be read again.
+    public void dropUpcoming() {
+        backlog.dropUpcoming();
     }
 
     private boolean isReady(OffsetRun run) {

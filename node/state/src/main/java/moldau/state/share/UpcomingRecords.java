@@ -1,46 +1,43 @@
 package moldau.state.share;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import moldau.state.Machine;
 
-/// Copies of the waiting records that are due first, as many as the node's memory allows. Members get them in the
-/// order of their times, and the log is not read for that.
+/// An index of the waiting records that are due first, with as many entries as the node's memory allows. Members get
+/// these records in the order of their times, and each is read from its place in the log when it is due.
 ///
 /// ```text
-///   copied │ only in the log, and in the DueIndex
-///       horizon                                      ──► due time
+///   has an entry │ only in the log, and in the DueIndex
+///             horizon                                      ──► due time
 /// ```
 ///
-/// The horizon is the time of the first record that had no room. It only falls until the copies are used up. One pass
-/// over the log then copies the next records, so the log is read once for each time that the copies fill the memory.
+/// The horizon is the time of the first record that had no room. It only falls until the entries are used up. One pass
+/// over the log then indexes the next records, so the log is read once for each time that the entries fill the memory.
 final class UpcomingRecords {
     /// The order of due records is worth reading so many records for each one that is delivered.
-    private static final int READS_PER_COPY_MAX = 64;
-    private static final byte[] NO_BATCH = {};
+    private static final int READS_PER_ENTRY_MAX = 64;
+    /// Copies that merely save a read are made only while less than one of so many parts of the room is used.
+    private static final int ROOM_PARTS = 4;
 
-    private final TreeSet<RecordCopy> copies = new TreeSet<>();
+    private final UpcomingTable entries = new UpcomingTable();
     private final QueueMemory.Account memory;
-    /// Copies that have made room, until the [DueIndex] knows of their records again.
-    private List<Dropped> dropped = new ArrayList<>();
-    private long bytes;
+    /// Of the entries that have made room, until the [DueIndex] knows of their records again.
+    private Map<Long, Long> dropped = new TreeMap<>();
     private long horizonMs = Machine.NEVER;
     /// Headers have the time of day, and timers a clock that is never set. This is how far the latter is ahead.
     private long skewMs;
 
     /// What becomes of a record that is offered.
     enum Fate {
-        COPIED,
+        INDEXED,
         /// It has no room, because other records are due before it.
         LATER,
-        /// It stays in the log, and goes out from there as soon as it is due.
-        NOT_COPIED
+        /// It goes out with a read of its range of the log as soon as it is due.
+        NOT_INDEXED
     }
 
-    record Dropped(long offset, long dueMs) {}
-
-    /// @param memory is no longer charged for earlier copies
+    /// @param memory is no longer charged for earlier entries
     UpcomingRecords(QueueMemory.Account memory) {
         this.memory = memory;
         clear();
@@ -48,36 +45,45 @@ final class UpcomingRecords {
 
     /// No record waits, so other queues get this one's share of the memory.
     void clear() {
-        copies.clear();
-        bytes = 0;
+        entries.clear();
         horizonMs = Machine.NEVER;
-        memory.needsNoCopies();
+        memory.needsNoEntries();
     }
 
     /// @param source stands at this record
     Fate offer(RecordTraits record, RecordTraits.Source source, long nowMs) {
         setClock(record, nowMs);
-        if (copies.contains(new RecordCopy(record.notBeforeMs(), record.offset(), NO_BATCH))) return Fate.COPIED;
+        if (entries.contains(record.notBeforeMs(), record.offset())) return Fate.INDEXED;
         long dueMs = nowMs + record.dueInMs();
-        if (dueMs >= horizonMs && !copies.isEmpty()) return Fate.LATER;
-        long room = memory.askRoomForCopies();
-        byte[] batch = room == 0 ? null : source.copy(room);
-        var copy = batch == null ? null : new RecordCopy(record.notBeforeMs(), record.offset(), batch);
-        if (copy == null || copy.heapBytes() > room) return Fate.NOT_COPIED;
-        while (bytes + copy.heapBytes() > room && copies.last().compareTo(copy) > 0) dropLast();
-        if (bytes + copy.heapBytes() > room) {
+        if (dueMs >= horizonMs && !entries.isEmpty()) return Fate.LATER;
+        long room = memory.askRoomForEntries();
+        UpcomingRecord entry = room == 0 ? null : entryOf(record, source, room);
+        long roomOfOthers = entry == null ? -1 : room - UpcomingTable.heapBytes(entry);
+        if (roomOfOthers < 0) return Fate.NOT_INDEXED;
+        while (entries.heapBytes() > roomOfOthers && entries.last().isDueAfter(entry)) dropLast();
+        if (entries.heapBytes() > roomOfOthers) {
             horizonMs = Math.min(horizonMs, dueMs);
             return Fate.LATER;
         }
-        copies.add(copy);
-        charge(copy.heapBytes());
-        return Fate.COPIED;
+        entries.add(entry);
+        charge();
+        return Fate.INDEXED;
     }
 
-    /// Whether a pass over so many records costs too much for the copies that it makes. Due records that have no room
-    /// then go out from the log, or a queue would get slower the further it is behind.
+    /// @return null if the record has no place, and is too large for a copy
+    private UpcomingRecord entryOf(RecordTraits record, RecordTraits.Source source, long room) {
+        UpcomingRecord.Place place = source.place();
+        long copyBytesMax = place == null ? room : source.isWorthACopy() ? room / ROOM_PARTS - entries.heapBytes() : 0;
+        byte[] copy = copyBytesMax > 0 ? source.copy(copyBytesMax) : null;
+        if (place == null && copy == null) return null;
+        return new UpcomingRecord(record.notBeforeMs(), record.offset(), copy == null ? place : null, copy);
+    }
+
+    /// Whether a pass over so many records costs too much for the entries that it makes. Due records that have no room
+    /// then go out in the order of the log, or a queue would get slower the further it is behind.
     boolean isTooSmallFor(long records) {
-        return copies.isEmpty() || records > READS_PER_COPY_MAX * (memory.askRoomForCopies() * copies.size() / bytes);
+        return entries.isEmpty()
+                || records > READS_PER_ENTRY_MAX * (memory.askRoomForEntries() * entries.size() / entries.heapBytes());
     }
 
     /// Learns the time of day from a record whose traits were read at `nowMs`.
@@ -85,47 +91,46 @@ final class UpcomingRecords {
         skewMs = nowMs + record.dueInMs() - record.notBeforeMs();
     }
 
-    /// Gives up copies for which there is no room any more, because other queues need it.
+    /// Gives up entries for which there is no room any more, because other queues need it.
     void shrink() {
-        if (copies.isEmpty()) return;
-        for (long room = memory.askRoomForCopies(); bytes > room; ) dropLast();
+        if (entries.isEmpty()) return;
+        for (long room = memory.askRoomForEntries(); entries.heapBytes() > room; ) dropLast();
     }
 
     void dropAll() {
-        while (!copies.isEmpty()) dropLast();
+        while (!entries.isEmpty()) dropLast();
     }
 
     private void dropLast() {
-        RecordCopy last = copies.pollLast();
-        charge(-last.heapBytes());
-        horizonMs = Math.min(horizonMs, dueMs(last));
-        dropped.add(new Dropped(last.offset(), dueMs(last)));
+        UpcomingRecord last = entries.last();
+        entries.removeLast();
+        charge();
+        long dueMs = last.notBeforeMs() + skewMs;
+        horizonMs = Math.min(horizonMs, dueMs);
+        dropped.merge(Backlog.stretchOf(last.offset()), dueMs, Math::min);
     }
 
-    /// The records whose copies were dropped since the last call.
-    List<Dropped> takeDropped() {
-        if (dropped.isEmpty()) return List.of();
-        List<Dropped> all = dropped;
-        dropped = new ArrayList<>();
+    /// The stretches of the log that have lost entries since the last call, each with the earliest of their due times.
+    Map<Long, Long> takeDropped() {
+        if (dropped.isEmpty()) return Map.of();
+        Map<Long, Long> all = dropped;
+        dropped = new TreeMap<>();
         return all;
     }
 
-    /// The copy that is due first. There must be one.
-    RecordCopy first() {
-        return copies.first();
+    /// The entry that is due first. There must be one.
+    UpcomingRecord first() {
+        return entries.first();
     }
 
     void removeFirst() {
-        charge(-copies.pollFirst().heapBytes());
+        entries.removeFirst();
+        charge();
     }
 
-    /// [Machine#NEVER] without copies.
+    /// [Machine#NEVER] without entries.
     long firstDueMs() {
-        return copies.isEmpty() ? Machine.NEVER : dueMs(copies.first());
-    }
-
-    private long dueMs(RecordCopy copy) {
-        return copy.notBeforeMs() + skewMs;
+        return entries.isEmpty() ? Machine.NEVER : entries.firstNotBeforeMs() + skewMs;
     }
 
     long horizonMs() {
@@ -134,18 +139,18 @@ final class UpcomingRecords {
 
     /// Lets records of any time in again.
     ///
-    /// @return whether there is room for copies
+    /// @return whether there is room for entries
     boolean openHorizon() {
         horizonMs = Machine.NEVER;
-        return memory.askRoomForCopies() > 0;
+        return memory.askRoomForEntries() > 0;
     }
 
-    long heapBytes() {
-        return bytes;
+    /// About how large all indexed records are.
+    long recordBytes() {
+        return entries.recordBytes();
     }
 
-    private void charge(long more) {
-        bytes += more;
-        memory.holdsCopies(bytes);
+    private void charge() {
+        memory.holdsEntries(entries.heapBytes());
     }
 }

@@ -193,7 +193,8 @@ final class SimulatedQueue {
                 if (jobs.contains(batch.getKey())) acquisition.offer(batch.getKey(), last, records);
                 else acquisition.pass(last);
             }
-            acquisition.takeCopies(20_000, true, copy -> traits(copy.offset()));
+            acquisition.takeUpcoming(20_000, true,
+                    entry -> new UpcomingRecord.Loaded(traits(entry.offset()), entry.copy()));
             assertTrue(!demand.isExact() || acquisition.count() <= demand.recordsMax(), "more than was asked for");
             for (StateBatch each : acquisition.acquired()) {
                 assertTrue(each.deliveries() <= rules.deliveriesMax(), "too often: " + each);

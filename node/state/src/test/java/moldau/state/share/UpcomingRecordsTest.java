@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Due jobs go out by their times, and the log is read once for each time that their copies fill the memory.
+/// Due jobs go out by their times, and the log is read once for each time that their entries fill the memory.
 final class UpcomingRecordsTest {
     private static final Scheduling DELAYED = new Scheduling(0, 0, "at", false, -1);
     private static final int JOBS = 20_000;
@@ -65,6 +65,26 @@ final class UpcomingRecordsTest {
 
         assertTrue(queue.decoded <= (long) readsMax * JOBS, queue.decoded + " records");
         assertTrue(memory.usedBytes() < 1_000, memory.usedBytes() + " bytes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void largeJobsCostAnEntryEachAndAreFoundAgainWhenTheyMove(boolean move) {
+        var memory = new QueueMemory(AMPLE_BYTES / 4);
+        WorkedQueue queue = queue(memory);
+        queue.copyBytes = 10_000;
+        queue.place = new UpcomingRecord.Place(Integer.MAX_VALUE, queue.copyBytes, -7);
+        long[] sorted = LongStream.of(TIMES).sorted().toArray();
+
+        for (int due = 0; queue.nowMs <= SPREAD_MS; queue.nowMs += 10) {
+            if (move && queue.nowMs == SPREAD_MS / 2) queue.place = new UpcomingRecord.Place(0, queue.copyBytes, 1);
+            queue.work();
+            while (due < JOBS && sorted[due] <= queue.nowMs) due++;
+            assertEquals(due, queue.accepted.cardinality());
+            assertTrue(memory.usedBytes() <= 40L * JOBS, memory.usedBytes() + " bytes");
+        }
+
+        assertTrue(queue.decoded <= (move ? 2L : 1L) * JOBS, queue.decoded + " records");
     }
 
     @Test

@@ -26,6 +26,8 @@ final class WorkedQueue {
     int batchSize = 500;
     int recordBytesMax = 1 << 20;
     int copyBytes = 100;
+    /// Null for jobs that have to be copied.
+    UpcomingRecord.Place place;
     /// 0 for a job without a time.
     IntToLongFunction dueMs = _ -> 0;
     IntToLongFunction keys = _ -> RecordTraits.NO_KEY;
@@ -102,7 +104,7 @@ final class WorkedQueue {
 
     boolean hasWork() {
         leader.expire(rules, nowMs);
-        if (leader.dueCopyBytes(rules) > 0) return true;
+        if (leader.dueUpcomingBytes(rules) > 0) return true;
         long next = leader.nextOffset(rules);
         return next != SharePartition.NOTHING && next < size;
     }
@@ -114,9 +116,9 @@ final class WorkedQueue {
             acquisition.offer(first, Math.min(size, first + batchSize) - 1, new ComputedRecords(at -> {
                 decoded++;
                 return traits(at);
-            }, copyBytes));
+            }, copyBytes, place));
         }
-        acquisition.takeCopies(Integer.MAX_VALUE, true, copy -> traits(copy.offset()));
+        acquisition.takeUpcoming(Integer.MAX_VALUE, true, new ComputedRecords(this::traits, copyBytes, place));
         for (StateBatch each : acquisition.acquired()) {
             for (int at = (int) each.first(); at <= each.last(); at++) checkDelivery(at);
         }
