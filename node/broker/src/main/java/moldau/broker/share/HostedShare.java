@@ -21,6 +21,7 @@ import moldau.broker.partition.Watch;
 import moldau.state.Machine;
 import moldau.state.share.Acknowledgement;
 import moldau.state.share.Acquisition;
+import moldau.state.share.DeliveryRules;
 import moldau.state.share.QueueLimit;
 import moldau.state.share.QueueMemory;
 import moldau.state.share.SharePartition;
@@ -150,7 +151,9 @@ final class HostedShare implements Requester {
 
     private void serve(ShareProgress stored, int roomBytes) {
         machine = new SharePartition(stored, roomBytes, memory);
-        machine.resume(formerDelays, terms().rules());
+        DeliveryRules rules = terms().rules();
+        machine.resume(rules.scheduling().backoffs(stored, shard.clock().nowMs(), shard.clock().wallMs()), rules);
+        machine.resume(formerDelays, rules);
         formerDelays = List.of();
         shard.witness().saw("servesShare", machine, key.partition(), leaderEpoch);
         shard.witness().saw("loadedShare", new ObservedShare(key, machine, () -> isEnded), stateEpoch, leaderEpoch);
@@ -335,7 +338,9 @@ final class HostedShare implements Requester {
         isInDoubt = false;
         newcomersOfWrite = newcomers;
         newcomers = new HashSet<>();
-        var write = new StateQuestion.Write(key, stateEpoch, leaderEpoch, machine.takeChange());
+        ShareProgress change = machine.takeChange();
+        if (terms().rules().scheduling().backoffMs() > 0) change = change.releasedAt(shard.clock().wallMs());
+        var write = new StateQuestion.Write(key, stateEpoch, leaderEpoch, change);
         means.states().ask(write, this, written -> {
             isWriting = false;
             writtenMs = shard.clock().nowMs();

@@ -136,28 +136,30 @@ public final class ShareStateMessages {
 
     private static WriteShareGroupStateRequest.Partition written(StateQuestion.Write it) {
         var batches = map(it.change().batches(), batch -> new WriteShareGroupStateRequest.StateBatch(
-                batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries()));
+                batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries(), batch.releasedWallMs()));
         return new WriteShareGroupStateRequest.Partition(it.key().partition(), it.stateEpoch(), it.leaderEpoch(),
                 it.change().start(), it.change().finished(), batches);
     }
 
     private static StateQuestion write(SharePartitionKey key, WriteShareGroupStateRequest.Partition row) {
         var batches = map(row.stateBatches(),
-                it -> StateBatch.of(it.firstOffset(), it.lastOffset(), it.deliveryState(), it.deliveryCount()));
+                it -> StateBatch.of(it.firstOffset(), it.lastOffset(), it.deliveryState(), it.deliveryCount())
+                        .releasedAt(it.releasedAtMs()));
         return new StateQuestion.Write(key, row.stateEpoch(), row.leaderEpoch(),
                 new ShareProgress(row.startOffset(), row.deliveryCompleteCount(), batches));
     }
 
     private static ShareProgress stored(ReadShareGroupStateResponse.Partition row) {
         var batches = map(row.stateBatches(),
-                it -> StateBatch.of(it.firstOffset(), it.lastOffset(), it.deliveryState(), it.deliveryCount()));
+                it -> StateBatch.of(it.firstOffset(), it.lastOffset(), it.deliveryState(), it.deliveryCount())
+                        .releasedAt(it.releasedAtMs()));
         return new ShareProgress(row.startOffset(), ShareProgress.UNKNOWN, batches, OffsetSet.of(row.finishedBitmap()));
     }
 
     private static ReadShareGroupStateResponse.Partition whole(int index, StateAnswer it) {
         ShareProgress stored = it.progress().stored(ShareCoordinator.STATE_BYTES_MAX);
         var batches = map(stored.batches(), batch -> new ReadShareGroupStateResponse.StateBatch(
-                batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries()));
+                batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries(), batch.releasedWallMs()));
         return new ReadShareGroupStateResponse.Partition(index, it.error(), it.why(), it.stateEpoch(), stored.start(),
                 batches, it.roomBytes(), stored.bitmap().toBytes());
     }

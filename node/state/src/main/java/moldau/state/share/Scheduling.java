@@ -1,5 +1,8 @@
 package moldau.state.share;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /// What a share group wants beyond Kafka's rules of when a record is delivered: its settings `moldau.share.*`.
 ///
 /// @param backoffMs before a record that came back once is delivered again; it doubles with each delivery
@@ -24,6 +27,18 @@ public record Scheduling(long backoffMs, long backoffMaxMs, String notBeforeHead
     boolean readsAlike(Scheduling other) {
         return readsRecords() == other.readsRecords() && isOrderedByKey == other.isOrderedByKey
                 && notBeforeHeader.equals(other.notBeforeHeader);
+    }
+
+    /// What is left of the backoffs that an earlier leader began. A clock that is behind that leader's does not make
+    /// them longer than a whole backoff.
+    public List<SharePartition.Delay> backoffs(ShareProgress stored, long nowMs, long wallMs) {
+        var delays = new ArrayList<SharePartition.Delay>();
+        for (StateBatch each : stored.batches()) {
+            if (!each.awaitsRedelivery() || each.releasedWallMs() <= StateBatch.NO_TIME) continue;
+            long leftMs = delayMs(each.deliveries()) - Math.max(0, wallMs - each.releasedWallMs());
+            if (leftMs > 0) delays.add(new SharePartition.Delay(each, nowMs + leftMs));
+        }
+        return delays;
     }
 
     /// How long a record waits that has come back after so many deliveries.

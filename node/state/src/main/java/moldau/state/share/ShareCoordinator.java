@@ -149,7 +149,7 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         int batches = change.batches().size();
         boolean isUpdate = known.updates < pace.updatesPerSnapshot()
                 && known.updatedBatches + batches <= ShareProgress.BATCHES_STORED_MAX
-                && batches <= stateBytesMax(now.key()) / ShareProgress.BATCH_BYTES;
+                && change.storedBytes() <= stateBytesMax(now.key());
         return isUpdate ? new Update(now.key(), now.snapshotEpoch(), leaderEpoch, change)
                 : successor(now, leaderEpoch, now.progress().with(change), wallMs);
     }

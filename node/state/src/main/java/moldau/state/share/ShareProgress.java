@@ -23,6 +23,8 @@ public record ShareProgress(long start, int finished, List<StateBatch> batches, 
     /// a share coordinator without bitmaps makes of both.
     static final int BATCHES_STORED_MAX = 20_000;
     static final int BATCH_BYTES = 20;
+    /// The tagged field with [StateBatch#releasedWallMs].
+    private static final int TIME_BYTES = 11;
 
     public ShareProgress(long start, int finished, List<StateBatch> batches) {
         this(start, finished, batches, NO_BITMAP);
@@ -69,7 +71,7 @@ public record ShareProgress(long start, int finished, List<StateBatch> batches, 
             if (each.state().isFinished()) continue;
             for (long first = all.nextAbsent(each.first()); first <= each.last(); ) {
                 long last = Math.min(each.last(), all.nextPresent(first) - 1);
-                unfinished.add(new StateBatch(first, last, each.state(), each.deliveries()));
+                unfinished.add(each.over(first, last));
                 first = all.nextAbsent(last + 1);
             }
         }
@@ -85,6 +87,25 @@ public record ShareProgress(long start, int finished, List<StateBatch> batches, 
     /// What does not fit into `bytesMax` is left out, and would be delivered again. Leaders keep within
     /// [StateAnswer#roomBytes], so this happens only after the largest size of a record has been lowered.
     public ShareProgress stored(int bytesMax) {
+        ShareProgress stored = fitted(bytesMax);
+        // A backoff that ends early does less harm than a finished record that is forgotten.
+        boolean timesFit = stored.timeBytes() == 0 || stored.storedBytes() <= bytesMax;
+        return timesFit ? stored : stored.releasedAt(StateBatch.NO_TIME);
+    }
+
+    /// The same, with a time for the records that wait for another delivery.
+    public ShareProgress releasedAt(long wallMs) {
+        return new ShareProgress(start, finished, batches.stream()
+                .map(each -> each.awaitsRedelivery() ? each.releasedAt(wallMs) : each).toList(), bitmap);
+    }
+
+    private int timeBytes() {
+        int bytes = 0;
+        for (StateBatch each : batches) if (each.releasedWallMs() != StateBatch.NO_TIME) bytes += TIME_BYTES;
+        return bytes;
+    }
+
+    private ShareProgress fitted(int bytesMax) {
         int batchesMax = Math.min(BATCHES_STORED_MAX, bytesMax / BATCH_BYTES);
         if (bitmap.isEmpty() && batches.size() <= batchesMax) return this;
         OffsetSet kept = NO_BITMAP;
@@ -105,7 +126,7 @@ public record ShareProgress(long start, int finished, List<StateBatch> batches, 
 
     /// The bytes of its batches and its bitmap in a record.
     int storedBytes() {
-        return BATCH_BYTES * batches.size() + bitmap.toBytes().length;
+        return BATCH_BYTES * batches.size() + timeBytes() + bitmap.toBytes().length;
     }
 
     long heapBytes() {
@@ -116,7 +137,7 @@ public record ShareProgress(long start, int finished, List<StateBatch> batches, 
     public long redeliveries() {
         long count = 0;
         for (StateBatch each : batches) {
-            if (each.state() == DeliveryState.AVAILABLE && each.deliveries() > 0) count += each.size();
+            if (each.awaitsRedelivery()) count += each.size();
         }
         return count;
     }

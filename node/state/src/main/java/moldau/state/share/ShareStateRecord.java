@@ -10,8 +10,8 @@ import moldau.wire.record.ShareUpdateKey;
 import moldau.wire.record.ShareUpdateValue;
 import moldau.wire.record.ShareValue;
 
-/// A record of `__share_group_state`, and its bytes, which are Kafka's. Only a large snapshot has a tagged field that
-/// Kafka skips: see [ShareProgress#stored].
+/// A record of `__share_group_state`, and its bytes, which are Kafka's. Kafka skips the tagged fields of a large
+/// snapshot ([ShareProgress#stored]) and of records in backoff ([StateBatch#releasedWallMs]).
 public sealed interface ShareStateRecord {
     SharePartitionKey key();
 
@@ -41,13 +41,15 @@ public sealed interface ShareStateRecord {
             case ShareSnapshotValue it -> new Snapshot(of, it.snapshotEpoch(), it.stateEpoch(), it.leaderEpoch(),
                     new ShareProgress(it.startOffset(), it.deliveryCompleteCount(), it.stateBatches().stream()
                             .map(row -> StateBatch.of(
-                                    row.firstOffset(), row.lastOffset(), row.deliveryState(), row.deliveryCount()))
+                                    row.firstOffset(), row.lastOffset(), row.deliveryState(), row.deliveryCount())
+                                    .releasedAt(row.releasedAtMs()))
                             .toList(), OffsetSet.of(it.finishedBitmap())),
                     it.createTimestamp(), it.writeTimestamp());
             case ShareUpdateValue it -> new Update(of, it.snapshotEpoch(), it.leaderEpoch(),
                     new ShareProgress(it.startOffset(), it.deliveryCompleteCount(), it.stateBatches().stream()
                             .map(row -> StateBatch.of(
-                                    row.firstOffset(), row.lastOffset(), row.deliveryState(), row.deliveryCount()))
+                                    row.firstOffset(), row.lastOffset(), row.deliveryState(), row.deliveryCount())
+                                    .releasedAt(row.releasedAtMs()))
                             .toList()));
         };
     }
@@ -66,13 +68,15 @@ public sealed interface ShareStateRecord {
                     it.progress().start(), it.progress().finished(), it.createdWallMs(), it.writtenWallMs(),
                     it.progress().batches().stream()
                             .map(batch -> new ShareSnapshotValue.StateBatch(
-                                    batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries()))
+                                    batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries(),
+                                    batch.releasedWallMs()))
                             .toList(), it.progress().bitmap().toBytes());
             case Update it -> new ShareUpdateValue(it.snapshotEpoch(), it.leaderEpoch(),
                     it.change().start(), it.change().finished(),
                     it.change().batches().stream()
                             .map(batch -> new ShareUpdateValue.StateBatch(
-                                    batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries()))
+                                    batch.first(), batch.last(), batch.state().code(), (short) batch.deliveries(),
+                                    batch.releasedWallMs()))
                             .toList());
             case Tombstone _ -> null;
         };

@@ -7,7 +7,11 @@ import java.util.PriorityQueue;
 import moldau.base.fault.Malformed;
 
 /// Records in a row, `first` to `last` inclusive, that are in one state after as many deliveries.
-public record StateBatch(long first, long last, DeliveryState state, int deliveries) {
+///
+/// @param releasedWallMs when they came back from a member, so that the next leader knows how long their backoff lasts.
+///     It is [#NO_TIME] in groups without backoff. Apache Kafka's share coordinator does not keep it
+public record StateBatch(long first, long last, DeliveryState state, int deliveries, long releasedWallMs) {
+    public static final long NO_TIME = 0;
     static final int HEAP_BYTES = 48;
 
     /// No setting allows a record more deliveries.
@@ -17,7 +21,8 @@ public record StateBatch(long first, long last, DeliveryState state, int deliver
             .<StateBatch, Boolean>comparing(batch -> batch.state.isFinished())
             .thenComparing(batch -> batch.state == DeliveryState.ARCHIVING)
             .thenComparingInt(StateBatch::deliveries)
-            .thenComparing(StateBatch::state);
+            .thenComparing(StateBatch::state)
+            .thenComparingLong(StateBatch::releasedWallMs);
 
     /// @throws Malformed if these are no offsets
     public StateBatch {
@@ -26,9 +31,27 @@ public record StateBatch(long first, long last, DeliveryState state, int deliver
         }
     }
 
+    public StateBatch(long first, long last, DeliveryState state, int deliveries) {
+        this(first, last, state, deliveries, NO_TIME);
+    }
+
     /// As it is in messages and records.
     public static StateBatch of(long first, long last, byte state, short deliveries) {
         return new StateBatch(first, last, DeliveryState.of(state), deliveries);
+    }
+
+    public StateBatch releasedAt(long wallMs) {
+        return new StateBatch(first, last, state, deliveries, wallMs);
+    }
+
+    /// The same claim about other offsets.
+    StateBatch over(long from, long upTo) {
+        return new StateBatch(from, upTo, state, deliveries, releasedWallMs);
+    }
+
+    /// Whether they were released, or have lost their lock.
+    boolean awaitsRedelivery() {
+        return state == DeliveryState.AVAILABLE && deliveries > 0;
     }
 
     public long size() {
@@ -55,7 +78,7 @@ public record StateBatch(long first, long last, DeliveryState state, int deliver
             if (open.isEmpty()) continue;
             StateBatch winner = open.peek();
             long last = next < waiting.size() ? Math.min(winner.last, waiting.get(next).first - 1) : winner.last;
-            append(merged, new StateBatch(at, last, winner.state, winner.deliveries));
+            append(merged, winner.over(at, last));
             at = last + 1;
         }
         return merged;
@@ -64,9 +87,9 @@ public record StateBatch(long first, long last, DeliveryState state, int deliver
     /// Adds `next` at the end, as a part of the batch before it if it continues that.
     static void append(List<StateBatch> batches, StateBatch next) {
         StateBatch before = batches.isEmpty() ? null : batches.getLast();
-        if (before != null && before.last + 1 == next.first
+        if (before != null && before.last + 1 == next.first && before.releasedWallMs == next.releasedWallMs
                 && before.state == next.state && before.deliveries == next.deliveries) {
-            batches.set(batches.size() - 1, new StateBatch(before.first, next.last, next.state, next.deliveries));
+            batches.set(batches.size() - 1, next.over(before.first, next.last));
         } else {
             batches.add(next);
         }

@@ -20,9 +20,9 @@ class OwnTagsTest {
     private static final byte[] BITMAP = {5, 12};
 
     @Test
-    void aShareSnapshotWithABitmap() throws Exception {
+    void aShareSnapshotWithABitmapAndAReleaseTime() throws Exception {
         var ours = ShareSnapshotValue.DEFAULT.withStartOffset(7).withDeliveryCompleteCount(3).withFinishedBitmap(BITMAP)
-                .withStateBatches(List.of(new ShareSnapshotValue.StateBatch(8, 10, (byte) 2, (short) 1)));
+                .withStateBatches(List.of(new ShareSnapshotValue.StateBatch(8, 10, (byte) 2, (short) 1, 1_234)));
 
         var theirs = (org.apache.kafka.coordinator.share.generated.ShareSnapshotValue)
                 Apache.of("ShareSnapshotValue").read(Ours.write(ours, 0), 0);
