@@ -63,6 +63,7 @@ import moldau.broker.replica.Proposals;
 import moldau.broker.replica.SlowNodes;
 import moldau.broker.share.DeadLetterSender;
 import moldau.broker.share.LogEnds;
+import moldau.broker.share.QueueRetention;
 import moldau.broker.share.QueueRoom;
 import moldau.broker.share.ShareLoop;
 import moldau.broker.share.SharePartitions;
@@ -241,7 +242,9 @@ final class BrokerLoop {
         var deadLetters = new DeadLetterSender(
                 shard, common.shards(), configs, brokers(needs, "dead-letters"), controller);
         var partitions = new SharePartitions(shard, shareConfigs, states, deadLetters, common.queueRoom());
-        List.of(coordinators, partitions, states, deadLetters).forEach(components::add);
+        var retention = new QueueRetention(shard, shareConfigs, states);
+        shard.holds(retention);
+        List.of(coordinators, partitions, states, deadLetters, retention).forEach(components::add);
         return new ShareLoop(
                 partitions, coordinators, states, new LogEnds(shard, common.shards(), brokers), common.shareSessions());
     }

@@ -3,6 +3,7 @@ package moldau.log;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import moldau.base.Disk;
 import moldau.base.Path;
 import moldau.base.fault.DiskFault;
@@ -402,7 +403,12 @@ public final class Log {
     ///
     /// @return files to be deleted later, or null
     public Removal removeOld(long nowMs) {
-        return new Retention(this).apply(nowMs);
+        return removeOld(nowMs, end -> end);
+    }
+
+    /// As above. `deletable` is told the offset before which records have expired, and says before which they may go.
+    public Removal removeOld(long nowMs, LongUnaryOperator deletable) {
+        return new Retention(this, deletable).apply(nowMs);
     }
 
     /// Records below `offset` are deleted, here and in the tier.

@@ -2,6 +2,7 @@ package moldau.log;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import moldau.base.Path;
 
 /// Takes a log's oldest segments away: those below the start, older or more than the settings
@@ -11,9 +12,11 @@ final class Retention {
     private final Workbench bench;
     private final Segments segments;
     private final LogSettings settings;
+    private final LongUnaryOperator deletable;
 
-    Retention(Log log) {
+    Retention(Log log, LongUnaryOperator deletable) {
         this.log = log;
+        this.deletable = deletable;
         this.bench = log.bench();
         this.segments = log.segments;
         this.settings = log.settings();
@@ -36,13 +39,23 @@ final class Retention {
     }
 
     private Removal removeExpired(long nowMs) {
-        int count = removable(nowMs);
+        int count = permitted(removable(nowMs));
         if (count == segments.count() && !log.roll(nowMs)) return null;
         Removal removal = retireFirst(Math.min(count, segments.count() - 1));
         if (removal == null) return null;
         if (hasExpiredTierToo()) log.startAt(firstKept());
         else log.startHereAt(firstKept());
         return removal;
+    }
+
+    /// How many of the first `expired` segments may go. Those below the start hold only deleted records.
+    private int permitted(int expired) {
+        long end = expired == 0 ? 0 : segments.endOf(expired - 1, log.endOffset());
+        if (end <= log.startOffset()) return expired;
+        long limit = Math.max(log.startOffset(), deletable.applyAsLong(end));
+        int count = expired;
+        while (count > 0 && segments.endOf(count - 1, log.endOffset()) > limit) count--;
+        return count;
     }
 
     /// Whether the records that only remote storage has go with the segments that were just retired. They stay if those

@@ -1,5 +1,7 @@
 package moldau.broker.config;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import moldau.base.settings.Settings;
@@ -43,6 +45,17 @@ public final class ShareGroupConfigs implements ShareLimits.OfGroup {
                 || !terms.rules().keepsDeadLetters()) return terms;
         return new Terms(terms.limits(), terms.rules().withoutDeadLetters(),
                 terms.committedOnly(), terms.offsetReset(), "", false);
+    }
+
+    /// The groups that have delivery times or backoff.
+    public List<String> delayingGroups() {
+        var groups = new ArrayList<String>();
+        for (var all = image.get().configs().from(ConfigResource.group("")); all.hasNext(); ) {
+            ConfigResource each = all.next().getKey();
+            if (each.type() != ConfigResource.GROUP) break;
+            if (terms(each.name()).rules().scheduling().delays()) groups.add(each.name());
+        }
+        return groups;
     }
 
     private static Terms terms(ConfigLayers layers, Map<String, String> own) {

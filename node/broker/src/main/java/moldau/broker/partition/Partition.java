@@ -533,10 +533,11 @@ public final class Partition {
 
     /// Applies retention. The new start is confirmed like any other, because a crash can bring segments back.
     ///
+    /// @param again see [RetentionHolds#deletableBefore]
     /// @return files to be deleted later, or null
-    public Removal removeOld() {
+    public Removal removeOld(Task again) {
         long before = log.earliestOffset();
-        Removal removal = log.removeOld(shard.wallMs());
+        Removal removal = log.removeOld(shard.wallMs(), end -> shard.holds().deletableBefore(this, end, again));
         confirmStartAbove(before);
         return removal;
     }

@@ -47,6 +47,7 @@ public final class Shard {
     private Joins joins = (_, _) -> {};
     private Oversight oversight = Oversight.NONE;
     private Suspicions scrubbing;
+    private RetentionHolds holds = RetentionHolds.NONE;
     private Consumer<Partition> starts = each -> each.startCheckpointed(each.log().startOffset());
     private Function<Partition, Tier> tiers = _ -> Tier.NONE;
     private Containment containment;
@@ -206,6 +207,15 @@ public final class Shard {
     /// Who watches the writes that wait for replicas; before anything is appended.
     public void oversight(Oversight oversight) {
         this.oversight = oversight;
+    }
+
+    public RetentionHolds holds() {
+        return holds;
+    }
+
+    /// Who is asked before retention deletes records.
+    public void holds(RetentionHolds holds) {
+        this.holds = holds;
     }
 
     /// As [#scrubbing(Suspicions)].

@@ -2,5 +2,5 @@
 ///
 /// Read `HostedShare` first: it puts a `state.share.SharePartition` on a log, and has its changes written by the
 /// share coordinator (`ShareStates`). `ShareSessions` knows what each member fetches, `ShareReading` is one fetch
-/// under way. Nothing here is made, read or timed before a member asks.
+/// under way. `QueueRetention` keeps delayed jobs from expiring. Nothing else here runs before a member asks.
 package moldau.broker.share;

@@ -217,7 +217,8 @@ final class LogMove implements FutureReplica {
     public void removeOld(long nowMs) {
         if (copy == null) return;
         Succession.follow(copy, partition.log());
-        remove(copy.removeOld(nowMs));
+        // The copy deletes only what the original has deleted, which may be keeping expired records for a queue.
+        remove(copy.removeOld(nowMs, _ -> 0));
     }
 
     @Override

@@ -150,7 +150,9 @@ final class TierLeader {
 
     private long start(Log log, TierMap map) {
         long held = Math.min(log.startOffset(), map.firstFrom(log.earliestOffset(), log.startOffset()));
-        return TierExpiry.start(map, held, log.settings(), log.tier().onlyLocalBytes(), all.shard.wallMs());
+        long expired = TierExpiry.start(map, held, log.settings(), log.tier().onlyLocalBytes(), all.shard.wallMs());
+        if (expired <= held) return held;
+        return Math.max(held, all.shard.holds().deletableBefore(partition, expired, this::hurry));
     }
 
     private boolean copyOrBreak() {

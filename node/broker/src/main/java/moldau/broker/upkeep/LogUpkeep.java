@@ -186,10 +186,12 @@ public final class LogUpkeep implements Component {
     }
 
     private void retention() {
-        walk(partition -> {
-            assigned.later(partition.removeOld());
-            if (partition.move() != null) partition.move().removeOld(shard.wallMs());
-        });
+        walk(this::removeOld);
+    }
+
+    private void removeOld(Partition partition) {
+        assigned.later(partition.removeOld(() -> shard.guard(partition).run(() -> removeOld(partition))));
+        if (partition.move() != null) partition.move().removeOld(shard.wallMs());
     }
 
     private void expireProducers() {

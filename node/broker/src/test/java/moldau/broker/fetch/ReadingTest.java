@@ -159,7 +159,7 @@ class ReadingTest {
         shard.starts(_ -> {});
         for (int i = 0; i < 3; i++) broker.append(0);
         broker.universe.run(SECOND);
-        broker.on(shard.loop(), () -> broker.assigned[shard.loop().index()].later(partition.removeOld()));
+        broker.on(shard.loop(), () -> broker.assigned[shard.loop().index()].later(partition.removeOld(() -> {})));
         broker.universe.run(SECOND);
         assertEquals(3, partition.log().earliestOffset());
 

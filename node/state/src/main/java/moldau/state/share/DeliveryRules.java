@@ -23,6 +23,13 @@ public record DeliveryRules(int lockMs, int deliveriesMax, int locksMax, boolean
         return isLastAfter(deliveries) ? 1 : Math.max(1, lotSize >> (deliveries - suspectFrom + 1));
     }
 
+    /// How long a record waits in all if each of its deliveries fails.
+    public long backoffsMs() {
+        long sumMs = 0;
+        for (int deliveries = 1; deliveries < deliveriesMax; deliveries++) sumMs += scheduling.delayMs(deliveries);
+        return sumMs;
+    }
+
     /// Whether a record that has come back `deliveries` times is given up if it comes back again.
     boolean isLastAfter(int deliveries) {
         return deliveries + 1 >= deliveriesMax;

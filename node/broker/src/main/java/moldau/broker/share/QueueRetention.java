@@ -1,0 +1,122 @@
+package moldau.broker.share;
+
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.base.Task;
+import moldau.broker.config.ShareGroupConfigs;
+import moldau.broker.connection.Requester;
+import moldau.broker.coordinator.CoordinatorTopics;
+import moldau.broker.partition.Component;
+import moldau.broker.partition.GuardedJob;
+import moldau.broker.partition.Partition;
+import moldau.broker.partition.RetentionHolds;
+import moldau.broker.partition.Shard;
+import moldau.state.cluster.ClusterDelta;
+import moldau.state.share.DeliveryRules;
+import moldau.state.share.SharePartitionKey;
+import moldau.state.share.StateAnswer;
+import moldau.state.share.StateQuestion;
+
+/// Makes retention wait for the jobs that share groups are holding back. On the shard's loop.
+///
+/// When records of a partition expire, each group with delays is asked how far it has come, and its [QueueHold] says
+/// what has to stay. Every replica does that by itself, from the share coordinator and its own log. So nothing is
+/// stored, and jobs are also kept while no worker runs and on the followers that may lead next.
+public final class QueueRetention implements RetentionHolds, Component {
+    private final Shard shard;
+    private final ShareGroupConfigs configs;
+    private final ShareStates states;
+    private final GuardedJob job;
+    private final Map<Partition, Check> checks = new HashMap<>();
+    /// They run one at a time, because each may hold a piece of a log in memory.
+    private final ArrayDeque<Task> searches = new ArrayDeque<>();
+
+    private enum Phase { IDLE, ASKING, DECIDED }
+
+    /// Of one partition.
+    private static final class Check {
+        final Map<String, QueueHold> holds = new HashMap<>();
+        Phase phase = Phase.IDLE;
+        int awaited;
+        long deletableEnd;
+        Task again;
+    }
+
+    public QueueRetention(Shard shard, ShareGroupConfigs configs, ShareStates states) {
+        this.shard = shard;
+        this.configs = configs;
+        this.states = states;
+        this.job = new GuardedJob(shard, "retention of queues", this::stop, () -> {});
+    }
+
+    @Override
+    public long deletableBefore(Partition partition, long expiredEnd, Task again) {
+        List<String> groups =
+                shard.image().topic(CoordinatorTopics.SHARES) == null ? List.of() : configs.delayingGroups();
+        if (groups.isEmpty()) {
+            checks.remove(partition);
+            return expiredEnd;
+        }
+        Check check = checks.computeIfAbsent(partition, _ -> new Check());
+        if (check.phase == Phase.DECIDED) {
+            // A result counts once, because groups can be reset and their settings can change.
+            check.phase = Phase.IDLE;
+            return Math.min(expiredEnd, check.deletableEnd);
+        }
+        if (check.phase == Phase.IDLE && !job.isPaused()) {
+            check.phase = Phase.ASKING;
+            check.awaited = groups.size();
+            check.deletableEnd = expiredEnd;
+            check.again = again;
+            check.holds.keySet().retainAll(groups);
+            job.run(() -> groups.forEach(each -> ask(partition, check, each)));
+        }
+        return 0;
+    }
+
+    private void ask(Partition partition, Check check, String group) {
+        var key = new SharePartitionKey(group, partition.topicId(), partition.name().partition());
+        states.ask(new StateQuestion.Summarize(key), Requester.on(shard.loop(), job), progress -> {
+            if (checks.get(partition) != check) return;
+            if (!QueueHold.mayNeed(progress, check.deletableEnd)) {
+                check.holds.remove(group);
+                answered(partition, check, check.deletableEnd);
+                return;
+            }
+            searches.add(() -> search(partition, check, group, progress));
+            if (searches.size() == 1) searches.peek().run();
+        });
+    }
+
+    private void search(Partition partition, Check check, String group, StateAnswer progress) {
+        Task self = searches.peek();
+        QueueHold hold = check.holds.computeIfAbsent(group, _ -> new QueueHold(partition, group, job));
+        DeliveryRules rules = configs.terms(group).rules();
+        // Going through the loop keeps the stack flat when many searches end at once.
+        hold.find(rules, progress, check.deletableEnd, end -> shard.loop().insist(job.task(() -> {
+            if (!searches.remove(self)) return;
+            answered(partition, check, end);
+            if (!searches.isEmpty()) searches.peek().run();
+        })));
+    }
+
+    private void answered(Partition partition, Check check, long deletableEnd) {
+        check.deletableEnd = Math.min(check.deletableEnd, deletableEnd);
+        if (--check.awaited > 0 || partition.isGone()) return;
+        check.phase = check.deletableEnd > partition.log().earliestOffset() ? Phase.DECIDED : Phase.IDLE;
+        if (check.phase == Phase.DECIDED) check.again.run();
+    }
+
+    @Override
+    public void applied(ClusterDelta delta) {
+        checks.keySet().removeIf(Partition::isGone);
+    }
+
+    @Override
+    public void stop() {
+        checks.clear();
+        searches.clear();
+    }
+}
