@@ -258,11 +258,11 @@ final class GroupScreens {
                         .map(group -> seen(access, group)).toList(), refused)));
     }
 
-    /// Whoever may not see all its topics sees nothing of its members.
+    /// Whoever may not see all its assigned topics sees nothing of its members.
     private static ConsumerGroupDescribeResponse.Group seen(
             Access access, ConsumerGroupDescribeResponse.Group group) {
         for (var member : group.members()) {
-            var names = new ArrayList<>(member.subscribedTopicNames());
+            var names = new ArrayList<String>();
             for (var each : member.assignment().topicPartitions()) names.add(each.topicName());
             for (var each : member.targetAssignment().topicPartitions()) names.add(each.topicName());
             for (String name : names) {

@@ -70,10 +70,10 @@ final class ShareScreens {
                         refused)));
     }
 
-    /// Whoever may not see all its topics sees nothing of its members.
+    /// Whoever may not see all its assigned topics sees nothing of its members.
     private static ShareGroupDescribeResponse.Group seen(Access access, ShareGroupDescribeResponse.Group group) {
         for (var member : group.members()) {
-            var names = new ArrayList<>(member.subscribedTopicNames());
+            var names = new ArrayList<String>();
             for (var each : member.assignment().topicPartitions()) names.add(each.topicName());
             if (names.stream().allMatch(name -> sees(access, name))) continue;
             return ShareGroupDescribeResponse.Group.DEFAULT.withGroupId(group.groupId()).withErrorCode(TOPIC_REFUSED)

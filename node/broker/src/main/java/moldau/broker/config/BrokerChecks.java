@@ -157,7 +157,9 @@ final class BrokerChecks {
     private static void atMost(
             Settings settings, Setting<Long> setting, Setting<Long> bound, long limit, List<String> to) {
         long value = settings.get(setting);
-        if (limit < 0 || value <= limit) return;
-        to.add(setting.key() + " (" + value + ") must not be greater than " + bound.key() + " (" + limit + ").");
+        boolean isUnlimited = value == -1;
+        if (limit < 0 || value <= limit && !isUnlimited) return;
+        to.add(setting.key() + " (" + value + (isUnlimited ? ", no limit" : "") + ") must not be greater than "
+                + bound.key() + " (" + limit + ").");
     }
 }

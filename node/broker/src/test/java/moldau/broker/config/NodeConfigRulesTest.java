@@ -135,6 +135,8 @@ class NodeConfigRulesTest {
                 + "configuration leader.replication.throttled.rate: Value must be at least 0");
         refused(ALL, 42, "log.local.retention.ms", "100000000000", "log.local.retention.ms (100000000000) must not be"
                 + " greater than log.retention.ms (604800000).");
+        refused(ALL, 42, "log.local.retention.ms", "-1", "log.local.retention.ms (-1, no limit) must not be greater"
+                + " than log.retention.ms (604800000).");
         accepted(ALL, "log.retention.ms", "-7");
         accepted(ALL, "unknown.broker.key", "5");
         accepted(BROKER, "num.network.threads", "6");

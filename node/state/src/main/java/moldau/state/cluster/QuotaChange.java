@@ -128,6 +128,7 @@ final class QuotaChange {
 
     private static Problem checkKey(
             Map<String, QuotaEntity.Name> parts, AlterClientQuotasRequest.Operation op) {
+        if (op.remove()) return Problem.NONE;
         Long max = MAX.get(op.key());
         boolean fits = max != null && op.key().equals(CONNECTION_RATE) == parts.containsKey(IP);
         if (!fits) {
@@ -135,7 +136,6 @@ final class QuotaChange {
                     + " clients have producer_byte_rate, consumer_byte_rate, request_percentage and"
                     + " controller_mutation_rate.");
         }
-        if (op.remove()) return Problem.NONE;
         if (!(op.value() > 0)) return invalid(op.key() + " must be above 0. Delete the quota to lift it.");
         if (max == 0) return Problem.NONE;
         if (Math.rint(op.value()) < 1) return invalid(op.key() + " must be at least 1.");

@@ -128,8 +128,8 @@ public final class Tokens {
         return token.owner().equals(who) || token.requester().equals(who) || token.renewers().contains(who);
     }
 
-    /// The tokens of some owners that `who` may see: its own, and those it may renew. Where rules decide, they take
-    /// out of all what is not for `who`.
+    /// The tokens of some owners or renewers that `who` may see: its own, and those it may renew. Where rules decide,
+    /// they take out of all what is not for `who`.
     public DescribeDelegationTokenResponse describe(DescribeDelegationTokenRequest request, String who) {
         if (rules.areOff()) {
             return DescribeDelegationTokenResponse.DEFAULT.withErrorCode(Errors.DELEGATION_TOKEN_AUTH_DISABLED);
@@ -140,7 +140,7 @@ public final class Tokens {
         }
         var tokens = new ArrayList<DescribeDelegationTokenResponse.Token>();
         image.tokens().each((id, token) -> {
-            boolean isAsked = request.owners() == null || owners.contains(token.owner());
+            boolean isAsked = request.owners() == null || owners.stream().anyMatch(each -> isOf(token, each));
             if (isAsked && (rules.forOthers() || isOf(token, who))) tokens.add(row(id, token));
         });
         return DescribeDelegationTokenResponse.DEFAULT.withTokens(tokens);

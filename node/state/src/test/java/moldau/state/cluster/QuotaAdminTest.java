@@ -33,6 +33,13 @@ class QuotaAdminTest {
     }
 
     @Test
+    void removingAQuotaThatAnEntityCannotHaveSucceeds() {
+        var removal = request("user", "u", new AlterClientQuotasRequest.Operation("connection_creation_rate", 0, true));
+
+        assertEquals(Errors.NONE, stage.ask(it -> it.alterClientQuotas(removal)).entries().getFirst().errorCode());
+    }
+
+    @Test
     void quotasThatCannotBeAreRefused() {
         assertRefused("user", "u", "unknown", 1);
         assertRefused("user", "u", "connection_creation_rate", 1);

@@ -2,9 +2,12 @@ package moldau.state.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
+import java.util.stream.Stream;
 import moldau.base.settings.Secret;
 import moldau.wire.message.CreateDelegationTokenRequest;
 import moldau.wire.message.CreateDelegationTokenResponse;
+import moldau.wire.message.DescribeDelegationTokenRequest;
 import moldau.wire.message.ExpireDelegationTokenRequest;
 import moldau.wire.message.RenewDelegationTokenRequest;
 import org.junit.jupiter.api.Test;
@@ -45,6 +48,17 @@ final class TokensTest {
         assertEquals(Long.MAX_VALUE, token.maxTimestampMs());
         assertEquals(Long.MAX_VALUE, token.expiryTimestampMs());
         assertEquals(Long.MAX_VALUE, renew(token.hmac(), -1));
+    }
+
+    @Test
+    void aTokenIsListedByItsRenewerToo() {
+        var request = CreateDelegationTokenRequest.DEFAULT
+                .withRenewers(List.of(new CreateDelegationTokenRequest.Renewer("User", "bob")));
+        tokens().create(request, OWNER, "id").records().forEach(fold::apply);
+
+        assertEquals(List.of(1, 1, 0), Stream.of("alice", "bob", "carol").map(name -> tokens().describe(
+                new DescribeDelegationTokenRequest(List.of(new DescribeDelegationTokenRequest.Owner("User", name))),
+                OWNER).tokens().size()).toList());
     }
 
     private CreateDelegationTokenResponse create() {

@@ -92,6 +92,14 @@ final class ConsumerOffsetsTest {
         assertEquals(Errors.STALE_MEMBER_EPOCH, stage.commit(by(m1, 2, "orders", given)));
         assertEquals(Errors.STALE_MEMBER_EPOCH, stage.commit(by(m1, 1, "orders", kept)));
         assertEquals(Errors.STALE_MEMBER_EPOCH, stage.commit(by(m2, 2, "orders", given)), "before it had it");
+
+        var both = by(m1, 2, "orders", kept).withTopics(List.of(committing("orders", kept, 99).topics().getFirst(),
+                committing("orders", given, 99).topics().getFirst()));
+        long end = stage.log.endOffset();
+        for (var each : stage.commit(both, 9).answer().topics()) {
+            assertEquals(Errors.STALE_MEMBER_EPOCH, each.partitions().getFirst().errorCode());
+        }
+        stage.assertLogIsQuietSince(end);
     }
 
     /// Applications commit last when they are told to give a partition up.

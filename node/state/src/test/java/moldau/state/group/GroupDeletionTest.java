@@ -106,7 +106,9 @@ final class GroupDeletionTest {
         Heard<Boolean> done = stage.ask(_ -> stage.coordinator.topicsDeleted(Set.of("wide")));
 
         assertEquals(true, done.answer());
-        assertEquals(5_000, stage.log.endOffset());
+        assertEquals(5_001, stage.log.endOffset());
+        assertEquals("Empty", stage.state());
+        stage.pass(stage.limits.retentionCheckMs());
         assertEquals("Dead", stage.state());
     }
 

@@ -5,6 +5,7 @@ import static moldau.state.group.Stage.committing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Set;
 import moldau.state.Transaction;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
@@ -56,6 +57,17 @@ final class TransactionalOffsetsTest {
         mark(true);
 
         assertEquals(9, stage.committedOffset("orders", 0));
+    }
+
+    @Test
+    void deletingATopicEndsItsPendingOffsetsAndLeavesTheGroup() {
+        commitInTransaction(7);
+        stage.<Boolean>ask(_ -> stage.coordinator.topicsDeleted(Set.of("orders")));
+
+        assertEquals(Errors.NONE, stage.fetched("orders", 0, true).errorCode());
+        mark(true);
+        assertEquals(-1, stage.committedOffset("orders", 0));
+        assertEquals("Empty", stage.state());
     }
 
     @Test

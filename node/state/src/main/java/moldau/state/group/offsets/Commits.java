@@ -2,6 +2,7 @@ package moldau.state.group.offsets;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import moldau.base.Saturating;
 import moldau.state.Decision;
 import moldau.state.Transaction;
@@ -52,7 +53,7 @@ public final class Commits {
     }
 
     /// Whether someone may commit: for all partitions, or for those it has had for long enough. A commit of an older
-    /// epoch may come late: it counts for what the member has had since then without a break (KIP-1251).
+    /// epoch may come late: it counts if the member has had all its partitions since then without a break (KIP-1251).
     private interface Right {
         short of(Uuid topic, int partition);
 
@@ -63,10 +64,17 @@ public final class Commits {
 
     public Decision<GroupRecord, OffsetCommitResponse> commit(Caller caller, OffsetCommitRequest request) {
         Right right = check(caller, request);
+        short error = Errors.NONE;
+        for (OffsetCommitRequest.Topic topic : request.topics()) {
+            String name = caller.version() >= TOPIC_IDS_SINCE ? topics.name(topic.topicId()) : topic.name();
+            if (error == Errors.NONE) {
+                error = firstRefusal(right, name, topic.partitions(), OffsetCommitRequest.Partition::partitionIndex);
+            }
+        }
         var records = new ArrayList<GroupRecord>();
         var answered = new ArrayList<OffsetCommitResponse.Topic>(request.topics().size());
         for (OffsetCommitRequest.Topic topic : request.topics()) {
-            answered.add(commit(caller, request, topic, right, records));
+            answered.add(commit(caller, request, topic, error, records));
         }
         List<GroupRecord> first = kept.beforeCommitOf(records);
         if (!first.isEmpty()) return Decision.first(first, () -> commit(caller, request));
@@ -77,7 +85,7 @@ public final class Commits {
             Caller caller,
             OffsetCommitRequest request,
             OffsetCommitRequest.Topic topic,
-            Right right,
+            short error,
             List<GroupRecord> records) {
         boolean byId = caller.version() >= TOPIC_IDS_SINCE;
         String name = byId ? topics.name(topic.topicId()) : topic.name();
@@ -91,7 +99,7 @@ public final class Commits {
             int index = each.partitionIndex();
             short own = name == null ? Errors.UNKNOWN_TOPIC_ID
                     : index < 0 || index >= partitionCount ? Errors.UNKNOWN_TOPIC_OR_PARTITION
-                    : right.of(id, index) != Errors.NONE ? right.of(id, index)
+                    : error != Errors.NONE ? error
                     : checkMetadata(each.committedMetadata());
             if (own == Errors.NONE) {
                 OffsetCommitValue value = OffsetCommitValue.DEFAULT
@@ -109,6 +117,21 @@ public final class Commits {
                 .withName(topic.name())
                 .withTopicId(topic.topicId())
                 .withPartitions(partitions);
+    }
+
+    /// A client reports a commit as failed if any partition is refused, so none of the others may be stored.
+    ///
+    /// @param topic null if its id is not known
+    private <P> short firstRefusal(Right right, String topic, List<P> partitions, ToIntFunction<P> indexOf) {
+        if (topic == null) return Errors.NONE;
+        Uuid id = topics.id(topic);
+        int partitionCount = topics.partitionCount(topic);
+        for (P each : partitions) {
+            int index = indexOf.applyAsInt(each);
+            short error = index < 0 || index >= partitionCount ? Errors.NONE : right.of(id, index);
+            if (error != Errors.NONE) return error;
+        }
+        return Errors.NONE;
     }
 
     private Right check(Caller caller, OffsetCommitRequest request) {
@@ -201,6 +224,13 @@ public final class Commits {
             Caller caller, TxnOffsetCommitRequest request) {
         boolean knowsEpochs = caller.version() >= TRANSACTIONAL_EPOCHS_SINCE;
         Right right = check(request, knowsEpochs);
+        short error = Errors.NONE;
+        for (TxnOffsetCommitRequest.Topic topic : request.topics()) {
+            String name = knowsEpochs ? topics.name(topic.topicId()) : topic.name();
+            if (error == Errors.NONE) {
+                error = firstRefusal(right, name, topic.partitions(), TxnOffsetCommitRequest.Partition::partitionIndex);
+            }
+        }
         var records = new ArrayList<GroupRecord>();
         var answered = new ArrayList<TxnOffsetCommitResponse.Topic>(request.topics().size());
         for (TxnOffsetCommitRequest.Topic topic : request.topics()) {
@@ -212,8 +242,7 @@ public final class Commits {
                 int index = each.partitionIndex();
                 short own = name == null ? Errors.UNKNOWN_TOPIC_ID
                         : index < 0 || index >= partitionCount ? Errors.UNKNOWN_TOPIC_OR_PARTITION
-                        : right.of(id, index) != Errors.NONE
-                        ? transactional(right.of(id, index), knowsEpochs)
+                        : error != Errors.NONE ? transactional(error, knowsEpochs)
                         : checkMetadata(each.committedMetadata());
                 if (own == Errors.NONE) {
                     OffsetCommitValue value = OffsetCommitValue.DEFAULT

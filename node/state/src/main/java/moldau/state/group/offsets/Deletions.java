@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import moldau.base.NotReplayed;
 import moldau.state.Decision;
 import moldau.state.group.classic.ClassicGroup;
@@ -63,6 +64,7 @@ public final class Deletions {
             }
             answered.add(new OffsetDeleteResponse.Topic(name, partitions));
         }
+        keepGroup(group, records.size(), records);
         return inSteps(records, OffsetDeleteResponse.DEFAULT.withTopics(answered));
     }
 
@@ -125,19 +127,37 @@ public final class Deletions {
         return Decision.first(records.subList(0, GroupLimits.RECORDS_MAX), () -> inSteps(rest, answer)).divisible();
     }
 
-    /// Tombstones for offsets of topics that are gone, at most `GroupLimits.RECORDS_MAX`.
+    /// Tombstones for offsets of topics that are gone, about `GroupLimits.RECORDS_MAX` at most.
     public List<GroupRecord> deletedTopics(Set<String> deleted) {
         if (deleted.isEmpty()) return List.of();
         var records = new ArrayList<GroupRecord>();
-        for (String group : offsets.groups()) {
-            for (Partition each : offsets.of(group).keySet()) {
-                boolean isGone = deleted.contains(each.topic())
-                        && topics.kept(offsets.get(group, each).topicId()) == null;
-                if (isGone) records.add(deletion(group, each));
-                if (records.size() == GroupLimits.RECORDS_MAX) return records;
+        for (Group group : groups.all()) {
+            int before = records.size();
+            for (Partition each : partitionsOf(group)) {
+                boolean isGone = deleted.contains(each.topic()) && offsets.committedAndPending(group.id(), each)
+                        .stream().allMatch(offset -> topics.kept(offset.topicId()) == null);
+                if (isGone) records.add(deletion(group.id(), each));
+                if (records.size() >= GroupLimits.RECORDS_MAX) return records;
             }
+            keepGroup(group, records.size() - before, records);
         }
         return records;
+    }
+
+    /// Those with a committed offset, or with one in an open transaction.
+    private Set<Partition> partitionsOf(Group group) {
+        var all = new TreeSet<>(offsets.of(group.id()).keySet());
+        all.addAll(offsets.pending(group.id()));
+        return all;
+    }
+
+    /// A group that never had members is known only by its offsets. When it loses the last, it gets a record of its
+    /// own, so that it can still be described and deleted until it expires.
+    private void keepGroup(Group group, int deletedCount, List<GroupRecord> to) {
+        boolean isByOffsets = group instanceof ClassicGroup it && it.isEmpty() && !it.isLogged();
+        if (isByOffsets && deletedCount > 0 && deletedCount >= partitionsOf(group).size()) {
+            to.add(Records.classic(group.id(), Records.EMPTY_GROUP));
+        }
     }
 
     /// How many offsets it has decided to delete.

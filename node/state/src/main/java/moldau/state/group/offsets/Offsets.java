@@ -84,6 +84,17 @@ public final class Offsets {
         return partitions;
     }
 
+    /// The committed offset of a partition, and those in open transactions.
+    List<CommittedOffset> committedAndPending(String group, Partition partition) {
+        var all = new ArrayList<CommittedOffset>(1);
+        if (get(group, partition) instanceof CommittedOffset committed) all.add(committed);
+        if (!isPending(group)) return all;
+        for (var ofProducer : pending.values()) {
+            if (ofProducer.getOrDefault(group, NONE).get(partition) instanceof CommittedOffset open) all.add(open);
+        }
+        return all;
+    }
+
     /// Folds a record into the state. A tombstone also ends what open transactions committed.
     public void apply(GroupRecord.Offset record, long recordOffset) {
         OffsetCommitKey key = record.key();
