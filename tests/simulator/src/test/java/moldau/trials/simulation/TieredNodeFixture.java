@@ -65,8 +65,14 @@ abstract class TieredNodeFixture {
         launch("second", 2, all);
     }
 
+    /// Further settings of all nodes.
+    Map<String, String> commonSettings() {
+        return Map.of();
+    }
+
     private void launch(String name, int id, Map<String, String> settings) {
         var all = new TreeMap<>(settings);
+        all.putAll(commonSettings());
         all.putAll(Map.of("node.id", "" + id, "log.dirs", DATA.path(),
                 "controller.listener.names", "CONTROLLER", "controller.quorum.voters", "1@node:9093",
                 "offsets.topic.replication.factor", "1", "share.coordinator.state.topic.replication.factor", "1",

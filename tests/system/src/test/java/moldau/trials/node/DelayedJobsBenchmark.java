@@ -31,8 +31,9 @@ import moldau.client.producer.ProducerRecord;
 /// the first job is due, and the seconds over which the due times are spread. It leaves the topic behind.
 ///
 /// @param load how much of its time a worker spends on the jobs while they become due; 0 if they take no time
-public record DelayedJobsBenchmark(
-        String broker, int jobs, int partitions, int groups, long delayMs, long spreadMs, double load) {
+public record DelayedJobsBenchmark(String broker, int jobs, int partitions, int groups, long delayMs, long spreadMs,
+        double load, int jobBytes, String compression) {
+    static final int JOB_BYTES_MIN = Integer.BYTES + Long.BYTES;
     /// A worker gives up when all jobs are due and none has come for so long.
     private static final long PATIENCE_MS = 120_000;
 
@@ -40,6 +41,11 @@ public record DelayedJobsBenchmark(
     ///
     /// @param lateMsMax the longest time from when a job was due until the worker began it
     public record Outcome(int delivered, int early, int repeated, long lateMsMean, long lateMsMax) {}
+
+    public DelayedJobsBenchmark(
+            String broker, int jobs, int partitions, int groups, long delayMs, long spreadMs, double load) {
+        this(broker, jobs, partitions, groups, delayMs, spreadMs, load, JOB_BYTES_MIN, "none");
+    }
 
     public static void main(String[] words) throws Exception {
         if (words.length != 1 && words.length != 6) {
@@ -82,15 +88,15 @@ public record DelayedJobsBenchmark(
         return new AlterConfigOp(new ConfigEntry(key, value), AlterConfigOp.OpType.SET);
     }
 
-    /// The value of a job is its number and its due time.
+    /// The value of a job begins with its number and its due time.
     private void produce(String topic, long firstDueMs) throws ExecutionException {
         var random = new SplittableRandom(1);
         var failure = new AtomicReference<Exception>();
-        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", broker, "linger.ms", 200),
-                new ByteArraySerializer(), new ByteArraySerializer())) {
+        try (var producer = new KafkaProducer<>(Map.<String, Object>of("bootstrap.servers", broker, "linger.ms", 200,
+                "compression.type", compression), new ByteArraySerializer(), new ByteArraySerializer())) {
             for (int job = 0; job < jobs; job++) {
                 long dueMs = firstDueMs + random.nextLong(spreadMs + 1);
-                byte[] value = ByteBuffer.allocate(Integer.BYTES + Long.BYTES).putInt(job).putLong(dueMs).array();
+                byte[] value = ByteBuffer.allocate(jobBytes).putInt(job).putLong(dueMs).array();
                 var record = new ProducerRecord<byte[], byte[]>(topic, job % partitions, null, value);
                 record.headers().add("at", Long.toString(dueMs).getBytes(StandardCharsets.UTF_8));
                 producer.send(record, (_, refusal) -> failure.compareAndSet(null, refusal));

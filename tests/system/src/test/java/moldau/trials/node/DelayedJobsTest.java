@@ -14,10 +14,12 @@ import moldau.trials.tools.LoneNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The [DelayedJobsBenchmark] with workers that are busy for 80 % of their time, on a node that has the memory for
-/// queues of a heap of 1 GB. The properties `jobs`, `jobs.partitions`, `jobs.groups` and `jobs.seconds` make it
-/// larger, and `jobs.late.ms` limits how late a job may be.
+/// queues of a heap of 1 GB. The properties `jobs`, `jobs.partitions`, `jobs.groups`, `jobs.seconds` and
+/// `jobs.bytes` make it larger, and `jobs.late.ms` limits how late a job may be.
 @Tag("long")
 class DelayedJobsTest {
     private static final double LOAD = 0.8;
@@ -34,7 +36,8 @@ class DelayedJobsTest {
         try (var node = new LoneNode(home, Map.of("moldau.share.memory.bytes", "" + (128 << 20)))) {
             // The jobs are sent and the workers have joined before the first job is due.
             List<DelayedJobsBenchmark.Outcome> outcomes = new DelayedJobsBenchmark(node.address(), jobs,
-                    Integer.getInteger("jobs.partitions", 4), groups, spreadMs / 2, spreadMs, LOAD).run();
+                    Integer.getInteger("jobs.partitions", 4), groups, spreadMs / 2, spreadMs, LOAD,
+                    Integer.getInteger("jobs.bytes", DelayedJobsBenchmark.JOB_BYTES_MIN), "none").run();
             long logBytes = logBytes(home, "delayed");
             double reads = (double) bytesRead(node) / groups / logBytes;
             System.out.printf("A log of %d bytes was read %.1f times for each group.%n", logBytes, reads);
@@ -48,6 +51,21 @@ class DelayedJobsTest {
                 assertTrue(each.lateMsMax() <= Long.getLong("jobs.late.ms", Long.MAX_VALUE), each::toString);
             }
             assertTrue(reads <= READS_MAX, reads + " times");
+        }
+    }
+
+    /// The memory holds an entry for each job, and copies of one in ten at most.
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "lz4"})
+    void largeJobsAreReadFromTheirPlaces(String compression) throws Exception {
+        int jobs = 4_000;
+        try (var node = new LoneNode(home, Map.of("moldau.share.memory.bytes", "" + (3 << 19)))) {
+            var outcome = new DelayedJobsBenchmark(node.address(), jobs, 2, 1, 2_000, 2_000, 0, 1_000, compression)
+                    .run().getFirst();
+
+            assertEquals(List.of(jobs, 0, 0), List.of(outcome.delivered(), outcome.early(), outcome.repeated()));
+            double reads = (double) bytesRead(node) / logBytes(home, "delayed");
+            if (compression.equals("none")) assertTrue(reads <= 3, reads + " times");
         }
     }
 
