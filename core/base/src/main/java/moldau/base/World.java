@@ -1,6 +1,5 @@
 package moldau.base;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import moldau.base.audit.Audit;
@@ -24,13 +23,11 @@ public interface World {
     /// @throws moldau.base.fault.DiskFault if it cannot be read
     byte[] file(String path);
 
-    /// What an address of the web answers, which settings name. Follows no redirects. Blocks.
+    /// HTTP requests, as to an identity provider.
     ///
-    /// @param headers names and values in turn
-    /// @param body to be posted; null asks without one
-    /// @throws moldau.base.fault.DiskFault if it does not answer, or says no
-    default byte[] page(String url, List<String> headers, byte[] body) {
-        throw new DiskFault(DiskFault.Kind.BROKEN, "there is no " + url + " in a simulation", null);
+    /// @throws moldau.base.fault.DiskFault if this machine cannot make any
+    default Web web() {
+        throw new DiskFault(DiskFault.Kind.BROKEN, "there is no HTTP in a simulation", null);
     }
 
     /// Log-ins by Kerberos, as this machine is set up for them.

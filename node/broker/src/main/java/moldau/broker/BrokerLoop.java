@@ -160,7 +160,8 @@ final class BrokerLoop {
         components.add(scrubbing);
         var brokers = new Brokers.Self(node.nodeId(), node.interBrokerListener(), needs.network());
         components.add(new MirrorLoop(new MirrorLoop.Parts(
-                world, node.settings(), brokers, needs.controller(), common.mirrors(), index == 0), shard, assigned));
+                world, node.settings(), brokers, needs.controller(), common.mirrors(), index == 0, needs.plugins()),
+                shard, assigned));
         this.tier = common.tier() == null ? null : tier(common, configs, fetchers);
         this.missingStore = tier == null ? new MissingStore(shard) : null;
         if (missingStore != null) components.add(missingStore);

@@ -48,8 +48,8 @@ import moldau.broker.metrics.MemoryFigures;
 import moldau.broker.mirror.MirrorBoard;
 import moldau.broker.plugin.NodePlugins;
 import moldau.broker.quota.ClientQuotas;
-import moldau.broker.security.BearerTokens;
 import moldau.broker.security.Guards;
+import moldau.broker.security.TokenCheck;
 import moldau.broker.share.QueueRoom;
 import moldau.broker.storage.DataDirectory;
 import moldau.replication.raft.VoterSet;
@@ -57,6 +57,7 @@ import moldau.state.cluster.ClusterImage;
 import moldau.state.cluster.ControllerLimits;
 import moldau.wire.Uuid;
 import moldau.wire.conversation.Link;
+import moldau.wire.sasl.Mechanism;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -409,8 +410,13 @@ public final class Node {
     }
 
     /// Returns what checks the bearer tokens of a listener, or null if it does not offer OAUTHBEARER.
-    public BearerTokens tokens(String listener) {
+    public TokenCheck tokens(String listener) {
         return guards.authentications().tokens(listener);
+    }
+
+    /// Returns how this node logs in to that listener of other nodes, or null if it does not.
+    public Mechanism ownLogin(String listener) {
+        return guards.networks().ownLogin(listener);
     }
 
     /// Returns the settings from which a listener has its present TLS keys, or null if it has none.
@@ -430,7 +436,7 @@ public final class Node {
     /// What this node counts, and how it fares.
     public Vitals vitals() {
         return new Vitals(loop, broker == null ? null : broker.vitals(), controller, quotas, plugins, new NodeCentre(
-                settings, world.clock(), metadataLog, metadata, feed, () -> membership, ready, guards.networks()),
+                settings, world.clock(), metadataLog, metadata, feed, () -> membership, ready, guards),
                 memory(), containment, new AuditFigures(world.audit()), failovers);
     }
 

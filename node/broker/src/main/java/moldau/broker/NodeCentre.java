@@ -1,5 +1,6 @@
 package moldau.broker;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -12,7 +13,7 @@ import moldau.broker.controller.Membership;
 import moldau.broker.metadata.MetadataLog;
 import moldau.broker.metrics.MetadataFigures;
 import moldau.broker.metrics.QuorumFigures;
-import moldau.broker.security.ListenerNetworks;
+import moldau.broker.security.Guards;
 import moldau.state.cluster.ClusterImage;
 
 /// What the controller's loop knows of its node.
@@ -21,7 +22,7 @@ import moldau.state.cluster.ClusterImage;
 /// @param ready whether clients can use the node
 record NodeCentre(
         NodeSettings settings, Clock clock, MetadataLog log, MetadataSide metadata, ClusterFeed feed,
-        Supplier<Membership> membership, CompletableFuture<Void> ready, ListenerNetworks networks)
+        Supplier<Membership> membership, CompletableFuture<Void> ready, Guards guards)
         implements Vitals.Centre {
     /// Longer than it takes to elect another leader.
     private static final long SILENCE_MS_MIN = 15_000;
@@ -69,7 +70,12 @@ record NodeCentre(
 
     @Override
     public Map<String, Long> certificateSeconds() {
-        return networks.secondsLeft();
+        return guards.networks().secondsLeft();
+    }
+
+    @Override
+    public List<String> missingKeys() {
+        return guards.authentications().missingKeys();
     }
 
     @Override

@@ -76,6 +76,9 @@ public final class Vitals {
 
         /// Until the certificate of each listener ends. On any thread.
         Map<String, Long> certificateSeconds();
+
+        /// Why listeners cannot check tokens. On any thread.
+        List<String> missingKeys();
     }
 
     /// How this node is placed in the cluster.
@@ -243,6 +246,7 @@ public final class Vitals {
         var silence = ask(centre::silenceMs);
         if (broker != null) found.addAll(broker.ailments());
         found.addAll(plugins.ailments());
+        found.addAll(centre.missingKeys());
         centre.certificateSeconds().forEach((listener, seconds) -> {
             if (seconds < 0) found.add("the TLS certificate of listener " + listener + " has expired");
         });
@@ -264,6 +268,7 @@ public final class Vitals {
         Standing known = standing.await();
         if (known == null) found.add(STUCK);
         else if (known.hindrance != null) found.add(known.hindrance);
+        found.addAll(centre.missingKeys());
         return found;
     }
 }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,28 +14,36 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import javax.security.auth.spi.LoginModule;
 import moldau.base.metrics.Readings;
+import moldau.base.settings.SecurityKeys;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
 import moldau.broker.config.AccessSettings;
 import moldau.broker.config.BrokerSettings;
+import moldau.broker.config.ListenerJaas;
 import moldau.broker.config.ListenerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.PluginSettings;
 import moldau.broker.config.ReplicationSettings;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.plugin.ChangePolicy;
+import moldau.broker.plugin.LoginHandler;
 import moldau.broker.plugin.NodePlugins;
 import moldau.broker.plugin.PluginAuthorizer;
 import moldau.broker.plugin.PrincipalMaker;
 import moldau.broker.plugin.ReplicaChooser;
 import moldau.broker.quota.QuotaRules;
 import moldau.state.cluster.ClusterImage;
+import moldau.wire.sasl.Mechanism;
 import org.apache.kafka.common.Configurable;
 import org.apache.kafka.common.metrics.MetricsReporter;
 import org.apache.kafka.common.metrics.Monitorable;
 import org.apache.kafka.common.replica.ReplicaSelector;
+import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
 import org.apache.kafka.common.security.auth.KafkaPrincipalBuilder;
+import org.apache.kafka.common.security.oauthbearer.JwtRetriever;
+import org.apache.kafka.common.security.oauthbearer.JwtValidator;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.apache.kafka.server.policy.AlterConfigPolicy;
 import org.apache.kafka.server.policy.CreateTopicPolicy;
@@ -50,9 +60,10 @@ final class AdaptedPlugins implements NodePlugins {
     private final NodeSettings node;
     private final Function<String, Class<?>> classes;
     private final List<Plugin<?>> all = new CopyOnWriteArrayList<>();
-    /// By the name of the class: several listeners may have the same.
-    private final Map<String, Plugin<KafkaPrincipalBuilder>> builders = new ConcurrentHashMap<>();
-    private final List<Supplier<CompletableFuture<?>>> closings = new ArrayList<>();
+    /// By the setting's key and the name of the class: several listeners or mirrors may have the same.
+    private final Map<List<String>, Plugin<?>> found = new ConcurrentHashMap<>();
+    private final Set<AdaptedMechanism> logins = ConcurrentHashMap.newKeySet();
+    private final List<Supplier<CompletableFuture<?>>> closings = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("plugins-watch").daemon().factory());
     private final ReportedMetrics metrics = new ReportedMetrics();
@@ -101,10 +112,18 @@ final class AdaptedPlugins implements NodePlugins {
     }
 
     private <T> Plugin<T> find(Setting<?> setting, String name, Class<T> type) {
-        Plugin<T> plugin = Plugin.find(setting.key(), name, type, classes);
-        all.add(plugin);
-        LOG.info("Loaded {} from {}", plugin, plugin.origin());
-        return plugin;
+        return find(setting.key(), name, type);
+    }
+
+    /// Each key is always asked for with the same type.
+    @SuppressWarnings("unchecked")
+    private <T> Plugin<T> find(String key, String name, Class<T> type) {
+        return (Plugin<T>) found.computeIfAbsent(List.of(key, name), _ -> {
+            Plugin<T> plugin = Plugin.find(key, name, type, classes);
+            all.add(plugin);
+            LOG.info("Loaded {} from {}", plugin, plugin.origin());
+            return plugin;
+        });
     }
 
     private <T> Configured<T> host(Plugin<T> plugin) {
@@ -135,8 +154,40 @@ final class AdaptedPlugins implements NodePlugins {
         Settings own = ListenerSettings.of(node.settings(), listener);
         String name = name(own, AccessSettings.PRINCIPAL_BUILDER_CLASS);
         if (name == null) return null;
-        return new AdaptedPrincipals(builders.computeIfAbsent(name,
-                _ -> find(AccessSettings.PRINCIPAL_BUILDER_CLASS, name, KafkaPrincipalBuilder.class)), listener, own);
+        return new AdaptedPrincipals(
+                find(AccessSettings.PRINCIPAL_BUILDER_CLASS, name, KafkaPrincipalBuilder.class), listener, own);
+    }
+
+    @Override
+    public LoginHandler loginHandler(Setting<String> setting, ListenerJaas jaas) {
+        Settings its =
+                ListenerSettings.ofMechanism(ListenerSettings.of(node.settings(), jaas.listener()), jaas.mechanism());
+        if (setting.equals(AccessSettings.SASL_SERVER_CALLBACK_HANDLER_CLASS)) {
+            var plugin = find(setting, name(its, setting), AuthenticateCallbackHandler.class);
+            return loginHandler(plugin, plugin::make, its, jaas);
+        }
+        var plugin = find(setting, name(its, setting), JwtValidator.class);
+        return loginHandler(plugin, () -> new ValidatorHandler(plugin.make()), its, jaas);
+    }
+
+    private LoginHandler loginHandler(
+            Plugin<?> plugin, Callable<AuthenticateCallbackHandler> maker, Settings its, ListenerJaas jaas) {
+        var handler = new AdaptedLoginHandler(plugin);
+        closings.add(handler::close);
+        handler.start(maker, its, jaas);
+        return handler;
+    }
+
+    @Override
+    public Mechanism login(String key, String name, Map<String, String> client) {
+        Class<?> type = switch (key) {
+            case SecurityKeys.SASL_JAAS_CONFIG -> LoginModule.class;
+            case SecurityKeys.SASL_OAUTHBEARER_JWT_RETRIEVER_CLASS -> JwtRetriever.class;
+            default -> AuthenticateCallbackHandler.class;
+        };
+        var login = new AdaptedMechanism(find(key, name, type), client, logins);
+        logins.add(login);
+        return login;
     }
 
     @Override
@@ -186,6 +237,7 @@ final class AdaptedPlugins implements NodePlugins {
     @Override
     public void close() {
         metrics.stop();
+        logins.forEach(each -> closings.add(each::close));
         var closed = CompletableFuture.allOf(closings.stream().map(Supplier::get).toArray(CompletableFuture<?>[]::new));
         if (!closed.thenApply(_ -> true).completeOnTimeout(false, CLOSE_MS_MAX, TimeUnit.MILLISECONDS).join()) {
             LOG.warn("Plug-ins did not close within {} ms: {}", CLOSE_MS_MAX, ailments());

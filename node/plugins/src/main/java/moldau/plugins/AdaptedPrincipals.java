@@ -19,6 +19,8 @@ import org.apache.kafka.common.security.auth.PlaintextAuthenticationContext;
 import org.apache.kafka.common.security.auth.SaslAuthenticationContext;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.security.auth.SslAuthenticationContext;
+import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerSaslServer;
+import org.apache.kafka.common.security.plain.internals.PlainSaslServer;
 
 /// `principal.builder.class`, of one listener. Kafka makes a builder for each connection, and builders may rely on that
 /// and remember whom they have built: so no instance is used twice.
@@ -77,7 +79,12 @@ final class AdaptedPrincipals implements PrincipalMaker {
     private AuthenticationContext context(Arrival it) {
         InetAddress address = AskingClient.address(it.host());
         if (it.mechanism() != null) {
-            return new SaslAuthenticationContext(new FinishedLogin(it.mechanism(), it.user().name()),
+            FinishedLogin login = switch (it.mechanism()) {
+                case "OAUTHBEARER" -> new OAuthBearerSaslServer(it);
+                case "PLAIN" -> new PlainSaslServer(it);
+                default -> new FinishedLogin(it);
+            };
+            return new SaslAuthenticationContext(login,
                     SecurityProtocol.valueOf(it.protocol().name()), address, listener, Optional.ofNullable(it.tls()));
         }
         return it.tls() == null ? new PlaintextAuthenticationContext(address, listener)

@@ -1,17 +1,25 @@
 package moldau.plugins;
 
 import javax.security.sasl.SaslServer;
+import moldau.broker.plugin.PrincipalMaker;
 
-/// What a builder of principals may ask of a log-in that is over: by which mechanism, and of whom.
-record FinishedLogin(String mechanism, String user) implements SaslServer {
+/// What a builder of principals may ask of a log-in that is over: by which mechanism, of whom, and what its
+/// handler has said.
+public class FinishedLogin implements SaslServer {
+    private final PrincipalMaker.Arrival arrival;
+
+    protected FinishedLogin(PrincipalMaker.Arrival arrival) {
+        this.arrival = arrival;
+    }
+
     @Override
     public String getMechanismName() {
-        return mechanism;
+        return arrival.mechanism();
     }
 
     @Override
     public String getAuthorizationID() {
-        return user;
+        return arrival.user().name();
     }
 
     @Override
@@ -21,7 +29,7 @@ record FinishedLogin(String mechanism, String user) implements SaslServer {
 
     @Override
     public Object getNegotiatedProperty(String name) {
-        return null;
+        return arrival.negotiated().get(name);
     }
 
     @Override

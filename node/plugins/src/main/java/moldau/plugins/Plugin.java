@@ -164,7 +164,10 @@ final class Plugin<T> {
         return pool;
     }
 
-    private <A> A call(String what, Callable<A> code, Function<Throwable, A> failed) {
+    /// A call on this thread.
+    ///
+    /// @param failed gives the answer if it throws
+    <A> A call(String what, Callable<A> code, Function<Throwable, A> failed) {
         Thread thread = Thread.currentThread();
         ClassLoader loader = thread.getContextClassLoader();
         boolean wasInterrupted = thread.isInterrupted();
@@ -242,6 +245,10 @@ final class Plugin<T> {
         tags.put("config", setting);
         tags.put("class", type.getSimpleName());
         return tags;
+    }
+
+    ClassLoader loader() {
+        return type.getClassLoader();
     }
 
     /// Its jar or folder.

@@ -27,8 +27,13 @@ final class ConsoleSignOn {
         String client = settings.get(OidcSettings.CLIENT_ID);
         if (client.isEmpty() || !node.isBroker()) return null;
         if (!OidcSettings.isOn(settings)) throw needs(OidcSettings.ISSUER.key() + ", the URL of the identity provider");
-        if (new NodeClients(node).forTokens() == null) {
+        var clients = new NodeClients(node);
+        if (clients.forTokens() == null) {
             throw needs("OAUTHBEARER in sasl.enabled.mechanisms of the listener for clients");
+        }
+        if (clients.forSignOn() == null) {
+            throw needs(OidcSettings.LISTENER.key() + " to name a " + clients.forTokens().protocol()
+                    + " listener with OAUTHBEARER");
         }
         if (ConsolePassword.isSet(node)) throw needs("a console without " + ConsolePassword.KEY);
         String secret = settings.find(OidcSettings.CLIENT_SECRET).map(Secret::reveal).orElse("");
@@ -37,8 +42,8 @@ final class ConsoleSignOn {
         }
         URI url = origin(settings.get(OidcSettings.CONSOLE_URL));
         try {
-            return new SingleSignOn.Setup(new IdentityProvider(settings.get(OidcSettings.ISSUER), client, secret), url,
-                    secret, settings.get(OidcSettings.SCOPE));
+            return new SingleSignOn.Setup(new IdentityProvider(settings.get(OidcSettings.ISSUER), client, secret,
+                    settings.get(OidcSettings.SCOPE), clients.toProvider(clients.forSignOn())), url, secret);
         } catch (IllegalArgumentException e) {
             throw new EndpointRefused(EndpointRefused.Reason.UNPROTECTED,
                     OidcSettings.ISSUER.key() + ": " + e.getMessage());

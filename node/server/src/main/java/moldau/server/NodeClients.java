@@ -8,11 +8,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import moldau.base.Endpoint;
 import moldau.base.settings.Settings;
@@ -21,21 +22,24 @@ import moldau.broker.Node;
 import moldau.broker.access.NodePass;
 import moldau.broker.config.AccessSettings;
 import moldau.broker.config.Listener;
+import moldau.broker.config.ListenerJaas;
 import moldau.broker.config.ListenerSettings;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.config.OidcSettings;
 import moldau.broker.config.SecurityProtocol;
 import moldau.broker.connection.BoundListener;
 import moldau.client.config.AdminSettings;
+import moldau.client.config.Given;
 import moldau.client.net.Links;
 import moldau.http.CallerClients;
 import moldau.http.Callers;
 import moldau.http.Logins;
 import moldau.http.TokenAccess;
+import moldau.http.oidc.ProviderTransport;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.sasl.Credentials;
 import moldau.wire.sasl.Jaas;
-import moldau.wire.sasl.JaasFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -83,9 +87,33 @@ final class NodeClients {
     }
 
     private Listener forTokens(SecurityProtocol protocol) {
+        return withTokens(protocol).findFirst().orElse(null);
+    }
+
+    private Stream<Listener> withTokens(SecurityProtocol protocol) {
         return clients().stream().filter(each -> each.protocol() == protocol
-                && of(each).get(AccessSettings.SASL_ENABLED_MECHANISMS).contains(Credentials.OAUTHBEARER))
-                .findFirst().orElse(null);
+                && of(each).get(AccessSettings.SASL_ENABLED_MECHANISMS).contains(Credentials.OAUTHBEARER));
+    }
+
+    /// Where people log in with the tokens of single sign-on; null if there is no such listener.
+    Listener forSignOn() {
+        Listener first = forTokens();
+        if (first == null || !OidcSettings.isOn(settings.settings())) return first;
+        String named = settings.settings().get(OidcSettings.LISTENER);
+        Stream<Listener> all = withTokens(first.protocol());
+        if (!named.isEmpty()) return all.filter(each -> each.name().equalsIgnoreCase(named)).findFirst().orElse(null);
+        return all.filter(each -> settings.settings().get(OidcSettings.ISSUER).equals(
+                        OidcSettings.expectedIssuer(ListenerSettings.ofMechanism(of(each), Credentials.OAUTHBEARER))))
+                .findFirst().orElse(first);
+    }
+
+    /// The console reaches the identity provider in the same way as the listener does.
+    ///
+    /// @throws IllegalArgumentException if the listener's settings for that cannot be used
+    ProviderTransport toProvider(Listener listener) {
+        Settings its = ListenerSettings.ofMechanism(of(listener), Credentials.OAUTHBEARER);
+        return new ProviderTransport(
+                OidcSettings.providerOptions(its, jaas(listener, Credentials.OAUTHBEARER).options()), its.given());
     }
 
     /// Whether a listener takes passwords or tokens.
@@ -111,9 +139,9 @@ final class NodeClients {
         Logins.Users users =
                 (user, password, from) -> ofUser(node, user, password, from).stream().map(prepare).toList();
         boolean takesPasswords = isHttps ? isEncrypted(guarded()) : guarded() != null;
-        Listener listener = forTokens();
-        TokenAccess tokens = listener == null ? null : new ListenerTokens(node, listener.name(),
-                from -> forCaller(to(listener, node), node, from), prepare);
+        List<Listener> listeners = Stream.of(forSignOn(), forTokens()).filter(Objects::nonNull).distinct().toList();
+        TokenAccess tokens = listeners.isEmpty() ? null : new ListenerTokens(node, listeners,
+                (listener, from) -> forCaller(to(listener, node), node, from), prepare);
         return new Logins.Access(callers, takesPasswords ? users : null, tokens, null);
     }
 
@@ -146,7 +174,12 @@ final class NodeClients {
             if (connection == null || !isSasl(each)) return connection;
             String mechanism = settings.settings().get(AccessSettings.SASL_MECHANISM_INTER_BROKER_PROTOCOL);
             connection.put("sasl.mechanism", mechanism);
-            connection.put("sasl.jaas.config", jaas(each, mechanism));
+            Jaas.Entry entry = jaas(each, mechanism).required();
+            if (mechanism.equals(Credentials.OAUTHBEARER) || !entry.isBuiltIn()) {
+                // These clients cannot see a plug-in's classes, and need no tokens beside the node's.
+                return Given.attach(connection, Map.of(Given.NODE_LOGIN, node.ownLogin(each.name())));
+            }
+            connection.put("sasl.jaas.config", entry.text());
             if (mechanism.equals(Credentials.GSSAPI)) {
                 of(each).given().forEach((key, value) -> {
                     if (key.startsWith("sasl.kerberos.") && AdminSettings.TABLE.has(key)) connection.put(key, value);
@@ -187,12 +220,8 @@ final class NodeClients {
                 || listener.protocol() == SecurityProtocol.SASL_PLAINTEXT;
     }
 
-    private String jaas(Listener listener, String mechanism) {
-        String text = of(listener).given().get(mechanism.toLowerCase(Locale.ROOT) + ".sasl.jaas.config");
-        if (text != null) return text;
-        List<String> sections = List.of(listener.name().toLowerCase(Locale.ROOT) + ".KafkaServer", "KafkaServer");
-        Jaas.Entry entry = JaasFile.find(NodeClients::bytes, sections, Credentials.module(mechanism));
-        return entry == null ? "" : jaas(entry.module(), entry.options());
+    private ListenerJaas jaas(Listener listener, String mechanism) {
+        return ListenerJaas.read(NodeClients::bytes, of(listener), listener.name(), mechanism);
     }
 
     private static byte[] bytes(String file) {
@@ -219,7 +248,8 @@ final class NodeClients {
                 Map<String, String> connection = forCaller(to(listener, node), node, address);
                 if (connection == null) return null;
                 connection.put("sasl.mechanism", mechanism);
-                connection.put("sasl.jaas.config", jaas(module, Map.of("username", user, "password", password)));
+                connection.put("sasl.jaas.config",
+                        new Jaas.Entry(module, Map.of("username", user, "password", password)).text());
                 return connection;
             }, user));
         }
@@ -249,16 +279,6 @@ final class NodeClients {
                 return identity.accepting(new Endpoint("console", 1));
             }
         };
-    }
-
-    private static String jaas(String module, Map<String, String> options) {
-        var text = new StringBuilder(module + " required");
-        options.forEach((name, value) -> text.append(' ').append(name).append('=').append(quoted(value)));
-        return text.append(';').toString();
-    }
-
-    private static String quoted(String value) {
-        return '"' + value.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 
     /// People do not come as the node.

@@ -3,6 +3,7 @@ package moldau.server;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /// The classes of one plug-in. It sees the JDK and its own jars, and none of the node's libraries but the one for
 /// logging: so it may bring any version of any other. Kafka's classes are the adapter's; those that we do not have,
@@ -10,8 +11,13 @@ import java.util.List;
 final class PluginLoader extends URLClassLoader {
     private static final List<String> SHARED = List.of("org.apache.kafka.", "moldau.swap.", "org.slf4j.");
     /// Of these insides we have a few members only, so a plug-in's own copy is the better one.
-    private static final List<String> PARTIAL =
-            List.of("org.apache.kafka.common.utils.Utils", "org.apache.kafka.clients.ClientUtils");
+    private static final Pattern PARTIAL = Pattern.compile("org\\.apache\\.kafka\\.(clients\\.ClientUtils"
+            + "|common\\.(utils\\.Utils|config\\.internals\\..*|security\\.(JaasContext|authenticator\\..*"
+            + "|oauthbearer\\.internals\\.(un)?secured\\..*)))(\\$.*)?");
+    /// Our client's classes of these names check no signature. A plug-in that relied on them would accept any token.
+    private static final List<String> WITHHELD = List.of(
+            "org.apache.kafka.common.security.oauthbearer.BrokerJwtValidator",
+            "org.apache.kafka.common.security.oauthbearer.DefaultJwtValidator");
 
     static {
         registerAsParallelCapable();
@@ -32,7 +38,7 @@ final class PluginLoader extends URLClassLoader {
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         boolean isShared = SHARED.stream().anyMatch(name::startsWith) && adapter.getResource(file(name)) != null
-                && !(PARTIAL.contains(name.replaceFirst("\\$.*", "")) && has(name));
+                && !WITHHELD.contains(name) && !(PARTIAL.matcher(name).matches() && has(name));
         return isShared ? adapter.loadClass(name) : super.loadClass(name, resolve);
     }
 

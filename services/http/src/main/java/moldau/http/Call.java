@@ -246,6 +246,10 @@ public final class Call {
         return null;
     }
 
+    List<String> cookieNames() {
+        return Request.getCookies(request).stream().map(HttpCookie::getName).toList();
+    }
+
     /// Has the browser keep something, which no script reads and no other site's page sends.
     ///
     /// @param value empty to forget it

@@ -10,7 +10,7 @@ import java.util.function.Function;
 /// listener authenticates, it adds the routes by which a browser logs in and out, and those of [SingleSignOn]:
 ///
 /// ```text
-///   GET  /api/login    tells which ways there are
+///   GET  /api/login    tells which ways there are, and whether the browser needs one
 ///   POST /api/login    {"user": "bob", "password": "..."}
 ///   POST /api/logout
 /// ```
@@ -109,8 +109,12 @@ public final class CallerRoutes implements AutoCloseable {
     }
 
     private void tellWays(Call call) throws IOException {
-        call.json(json -> json.writeStartObject().writeBooleanProperty("password", access.users() != null)
-                .writeBooleanProperty("singleSignOn", singleSignOn != null).writeEndObject());
+        call.json(json -> {
+            json.writeStartObject().writeBooleanProperty("password", access.users() != null)
+                    .writeBooleanProperty("singleSignOn", singleSignOn != null);
+            if (isLoggedIn(call)) json.writeBooleanProperty("loggedIn", true);
+            json.writeEndObject();
+        });
     }
 
     private void logIn(Call call) throws IOException, InterruptedException {

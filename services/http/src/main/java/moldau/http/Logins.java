@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import moldau.base.os.Periodic;
@@ -71,7 +72,8 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
     /// @param user empty for an anonymous caller
     /// @param groups those of the caller's token, as [TokenAccess.Claims] has them
     /// @param login the id of a browser's single sign-on, empty for a program's tokens, and null without a token
-    public record Owner(String user, Set<String> groups, String login) {
+    /// @param listener the one that accepts the caller's tokens; null without a token
+    public record Owner(String user, Set<String> groups, String login, String listener) {
         boolean hasToken() {
             return login != null;
         }
@@ -84,7 +86,7 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
     public record Identity(Owner owner, String address, Function<String, CallerClients> at) {
         /// A caller without a token.
         Identity(String user, String address, Function<String, CallerClients> at) {
-            this(new Owner(user, Set.of(), null), address, at);
+            this(new Owner(user, Set.of(), null, null), address, at);
         }
 
         public String user() {
@@ -180,14 +182,15 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
     /// Each request's token is checked, and a response that is streamed ends with that very token.
     private T ofBearer(Call call, String token) {
         if (access.tokens == null) throw unauthenticated();
+        var named = new AtomicReference<>("");
         Claims claims;
         try {
-            claims = access.tokens.check(token);
+            claims = access.tokens.check(token, named::set);
         } catch (Refusal e) {
-            if (e.status() == 401) call.audit().loginFailed("", BY_TOKEN, e.getMessage());
+            if (e.status() == 401) call.audit().loginFailed(named.get(), BY_TOKEN, e.getMessage());
             throw e;
         }
-        var owner = new Owner(claims.user(), claims.groups(), "");
+        var owner = new Owner(claims.user(), claims.groups(), "", claims.listener());
         if (tokens.of(owner) == null) call.audit().loggedIn(owner.user, BY_TOKEN);
         var given = new AccessToken(token, claims.expiresMs());
         call.lastsUntil(given::hasExpired);
@@ -196,7 +199,7 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
 
     /// A response that is streamed goes on for as long as the browser brings fresh tokens to this node.
     T ofSingleSignOn(Call call, String login, String token, Claims claims) {
-        var owner = new Owner(claims.user(), claims.groups(), login);
+        var owner = new Owner(claims.user(), claims.groups(), login, claims.listener());
         call.lastsUntil(() -> tokens.of(owner) == null);
         return enter(call, owner, new AccessToken(token, claims.expiresMs()));
     }
@@ -205,7 +208,7 @@ public final class Logins<T extends Logins.Clients> implements AutoCloseable {
         tokens.add(owner, token);
         String address = access.addresses.sharedAddress(call);
         var identity = new Identity(owner, address,
-                at -> access.tokens.of(owner.user, tokens.authentication(owner), at));
+                at -> access.tokens.of(owner, tokens.authentication(owner), at));
         return enter(call, new TokenKey(owner, address), identity, false);
     }
 

@@ -13,7 +13,10 @@ import com.nimbusds.jose.crypto.DirectDecrypter;
 import com.nimbusds.jose.crypto.DirectEncrypter;
 import java.net.URI;
 import java.text.ParseException;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import moldau.wire.ScramMechanism;
 
 /// Values that a browser keeps for the nodes behind one address, and can neither read nor change. Every node that knows
@@ -39,13 +42,39 @@ final class SealedCookie {
         key = ScramMechanism.SHA_256.signature(secret.getBytes(UTF_8), "cookie " + purpose + " of " + site);
     }
 
-    /// @return null if the request has no such cookie, or one that these nodes have not sealed
-    Map<String, Object> read(Call call) {
+    private SealedCookie(SealedCookie same, String name) {
+        this.name = name;
+        this.isSecure = same.isSecure;
+        this.key = same.key;
+    }
+
+    /// One of several cookies with the same purpose.
+    ///
+    /// @param id of letters and digits
+    SealedCookie variant(String id) {
+        return new SealedCookie(this, name + "_" + id);
+    }
+
+    /// The variants that the request has, in its order.
+    List<SealedCookie> variants(Call call) {
+        Pattern firstPiece = Pattern.compile(Pattern.quote(name) + "_(\\p{Alnum}+)\\.0");
+        return call.cookieNames().stream().map(firstPiece::matcher).filter(Matcher::matches)
+                .map(found -> variant(found.group(1))).toList();
+    }
+
+    /// The sealed value; empty if the request has none.
+    String text(Call call) {
         var text = new StringBuilder();
         for (int i = 0; i < PIECES_MAX && call.cookie(piece(i)) != null; i++) text.append(call.cookie(piece(i)));
+        return text.toString();
+    }
+
+    /// @return null if the request has no such cookie, or one that these nodes have not sealed
+    Map<String, Object> read(Call call) {
+        String text = text(call);
         if (text.isEmpty()) return null;
         try {
-            JWEObject sealed = JWEObject.parse(text.toString());
+            JWEObject sealed = JWEObject.parse(text);
             sealed.decrypt(new DirectDecrypter(key));
             return sealed.getPayload().toJSONObject();
         } catch (ParseException | JOSEException | RuntimeException _) {

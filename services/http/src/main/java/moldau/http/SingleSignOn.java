@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -37,7 +36,6 @@ public final class SingleSignOn {
     private static final String RENEW_HEADER = "Moldau-Renew";
     /// As the audit log calls it.
     private static final String MECHANISM = "OpenID Connect";
-    private static final Duration ATTEMPT_LIFE = Duration.ofMinutes(30);
     private static final int PROVIDER_REQUESTS_MAX = 32;
     private static final int ENDED_MAX = 10_000;
     /// The name of a page with its query. Nothing that matches can lead to another site.
@@ -45,7 +43,7 @@ public final class SingleSignOn {
 
     /// @param url the console's address as browsers see it, without a path
     /// @param secret the client's, which all nodes share
-    public record Setup(IdentityProvider provider, URI url, String secret, String scope) {
+    public record Setup(IdentityProvider provider, URI url, String secret) {
         @Override
         public String toString() {
             return "single sign-on for " + url;
@@ -91,7 +89,7 @@ public final class SingleSignOn {
     private final URI loginPage;
     private final TokenAccess tokens;
     private final Logins<?> logins;
-    private final SealedCookie attempts;
+    private final LoginAttempts attempts;
     private final SealedCookie sessions;
     /// A provider that hangs must not take the listener's threads. Anybody can try to log in, so those who have logged
     /// in do not wait for the same turns.
@@ -106,7 +104,7 @@ public final class SingleSignOn {
         this.loginPage = setup.url.resolve("/login");
         this.tokens = tokens;
         this.logins = logins;
-        this.attempts = new SealedCookie("attempt", setup.url, setup.secret);
+        this.attempts = new LoginAttempts(setup.url, setup.secret);
         this.sessions = new SealedCookie("session", setup.url, setup.secret);
     }
 
@@ -125,19 +123,19 @@ public final class SingleSignOn {
             next = loginPage + "?to=" + URLEncoder.encode(to, StandardCharsets.UTF_8);
         } else {
             Attempt attempt = Attempt.random();
-            next = ask(newcomers, () -> provider.loginPage(attempt, loginPage, setup.scope)).toString();
-            attempts.write(call, Map.of("state", attempt.state(), "nonce", attempt.nonce(),
-                    "verifier", attempt.verifier(), "to", to, "began", System.currentTimeMillis()));
+            next = ask(newcomers, () -> provider.loginPage(attempt, loginPage)).toString();
+            attempts.add(call, attempt, to);
         }
         call.json(json -> json.writeStartObject().writeStringProperty("next", next).writeEndObject());
     }
 
     private void finish(Call call) throws IOException {
         Given given = Given.of(call.body());
-        Map<String, Object> kept = attempts.read(call);
+        LoginAttempts.Begun begun;
         Session session;
         try {
-            session = redeem(call, given, kept);
+            begun = attempts.take(call, given.text("state", ""));
+            session = redeem(given, begun.attempt());
             sessions.write(call, session.values());
         } catch (Refusal e) {
             call.audit().loginFailed("", MECHANISM, e.getMessage());
@@ -147,17 +145,11 @@ public final class SingleSignOn {
         logins.logOut(call);
         call.audit().loggedIn(session.user, MECHANISM);
         call.json(json -> json.writeStartObject().writeStringProperty("user", session.user)
-                .writeStringProperty("to", (String) kept.get("to")).writeEndObject());
+                .writeStringProperty("to", begun.to()).writeEndObject());
     }
 
     /// @param given what the provider has put into the address
-    /// @param kept what [#begin] has left with the browser; null if nothing
-    private Session redeem(Call call, Given given, Map<String, Object> kept) {
-        if (kept == null || !kept.get("state").equals(given.text("state", ""))
-                || System.currentTimeMillis() - (Long) kept.get("began") > ATTEMPT_LIFE.toMillis()) {
-            throw new Refusal(403, "This login was not started in this browser, or is no longer valid; try again");
-        }
-        attempts.clear(call);
+    private Session redeem(Given given, Attempt attempt) {
         if (!given.text("iss", provider.issuer()).equals(provider.issuer())) {
             throw new Refusal(403, "The response comes from another identity provider");
         }
@@ -166,8 +158,6 @@ public final class SingleSignOn {
             throw new Refusal(403, "The identity provider did not log you in: " + Printable.escape(
                     given.text("error_description", given.text("error", "it gave no reason"))));
         }
-        var attempt = new Attempt((String) kept.get("state"), (String) kept.get("nonce"),
-                (String) kept.get("verifier"));
         Grant grant = ask(newcomers, () -> provider.redeem(attempt, code, loginPage));
         return session(HttpListener.random(), System.currentTimeMillis(), grant);
     }

@@ -43,8 +43,7 @@ class EverySettingTest {
     private static final Set<String> SHOWS_OR_JUDGES = Set.of("Protection", "GroupBounds", "GroupConfigs");
 
     /// Read settings of who logs in. What a node logs in with stands under its listener's prefix.
-    private static final Set<String> ASKING =
-            Set.of("moldau.wire.sasl.Credentials", "moldau.wire.sasl.TokenSource");
+    private static final Set<String> ASKING = Set.of("moldau.wire.sasl.Credentials");
 
     /// What is read of each table, by key.
     private final Set<String> ofTopics = new HashSet<>();

@@ -3,8 +3,8 @@ package moldau.base.os;
 import moldau.base.Clock;
 
 /// The machine's clocks.
-final class OsClock implements Clock {
-    static final OsClock CLOCK = new OsClock();
+public final class OsClock implements Clock {
+    public static final OsClock CLOCK = new OsClock();
 
     private OsClock() {}
 

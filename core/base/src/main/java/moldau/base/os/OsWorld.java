@@ -19,6 +19,7 @@ import moldau.base.Network;
 import moldau.base.OpenFiles;
 import moldau.base.Random;
 import moldau.base.UnpackLock;
+import moldau.base.Web;
 import moldau.base.Witness;
 import moldau.base.Work;
 import moldau.base.World;
@@ -143,8 +144,8 @@ public class OsWorld implements World, AutoCloseable {
     }
 
     @Override
-    public byte[] page(String url, List<String> headers, byte[] body) {
-        return Page.read(url, headers, body);
+    public Web web() {
+        return new OsWeb();
     }
 
     @Override

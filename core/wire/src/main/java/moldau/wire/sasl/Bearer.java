@@ -1,5 +1,6 @@
 package moldau.wire.sasl;
 
+import java.util.HashMap;
 import java.util.Map;
 import moldau.base.fault.Malformed;
 
@@ -35,6 +36,16 @@ public final class Bearer {
             if (part.regionMatches(true, 0, AUTH, 0, AUTH.length())) return part.substring(AUTH.length()).strip();
         }
         throw new Malformed("an OAUTHBEARER message without a token");
+    }
+
+    /// The extensions in a message, by their names.
+    public static Map<String, String> extensions(byte[] message) {
+        var extensions = new HashMap<String, String>();
+        for (String part : ScramText.text(message).split("\1")) {
+            String[] pair = part.split("=", 2);
+            if (pair.length == 2 && pair[0].matches("(?i)(?!auth$)[a-z]+")) extensions.put(pair[0], pair[1]);
+        }
+        return extensions;
     }
 
     /// For whom a client wants to act; empty for itself.

@@ -3,6 +3,7 @@ package moldau.wire.sasl;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import moldau.base.Random;
 import moldau.base.World;
 import moldau.base.settings.Secret;
 import moldau.base.settings.SecuritySettings;
@@ -32,8 +33,9 @@ public record Credentials(
         String mechanism = settings.get(SecuritySettings.SASL_MECHANISM);
         Optional<Secret> text = settings.find(SecuritySettings.SASL_JAAS_CONFIG);
         if (mechanism.equals(OAUTHBEARER)) {
-            Map<String, String> options = text.isEmpty() ? Map.of() : Jaas.entry(text.get().reveal()).options();
-            return of(TokenSource.of(world, settings, options));
+            Jaas.Entry entry = text.map(it -> Jaas.entry(it.reveal()))
+                    .orElseGet(() -> new Jaas.Entry(module(mechanism), Map.of()));
+            return of(world, settings, mechanism, entry);
         }
         if (text.isPresent()) return of(world, settings, mechanism, Jaas.entry(text.get().reveal()));
         Jaas.Entry entry = JaasFile.find(world::file, List.of("KafkaClient"), module(mechanism));
@@ -49,15 +51,24 @@ public record Credentials(
         return new Credentials(OAUTHBEARER, "", new Secret(""), false, tokens, null);
     }
 
+    /// The mechanism that logs in with these credentials.
+    ///
+    /// @param random for the nonces of SCRAM
+    public Mechanism toMechanism(Random random) {
+        return new BuiltInMechanism(this, random);
+    }
+
     /// The module that JAAS has for a mechanism, without its package.
     public static String module(String mechanism) {
         if (mechanism.equals(GSSAPI)) return "Krb5LoginModule";
+        if (mechanism.equals(OAUTHBEARER)) return "OAuthBearerLoginModule";
         return ScramMechanism.of(mechanism) != null ? "ScramLoginModule" : "PlainLoginModule";
     }
 
     /// @param settings say more of some mechanisms
     /// @throws IllegalArgumentException as above
     public static Credentials of(World world, Settings settings, String mechanism, Jaas.Entry entry) {
+        if (mechanism.equals(OAUTHBEARER)) return of(TokenSource.of(world, settings, entry.options()));
         boolean isScram = ScramMechanism.of(mechanism) != null;
         if (!isScram && !mechanism.equals("PLAIN") && !mechanism.equals(GSSAPI)) {
             throw new IllegalArgumentException("sasl.mechanism " + mechanism

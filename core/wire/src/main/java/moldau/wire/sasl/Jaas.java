@@ -30,6 +30,20 @@ public final class Jaas {
             return module.substring(module.lastIndexOf('.') + 1);
         }
 
+        /// Whether the module is one of those that come with Kafka, whose work needs no class.
+        public boolean isBuiltIn() {
+            return List.of("PlainLoginModule", "ScramLoginModule", "OAuthBearerLoginModule", "Krb5LoginModule")
+                    .contains(moduleName());
+        }
+
+        /// As a value of `sasl.jaas.config`, with its secrets.
+        public String text() {
+            var text = new StringBuilder(module + " required");
+            options.forEach((name, value) -> text.append(' ').append(name).append("=\"")
+                    .append(value.replace("\\", "\\\\").replace("\"", "\\\"")).append('"'));
+            return text.append(';').toString();
+        }
+
         /// @throws IllegalArgumentException if it is not there
         public String option(String name) {
             String value = options.get(name);

@@ -22,15 +22,22 @@ public final class JaasFile {
     /// @return null if there is none
     /// @throws IllegalArgumentException if the file cannot be understood
     public static Jaas.Entry find(Function<String, byte[]> files, List<String> sections, String module) {
+        return unexpanded(files, sections).stream().filter(entry -> entry.moduleName().equals(module)).findFirst()
+                .map(JaasFile::expanded).orElse(null);
+    }
+
+    /// All entries of the first of `sections` that is there.
+    ///
+    /// @throws IllegalArgumentException if the file cannot be understood
+    public static List<Jaas.Entry> section(Function<String, byte[]> files, List<String> sections) {
+        return unexpanded(files, sections).stream().map(JaasFile::expanded).toList();
+    }
+
+    private static List<Jaas.Entry> unexpanded(Function<String, byte[]> files, List<String> sections) {
         String file = System.getProperty(PROPERTY, "");
-        if (file.isEmpty()) return null;
+        if (file.isEmpty()) return List.of();
         Map<String, List<Jaas.Entry>> found = Jaas.sections(ScramText.text(files.apply(file)));
-        for (String each : sections) {
-            if (!found.containsKey(each)) continue;
-            for (Jaas.Entry entry : found.get(each)) if (entry.moduleName().equals(module)) return expanded(entry);
-            return null;
-        }
-        return null;
+        return sections.stream().filter(found::containsKey).findFirst().map(found::get).orElse(List.of());
     }
 
     /// As for the JDK, `${name}` in a value of the file is a system property, and `${/}` the separator of paths.

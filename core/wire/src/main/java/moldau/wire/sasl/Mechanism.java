@@ -2,7 +2,7 @@ package moldau.wire.sasl;
 
 import java.util.function.UnaryOperator;
 
-/// A SASL mechanism that a plug-in provides.
+/// A SASL mechanism with its credentials, for the end that logs in.
 public interface Mechanism {
     /// The name by which brokers know it, such as `AWS_MSK_IAM`.
     String name();
@@ -12,4 +12,13 @@ public interface Mechanism {
     /// @return a function from each message of the broker to the answer, which is null when authentication is
     ///     complete; its first argument is empty
     UnaryOperator<byte[]> begin(String host);
+
+    /// Logins with the same lane take turns, so that a mechanism that waits for its credentials holds only one thread.
+    /// Null lets them run in parallel.
+    default Object lane() {
+        return this;
+    }
+
+    /// Lets go of what a plug-in holds for it. Does not block.
+    default void release() {}
 }

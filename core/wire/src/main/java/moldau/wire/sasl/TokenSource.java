@@ -1,12 +1,14 @@
 package moldau.wire.sasl;
 
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import moldau.base.Saturating;
+import moldau.base.Web;
 import moldau.base.World;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
+import moldau.base.fault.WebFault;
 import moldau.base.settings.Secret;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
@@ -16,21 +18,27 @@ import moldau.base.settings.Settings;
 public final class TokenSource implements Bearer.Supplier {
     /// Asked for anew this long before it ends.
     private static final long SPARE_MS = 60_000;
+    /// Connections that have waited for a failed request share its failure, and do not each repeat all its attempts.
+    private static final long FAILURE_KEPT_MS = 100;
+    private static final String EXTENSION = "extension_";
 
     private final World world;
-    private final String url;
-    private final String id;
-    private final Secret secret;
-    private final String scope;
+    /// Null if the URL names a file.
+    private final ProviderHttp provider;
+    private final Web.Request request;
+    private final Map<String, String> extensions = new TreeMap<>();
     private String token = "";
     private long expiresAtMs;
+    private WebFault failure;
+    private long failedAtMs;
 
-    private TokenSource(World world, String url, String id, Secret secret, String scope) {
+    private TokenSource(World world, ProviderHttp provider, Web.Request request, Map<String, String> options) {
         this.world = world;
-        this.url = url;
-        this.id = id;
-        this.secret = secret;
-        this.scope = scope;
+        this.provider = provider;
+        this.request = request;
+        options.forEach((name, value) -> {
+            if (name.startsWith(EXTENSION)) extensions.put(name.substring(EXTENSION.length()), value);
+        });
     }
 
     /// @param options of the JAAS entry, which count where the settings say nothing
@@ -42,35 +50,48 @@ public final class TokenSource implements Bearer.Supplier {
                     "sasl.oauthbearer.token.endpoint.url is missing: set it to the URL that issues tokens");
         }
         Urls.check("sasl.oauthbearer.token.endpoint.url", url);
+        if (Urls.isFile(url)) return new TokenSource(world, null, new Web.Request(url, Map.of(), null), options);
+        var reach = new ProviderOptions(options, world::file);
+        var form = new StringBuilder("grant_type=client_credentials");
+        String scope = settings.find(SecuritySettings.SASL_OAUTHBEARER_SCOPE).orElse(options.getOrDefault("scope", ""));
+        if (!scope.isEmpty()) form.append("&scope=").append(encoded(scope));
+        reach.parameters().forEach((name, value) ->
+                form.append('&').append(encoded(name)).append('=').append(encoded(value)));
+        var headers = Map.of("Authorization", authorization(settings, options), "Accept", "application/json",
+                "Content-Type", "application/x-www-form-urlencoded");
+        return new TokenSource(world, new ProviderHttp(world.web(), world.clock(), reach, settings),
+                new Web.Request(url, headers, ScramText.utf8(form.toString())), options);
+    }
+
+    private static String authorization(Settings settings, Map<String, String> options) {
         String id = settings.find(SecuritySettings.SASL_OAUTHBEARER_CLIENT_CREDENTIALS_CLIENT_ID)
                 .orElse(options.getOrDefault("clientId", ""));
         Secret secret = settings.find(SecuritySettings.SASL_OAUTHBEARER_CLIENT_CREDENTIALS_CLIENT_SECRET)
                 .orElse(new Secret(options.getOrDefault("clientSecret", "")));
-        if (id.isEmpty() && !url.startsWith("file:")) {
+        if (id.isEmpty()) {
             throw new IllegalArgumentException("sasl.oauthbearer.client.credentials.client.id is missing");
         }
-        String scope = settings.find(SecuritySettings.SASL_OAUTHBEARER_SCOPE).orElse(options.getOrDefault("scope", ""));
-        if (settings.get(SecuritySettings.SASL_OAUTHBEARER_HEADER_URLENCODE)) {
-            return new TokenSource(world, url, encoded(id), new Secret(encoded(secret.reveal())), scope);
-        }
-        return new TokenSource(world, url, id, secret, scope);
+        boolean encodes = settings.get(SecuritySettings.SASL_OAUTHBEARER_HEADER_URLENCODE);
+        String pair = encodes ? encoded(id) + ":" + encoded(secret.reveal()) : id + ":" + secret.reveal();
+        return "Basic " + Base64.getEncoder().encodeToString(ScramText.utf8(pair));
     }
 
     @Override
     public byte[] firstMessage() {
-        return Bearer.message(token());
+        return Bearer.message(token(), extensions);
     }
 
     /// A token that is good for a while or, if the provider fails, the last one until it expires. Blocks.
     ///
     /// @throws Malformed if there is none
-    /// @throws DiskFault if it cannot be had
+    /// @throws DiskFault if the file cannot be read
+    /// @throws WebFault if the provider gives none
     public synchronized String token() {
         if (lasts(SPARE_MS)) return token;
-        if (url.startsWith("file:")) return ScramText.text(Urls.read(world, url, List.of(), null)).strip();
+        if (provider == null) return Urls.readFile(world, request.url()).strip();
         try {
             renew();
-        } catch (Malformed | DiskFault none) {
+        } catch (Malformed | WebFault none) {
             // Programs end on a failed authentication, so a short outage of the provider must not cause one.
             if (!lasts(0)) throw none;
         }
@@ -82,15 +103,31 @@ public final class TokenSource implements Bearer.Supplier {
     }
 
     private void renew() {
-        String basic = Base64.getEncoder().encodeToString(ScramText.utf8(id + ":" + secret.reveal()));
-        String body = "grant_type=client_credentials" + (scope.isEmpty() ? "" : "&scope=" + encoded(scope));
-        Map<String, Object> answer = JsonValue.object(ScramText.text(Urls.read(world, url, List.of(
-                "Authorization", "Basic " + basic, "Accept", "application/json",
-                "Content-Type", "application/x-www-form-urlencoded"), ScramText.utf8(body))));
-        if (!(answer.get("access_token") instanceof String issued)) throw new Malformed(url + " issued no token");
-        long lifetimeMs = answer.get("expires_in") instanceof Double seconds ? (long) (seconds * 1_000) : 0;
+        Map<String, Object> answer = JsonValue.object(ask());
+        if (!(answer.getOrDefault("access_token", answer.get("id_token")) instanceof String issued)) {
+            throw new Malformed(request + " issued no token");
+        }
+        long lifetimeMs = switch (answer.get("expires_in")) {
+            case Double seconds -> (long) (seconds * 1_000);
+            // The first version of Entra ID's endpoint sends a string.
+            case String seconds when seconds.matches("\\d{1,9}") -> Long.parseLong(seconds) * 1_000;
+            case null, default -> 0;
+        };
         token = issued;
         expiresAtMs = Saturating.plus(world.clock().nowMs(), lifetimeMs);
+    }
+
+    private String ask() {
+        // No connection waits for retries while there is a token that it can use.
+        if (lasts(0)) return provider.read(request, ProviderHttp.Retry.NEVER);
+        if (failure != null && world.clock().nowMs() - failedAtMs < FAILURE_KEPT_MS) throw failure;
+        try {
+            return provider.read(request, ProviderHttp.Retry.ALWAYS);
+        } catch (WebFault e) {
+            failure = e;
+            failedAtMs = world.clock().nowMs();
+            throw e;
+        }
     }
 
     /// As forms are written (RFC 3986).

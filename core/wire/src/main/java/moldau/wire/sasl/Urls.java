@@ -1,6 +1,6 @@
 package moldau.wire.sasl;
 
-import java.util.List;
+import java.util.stream.Stream;
 import moldau.base.World;
 
 /// Where settings may send us for tokens and keys: only to what `-D` options of this process allow, as in Apache
@@ -17,20 +17,24 @@ public final class Urls {
         if (!url.startsWith(FILES) && !url.startsWith("https://") && !url.startsWith("http://")) {
             throw new IllegalArgumentException(key + " must be an https, http or file URL: " + url);
         }
-        List<String> allowed = List.of(System.getProperty(ALLOWED, "").split(","));
-        if (allowed.stream().map(String::strip).anyMatch(url::equals)) return;
+        if (isAllowed(url)) return;
         throw new IllegalArgumentException(url + " is not allowed. Update system property '" + ALLOWED + "' to allow "
                 + url);
     }
 
-    /// What is there. Blocks.
+    static boolean isAllowed(String url) {
+        return Stream.of(System.getProperty(ALLOWED, "").split(",")).map(String::strip).anyMatch(url::equals);
+    }
+
+    public static boolean isFile(String url) {
+        return url.startsWith(FILES);
+    }
+
+    /// The text at a `file:` URL. Blocks.
     ///
-    /// @param headers names and values in turn
-    /// @param body to be sent; null for none
-    /// @throws moldau.base.fault.DiskFault if it cannot be had
-    public static byte[] read(World world, String url, List<String> headers, byte[] body) {
-        if (!url.startsWith(FILES)) return world.page(url, headers, body);
+    /// @throws moldau.base.fault.DiskFault if it cannot be read
+    public static String readFile(World world, String url) {
         String path = url.substring(FILES.length());
-        return world.file(path.startsWith("//") ? path.substring(2) : path);
+        return ScramText.text(world.file(path.startsWith("//") ? path.substring(2) : path));
     }
 }

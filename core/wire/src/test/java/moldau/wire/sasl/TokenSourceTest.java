@@ -12,7 +12,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import moldau.base.fault.DiskFault;
+import moldau.base.fault.WebFault;
 import moldau.base.os.LibraryWorld;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
@@ -44,15 +44,15 @@ class TokenSourceTest {
         }
     }
 
-    /// A token that lasts less than a minute is due for renewal at once.
+    /// A token that lasts less than a minute is due for renewal at once. An empty answer is a busy provider.
     @Test
     void aTokenThatCannotBeRenewedServesUntilItExpires() throws IOException {
-        var answers = new ConcurrentLinkedQueue<>(List.of("{\"access_token\":\"first\",\"expires_in\":59}", "",
-                "{\"access_token\":\"second\",\"expires_in\":0}", ""));
+        var answers = new ConcurrentLinkedQueue<>(List.of("", "{\"access_token\":\"first\",\"expires_in\":59}", "",
+                "{\"access_token\":\"second\",\"expires_in\":0}", "{}"));
         HttpServer provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         provider.createContext("/", exchange -> {
             String answer = answers.remove();
-            exchange.sendResponseHeaders(answer.isEmpty() ? 503 : 200, 0);
+            exchange.sendResponseHeaders(answer.isEmpty() ? 503 : answer.equals("{}") ? 401 : 200, 0);
             exchange.getResponseBody().write(answer.getBytes(UTF_8));
             exchange.close();
         });
@@ -64,7 +64,7 @@ class TokenSourceTest {
             assertEquals("first", source.token());
             assertEquals("first", source.token());
             assertEquals("second", source.token());
-            assertThrows(DiskFault.class, source::token);
+            assertThrows(WebFault.class, source::token);
         } finally {
             System.clearProperty(ALLOWED);
             provider.stop(0);

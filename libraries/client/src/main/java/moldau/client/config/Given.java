@@ -22,6 +22,9 @@ import moldau.client.common.config.types.Password;
 /// The settings that a program passes to a client with Kafka's API. They can be any objects, and can name classes. The
 /// engine takes only strings.
 public final class Given {
+    /// The key of the object by which the clients in a node's process log in as that node. It is not for users.
+    public static final String NODE_LOGIN = "moldau.internal.node.login";
+
     /// The text by which the plug-ins of a connection find the objects among the settings: see [#withObjects].
     private static final String TICKET = "moldau.given.objects";
     /// An entry lasts as long as some settings hold its key.
@@ -55,7 +58,7 @@ public final class Given {
     ///
     /// @return the strings
     public static Map<String, String> attach(Map<String, String> texts, Map<String, Object> objects) {
-        if (texts.containsKey(SecurityKeys.SSL_ENGINE_FACTORY_CLASS)
+        if (objects.containsKey(NODE_LOGIN) || texts.containsKey(SecurityKeys.SSL_ENGINE_FACTORY_CLASS)
                 || texts.containsKey(SecurityKeys.SASL_CLIENT_CALLBACK_HANDLER_CLASS)
                 || texts.containsKey(SecurityKeys.SASL_LOGIN_CALLBACK_HANDLER_CLASS)) {
             String ticket = Long.toString(TICKETS.incrementAndGet());

@@ -16,15 +16,12 @@ public final class IgnoredClientSettings {
                     + " token from a file; assertions need a plug-in in sasl.oauthbearer.jwt.retriever.class",
             "sasl.oauthbearer.jwks.", BROKERS_ONLY,
             "sasl.oauthbearer.expected.", BROKERS_ONLY,
-            "sasl.oauthbearer.allow.", BROKERS_ONLY,
-            "sasl.login.retry.", "a token request that fails is repeated with the next connection"))
+            "sasl.oauthbearer.allow.", BROKERS_ONLY))
             .and(BROKERS_ONLY, SecuritySettings.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS)
             .and("the client logs in by itself, with the login module of sasl.jaas.config",
                     SecuritySettings.SASL_LOGIN_CLASS)
             .and("the client renews Kerberos tickets itself and starts no program",
                     SecuritySettings.SASL_KERBEROS_KINIT_CMD)
-            .and("the identity provider has 10 seconds to accept a connection and 10 seconds to answer",
-                    SecuritySettings.SASL_LOGIN_CONNECT_TIMEOUT_MS, SecuritySettings.SASL_LOGIN_READ_TIMEOUT_MS)
             .and("a token is refreshed when a connection needs one, and not in the background",
                     SecuritySettings.SASL_LOGIN_REFRESH_BUFFER_SECONDS,
                     SecuritySettings.SASL_LOGIN_REFRESH_MIN_PERIOD_SECONDS,

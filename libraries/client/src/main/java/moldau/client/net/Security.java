@@ -9,6 +9,7 @@ import moldau.base.tls.TlsEngines;
 import moldau.base.tls.TlsIdentity;
 import moldau.base.tls.TlsNetwork;
 import moldau.client.config.ConnectionSettings;
+import moldau.client.config.Given;
 import moldau.wire.sasl.Bearer;
 import moldau.wire.sasl.Credentials;
 import moldau.wire.sasl.Mechanism;
@@ -23,8 +24,7 @@ final class Security {
     /// @throws IllegalArgumentException if settings ask for what is not there
     Network network(World world, Settings settings) {
         String protocol = settings.get(ConnectionSettings.SECURITY_PROTOCOL).toUpperCase(Locale.ROOT);
-        if (!protocol.equals("PLAINTEXT") && SecurityPlugins.areNamed(settings)) plugins =
-                new SecurityPlugins(settings);
+        if (!protocol.equals("PLAINTEXT")) loadPlugins(settings);
         return switch (protocol) {
             case "PLAINTEXT" -> plain(world, settings);
             case "SSL" -> encrypted(world, settings);
@@ -32,6 +32,10 @@ final class Security {
             case "SASL_SSL" -> authenticated(encrypted(world, settings), world, settings);
             default -> throw new IllegalArgumentException("security.protocol " + protocol + " is not valid");
         };
+    }
+
+    void loadPlugins(Settings settings) {
+        if (SecurityPlugins.areNamed(settings)) plugins = new SecurityPlugins(settings);
     }
 
     /// Socket buffers that are not set are left to the operating system, which grows them with the traffic.
@@ -47,14 +51,19 @@ final class Security {
     }
 
     private Network authenticated(Network inner, World world, Settings settings) {
+        return new SaslNetwork(inner, world.work(), mechanism(world, settings));
+    }
+
+    Mechanism mechanism(World world, Settings settings) {
+        if (Given.withObjects(settings.given()).get(Given.NODE_LOGIN) instanceof Mechanism ofNode) return ofNode;
         Mechanism provided = plugins == null ? null : plugins.mechanism();
-        if (provided != null) return new SaslNetwork(inner, world, provided);
+        if (provided != null) return provided;
         if (!settings.find(SecuritySettings.SASL_CLIENT_CALLBACK_HANDLER_CLASS).orElse("").isEmpty()) {
             LoggerFactory.getLogger(Security.class).warn("{} has no effect with the built-in mechanism {}.",
                     SecuritySettings.SASL_CLIENT_CALLBACK_HANDLER_CLASS.key(),
                     settings.get(SecuritySettings.SASL_MECHANISM));
         }
-        return new SaslNetwork(inner, world, credentials(world, settings));
+        return credentials(world, settings).toMechanism(world.random());
     }
 
     private Credentials credentials(World world, Settings settings) {

@@ -39,8 +39,6 @@ import org.slf4j.LoggerFactory;
 final class SecurityPlugins {
     private static final List<Setting<String>> SETTINGS = List.of(SecuritySettings.SSL_ENGINE_FACTORY_CLASS,
             SecuritySettings.SASL_LOGIN_CALLBACK_HANDLER_CLASS, SecuritySettings.SECURITY_PROVIDERS);
-    private static final List<String> KAFKAS_MODULES =
-            List.of("PlainLoginModule", "ScramLoginModule", "OAuthBearerLoginModule", "Krb5LoginModule");
 
     private final Settings settings;
     private final Map<String, Object> values;
@@ -69,7 +67,7 @@ final class SecurityPlugins {
     private static boolean hasOwnPasswordModule(Settings settings) {
         if (!usesSasl(settings) || !takesPassword(settings.get(SecuritySettings.SASL_MECHANISM))) return false;
         return settings.find(SecuritySettings.SASL_JAAS_CONFIG).map(text -> Jaas.entry(text.reveal()))
-                .filter(entry -> !KAFKAS_MODULES.contains(entry.moduleName()))
+                .filter(entry -> !entry.isBuiltIn())
                 .map(entry -> NamedClass.find(entry.module())).isPresent();
     }
 

@@ -2,10 +2,16 @@ package moldau.broker.config;
 
 import static moldau.base.settings.Setting.ofString;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import moldau.base.settings.Secret;
+import moldau.base.settings.SecurityKeys;
+import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Setting;
 import moldau.base.settings.SettingTable;
 import moldau.base.settings.Settings;
+import moldau.wire.sasl.ProviderOptions;
 
 /// Single sign-on by OpenID Connect, and what a node reads from tokens. See [BrokerSettings].
 public final class OidcSettings {
@@ -16,6 +22,13 @@ public final class OidcSettings {
             TABLE.add(ofString("moldau.oidc.issuer", "").internal()
                     .note("URL of the OpenID Connect provider for single sign-on. OAUTHBEARER listeners take their "
                             + "keys and their expected issuer from it."));
+    public static final Setting<List<String>> EXTRA_ISSUERS =
+            TABLE.add(Setting.ofList("moldau.oidc.extra.issuers").internal()
+                    .note("URLs of further providers whose tokens are accepted, each with its own keys. Their users "
+                            + "and groups share one set of names."));
+    public static final Setting<String> AUDIENCE_CLAIM =
+            TABLE.add(ofString("moldau.oidc.audience.claim", "aud").nonEmpty().internal()
+                    .note("The claim of a token that must hold the expected audience; `client_id` for Cognito."));
     public static final Setting<String> GROUPS_CLAIM =
             TABLE.add(ofString("moldau.oidc.groups.claim", "groups").internal()
                     .note("The claim of a token that lists the user's groups, or a path such as "
@@ -36,8 +49,45 @@ public final class OidcSettings {
     public static final Setting<String> SCOPE =
             TABLE.add(ofString("moldau.oidc.scope", "openid").internal()
                     .note("The scopes that the console asks for, separated by spaces."));
+    public static final Setting<String> LISTENER =
+            TABLE.add(ofString("moldau.oidc.listener", "").internal()
+                    .note("The OAUTHBEARER listener that the console's single sign-on uses; empty for the first one "
+                            + "that expects `moldau.oidc.issuer`."));
+    public static final Setting<String> PARAMETERS =
+            TABLE.add(ofString(ProviderOptions.PARAMETERS, "").internal()
+                    .note("Further parameters for the identity provider, as in `audience=kafka&organization=shop`."));
+    public static final Setting<String> PROXY =
+            TABLE.add(ofString(ProviderOptions.PROXY, "").internal()
+                    .note("The HTTP proxy for requests to identity providers, as `http://HOST:PORT`; empty for the "
+                            + "JVM's."));
+    public static final Setting<String> TRUSTSTORE_LOCATION =
+            TABLE.add(ofString("moldau.oidc.truststore.location", "").internal()
+                    .note("A PEM, JKS or PKCS12 file with the CAs of identity providers; empty for the JVM's."));
+    public static final Setting<Secret> TRUSTSTORE_PASSWORD =
+            TABLE.add(Setting.ofPassword("moldau.oidc.truststore.password").internal()
+                    .note("The password of that file, if it has one."));
 
     private OidcSettings() {}
+
+    /// Returns the options of a JAAS entry, with the node's settings where the entry says nothing. See
+    /// [ProviderOptions].
+    public static Map<String, String> providerOptions(Settings settings, Map<String, String> jaas) {
+        var options = new HashMap<>(jaas);
+        options.putIfAbsent(ProviderOptions.PROXY, settings.get(PROXY));
+        options.putIfAbsent(ProviderOptions.PARAMETERS, settings.get(PARAMETERS));
+        if (jaas.keySet().stream().noneMatch(key -> key.startsWith("ssl.truststore."))) {
+            options.put(SecurityKeys.SSL_TRUSTSTORE_LOCATION, settings.get(TRUSTSTORE_LOCATION));
+            settings.find(TRUSTSTORE_PASSWORD)
+                    .ifPresent(it -> options.put(SecurityKeys.SSL_TRUSTSTORE_PASSWORD, it.reveal()));
+        }
+        return options;
+    }
+
+    /// The issuer that a listener with these settings expects in tokens; empty for any.
+    public static String expectedIssuer(Settings own) {
+        return own.find(SecuritySettings.SASL_OAUTHBEARER_EXPECTED_ISSUER).filter(it -> !it.isEmpty())
+                .orElse(own.get(ISSUER));
+    }
 
     /// Whether single sign-on is set up.
     public static boolean isOn(Settings settings) {

@@ -11,8 +11,24 @@ public final class PluginSettings {
     private static final Set<String> BUILT_IN = Set.of(
             AccessSettings.STANDARD_AUTHORIZER, ReplicationSettings.RACK_AWARE,
             AccessSettings.PRINCIPAL_BUILDER_CLASS.preset(), BrokerSettings.METRIC_REPORTERS.preset().getFirst());
+    /// Apache Kafka's own classes for TLS and logins. Their packages differ between its releases.
+    private static final Set<String> BUILT_IN_SECURITY = Set.of(
+            "BrokerJwtValidator", "ClientCredentialsJwtRetriever", "ClientJwtValidator",
+            "CommonNameLoggingSslEngineFactory", "DefaultJwtRetriever", "DefaultJwtValidator",
+            "DefaultSslEngineFactory", "FileJwtRetriever", "OAuthBearerLoginCallbackHandler",
+            "OAuthBearerUnsecuredLoginCallbackHandler", "OAuthBearerUnsecuredValidatorCallbackHandler",
+            "OAuthBearerValidatorCallbackHandler", "PlainServerCallbackHandler", "SaslServerCallbackHandler",
+            "ScramServerCallbackHandler");
 
     private PluginSettings() {}
+
+    /// Whether the value of a setting names a class that would have to be loaded.
+    public static boolean isPlugin(String value) {
+        String name = value.strip();
+        boolean isBuiltIn = BUILT_IN.contains(name) || name.startsWith("org.apache.kafka.common.security.")
+                && BUILT_IN_SECURITY.contains(name.substring(name.lastIndexOf('.') + 1));
+        return !name.isEmpty() && !isBuiltIn;
+    }
 
     /// Whether the operator allows classes to be loaded.
     public static boolean hasFolder(Settings settings) {
@@ -23,17 +39,17 @@ public final class PluginSettings {
     public static List<String> classes(Settings settings, Setting<?> setting) {
         var names = new ArrayList<String>();
         for (String each : settings.text(setting).orElse("").split(",")) {
-            if (!each.isBlank() && !BUILT_IN.contains(each.strip())) names.add(each.strip());
+            if (isPlugin(each)) names.add(each.strip());
         }
         return names;
     }
 
-    /// A sentence for each that is asked for in vain, for want of the folder. An authorizer is not among them: without
-    /// that a node does not start.
+    /// A sentence for each that is asked for in vain, for want of the folder. Those that decide who gets in are not
+    /// among them: without those a node does not start.
     static List<String> warnings(Settings settings) {
         if (hasFolder(settings)) return List.of();
         var warnings = new ArrayList<String>();
-        for (Setting<?> each : List.of(AccessSettings.PRINCIPAL_BUILDER_CLASS,
+        for (Setting<?> each : List.of(
                 BrokerSettings.CREATE_TOPIC_POLICY_CLASS_NAME, BrokerSettings.ALTER_CONFIG_POLICY_CLASS_NAME,
                 BrokerSettings.CLIENT_QUOTA_CALLBACK_CLASS, BrokerSettings.METRIC_REPORTERS,
                 ReplicationSettings.REPLICA_SELECTOR_CLASS)) {

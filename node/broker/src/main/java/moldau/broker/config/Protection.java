@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Pattern;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
@@ -32,8 +33,12 @@ final class Protection {
         var protection = new Protection(settings);
         protection.checkCertificates();
         protection.checkAuthorizer();
-        protection.checkGuard(AccessSettings.SASL_SERVER_CALLBACK_HANDLER_CLASS, "which credentials are valid");
-        protection.checkGuard(SecuritySettings.SSL_ENGINE_FACTORY_CLASS, "which certificates are trusted");
+        protection.checkLoaded(AccessSettings.SASL_SERVER_CALLBACK_HANDLER_CLASS, "which credentials are valid");
+        protection.checkLoaded(SecuritySettings.SASL_OAUTHBEARER_JWT_VALIDATOR_CLASS, "which tokens are valid");
+        protection.checkLoaded(AccessSettings.PRINCIPAL_BUILDER_CLASS, "which principal a client has");
+        protection.checkAbsent(SecuritySettings.SSL_ENGINE_FACTORY_CLASS, "which certificates are trusted");
+        protection.checkAbsent(SecuritySettings.SECURITY_PROVIDERS, "which algorithms check certificates and logins");
+        protection.checkHandlerKeys();
         return List.copyOf(protection.complaints);
     }
 
@@ -60,16 +65,39 @@ final class Protection {
         return false;
     }
 
-    /// Apache Kafka's own classes do what a node does without them. Any other may refuse clients that a node accepts.
-    private void checkGuard(Setting<String> plugIn, String decision) {
-        settings.given().forEach((key, text) -> {
-            boolean isIt = key.equals(plugIn.key())
-                    || key.startsWith("listener.name.") && key.endsWith("." + plugIn.key());
-            if (!isIt || text.isBlank() || text.strip().startsWith("org.apache.kafka.")) return;
-            complaints.add(key + " names a plug-in that decides " + decision + " (" + text.strip() + "). Moldau does"
-                    + " not load it, and could accept clients that the plug-in would refuse. Remove the setting and"
-                    + " configure the built-in authentication instead.");
-        });
+    /// The keys under which a setting names a plug-in, for the node or for a listener.
+    private List<String> pluginKeys(Setting<String> setting) {
+        return settings.given().keySet().stream().filter(key -> key.equals(setting.key())
+                        || key.startsWith("listener.name.") && key.endsWith("." + setting.key()))
+                .filter(key -> PluginSettings.isPlugin(settings.given().get(key))).toList();
+    }
+
+    private void checkLoaded(Setting<String> setting, String decision) {
+        if (PluginSettings.hasFolder(settings)) return;
+        refuse(setting, decision, "Set " + BrokerSettings.MOLDAU_PLUGINS.key() + " to the directory with its jars.");
+    }
+
+    private void checkAbsent(Setting<String> setting, String decision) {
+        refuse(setting, decision, "Moldau loads no plug-ins of this kind. Remove the setting and configure the built-in"
+                + " authentication instead.");
+    }
+
+    private void refuse(Setting<String> setting, String decision, String remedy) {
+        for (String key : pluginKeys(setting)) {
+            complaints.add(key + " names a plug-in that decides " + decision + " (" + settings.given().get(key).strip()
+                    + "). Without it, the node could accept clients that the plug-in would refuse. " + remedy);
+        }
+    }
+
+    /// A handler under any other key would never be asked.
+    private void checkHandlerKeys() {
+        String plain = AccessSettings.SASL_SERVER_CALLBACK_HANDLER_CLASS.key();
+        String prefix = "listener\\.name\\.[^A-Z]+\\.(plain|oauthbearer|scram-sha-(256|512))\\.";
+        for (String key : pluginKeys(AccessSettings.SASL_SERVER_CALLBACK_HANDLER_CLASS)) {
+            if (key.matches(prefix + Pattern.quote(plain))) continue;
+            complaints.add(key + " names a handler that would not be asked. A handler belongs to one listener and to"
+                    + " PLAIN, SCRAM or OAUTHBEARER, both in lower case: listener.name.external.plain." + plain + ".");
+        }
     }
 
     private void checkAuthorizer() {

@@ -28,7 +28,6 @@ public final class WithoutEffect {
             "records are written together at the end of the event loop iteration that created them";
     private static final String LOOPS =
             "the event loops do this work, and moldau.loops sets their number";
-    private static final String NOT_ASKING = "only clients authenticate with OAUTHBEARER, nodes do not";
     private static final String NO_WARM_UP = "streams groups assign no warm-up tasks";
     private static final String ANY_KEYS = "a keystore can be replaced by one with any other name";
 
@@ -70,19 +69,12 @@ public final class WithoutEffect {
                     "brokers reach the remote log metadata through their inter-broker listener"),
             Map.entry(AccessSettings.DELEGATION_TOKEN_EXPIRY_CHECK_INTERVAL_MS.key(),
                     "expired tokens are removed when new ones are created"),
-            Map.entry(SecuritySettings.SASL_CLIENT_CALLBACK_HANDLER_CLASS.key(), NO_PLUG_INS),
-            Map.entry(AccessSettings.SASL_SERVER_CALLBACK_HANDLER_CLASS.key(), NO_PLUG_INS),
-            Map.entry(SecuritySettings.SASL_LOGIN_CALLBACK_HANDLER_CLASS.key(), NO_PLUG_INS),
+            Map.entry(SecuritySettings.SASL_CLIENT_CALLBACK_HANDLER_CLASS.key(),
+                    "nodes log in to each other with the built-in mechanisms"),
             Map.entry(SecuritySettings.SASL_LOGIN_CLASS.key(), NO_PLUG_INS),
-            Map.entry("sasl.login.", NOT_ASKING),
-            Map.entry("sasl.oauthbearer.assertion.", NOT_ASKING),
-            Map.entry("sasl.oauthbearer.client.credentials.", NOT_ASKING),
-            Map.entry("sasl.oauthbearer.jwks.endpoint.retry.",
-                    "keys that cannot be fetched are requested again every minute"),
-            Map.entry("sasl.oauthbearer.jwt.", NO_PLUG_INS),
-            Map.entry(SecuritySettings.SASL_OAUTHBEARER_SCOPE.key(), "a token's subject is used, and its scope is not"),
+            Map.entry("sasl.login.refresh.", "a node gets a new token when a connection needs one"),
+            Map.entry("sasl.oauthbearer.assertion.", "only a plug-in in sasl.oauthbearer.jwt.retriever.class reads it"),
             Map.entry("sasl.oauthbearer.scope.", "a token's subject is used, and its scope is not"),
-            Map.entry("sasl.oauthbearer.token.", NOT_ASKING),
             Map.entry(SecuritySettings.SASL_KERBEROS_KINIT_CMD.key(),
                     "nodes renew their Kerberos tickets themselves and start no program"),
             Map.entry(SecuritySettings.SASL_JAAS_CONFIG.key(),

@@ -16,6 +16,8 @@ import moldau.broker.partition.Component;
 import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
+import moldau.broker.plugin.NodePlugins;
+import moldau.broker.security.OutgoingLogins;
 import moldau.broker.storage.AssignedPartitions;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.ClusterImage;
@@ -42,6 +44,7 @@ public final class MirrorLoop implements Component {
     private final GuardedJob job;
     private final AbandonedTopics abandoned;
     private final CredentialFiles files;
+    private final OutgoingLogins logins;
     /// Why the security settings of a mirror cannot be used.
     private final Map<String, String> unusable = new TreeMap<>();
     private Sorted<String, String> settings = Sorted.empty();
@@ -59,7 +62,7 @@ public final class MirrorLoop implements Component {
     /// @param node the broker's own settings
     /// @param managesHere whether this is the event loop that runs the managers
     public record Parts(World world, Settings node, Brokers.Self self, ControllerChannel controller, MirrorBoard board,
-            boolean managesHere) {}
+            boolean managesHere, NodePlugins plugins) {}
 
     public MirrorLoop(Parts parts, Shard shard, AssignedPartitions assigned) {
         this.parts = parts;
@@ -68,6 +71,7 @@ public final class MirrorLoop implements Component {
         this.job = new GuardedJob(shard, "mirroring", this::forget, this::resume);
         this.abandoned = new AbandonedTopics(shard, job);
         this.files = new CredentialFiles(parts.world(), shard, parts.node());
+        this.logins = new OutgoingLogins(parts.world(), parts.plugins());
     }
 
     /// The next tick connects again. Every round and every fetch begins from what the two clusters have.
@@ -192,7 +196,7 @@ public final class MirrorLoop implements Component {
     private SourceCluster connect(MirrorDefinition mirror) {
         if (unusable.containsKey(mirror.name())) return null;
         try {
-            return new SourceCluster(parts.world(), shard.loop(), mirror, shard.containment().ofLinks());
+            return new SourceCluster(parts.world(), logins, shard.loop(), mirror, shard.containment().ofLinks());
         } catch (IllegalArgumentException | UncheckedIOException | DiskFault wrong) {
             // The reason may quote the file, which only the broker's operator may see.
             if (mirror.hasCredentialsFile()) LOG.error("Mirror {}: {}{}", mirror.name(), UNUSABLE, wrong.getMessage());

@@ -20,6 +20,7 @@ import moldau.base.settings.Settings;
 import moldau.base.tls.TlsIdentity;
 import moldau.base.tls.TlsNetwork;
 import moldau.broker.remote.Peers;
+import moldau.broker.security.OutgoingLogins;
 import moldau.log.TopicPartition;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
@@ -31,8 +32,7 @@ import moldau.wire.message.MetadataResponse;
 import moldau.wire.message.Request;
 import moldau.wire.message.Response;
 import moldau.wire.mirror.MirrorDefinition;
-import moldau.wire.sasl.Credentials;
-import moldau.wire.sasl.SaslNetwork;
+import moldau.wire.sasl.Mechanism;
 
 /// The source of one mirror as one event loop sees it: its brokers, its topics and their leaders.
 ///
@@ -52,6 +52,8 @@ final class SourceCluster implements BrokerCalls {
     private final Peers peers;
     private final Map<Integer, Endpoint> brokers = new TreeMap<>();
     private final Map<String, Topic> topics = new TreeMap<>();
+    /// Null without SASL.
+    private Mechanism login;
     private int turn;
 
     record Leader(int broker, int epoch) {}
@@ -70,14 +72,14 @@ final class SourceCluster implements BrokerCalls {
     }
 
     /// @throws IllegalArgumentException if the mirror's security settings cannot be used
-    SourceCluster(World world, Loop loop, MirrorDefinition definition, Guard bugs) {
+    SourceCluster(World world, OutgoingLogins logins, Loop loop, MirrorDefinition definition, Guard bugs) {
         this.definition = definition;
-        this.way = new Link.Way(network(world, definition.client(), bugs), loop, world.clock(),
+        this.way = new Link.Way(network(world, logins, definition.client(), bugs), loop, world.clock(),
                 "moldau-mirror-" + definition.name(), ANSWER_MS, bugs);
         this.peers = new Peers(way);
     }
 
-    private static Network network(World world, Map<String, String> client, Guard bugs) {
+    private Network network(World world, OutgoingLogins logins, Map<String, String> client, Guard bugs) {
         String protocol = client.getOrDefault("security.protocol", "PLAINTEXT").toUpperCase(Locale.ROOT);
         if (!List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL").contains(protocol)) {
             throw new IllegalArgumentException("security.protocol is not valid");
@@ -89,11 +91,9 @@ final class SourceCluster implements BrokerCalls {
             network = new TlsNetwork(network, world.clock(), world.work(), identity, new Handshakes(bugs));
         }
         if (!protocol.startsWith("SASL")) return network;
-        // Without this check, the broker would present the credentials of its own JAAS file to the source.
-        if (!client.containsKey("sasl.jaas.config") && !"OAUTHBEARER".equals(client.get("sasl.mechanism"))) {
-            throw new IllegalArgumentException("sasl.jaas.config is missing");
-        }
-        return new SaslNetwork(network, world, Credentials.of(world, settings));
+        login = logins.toSource(settings,
+                definition.hasCredentialsFile() ? OutgoingLogins.Author.OPERATOR : OutgoingLogins.Author.CLIENT);
+        return logins.network(network, login);
     }
 
     private record Handshakes(Guard bugs) implements TlsNetwork.Failed {
@@ -277,5 +277,6 @@ final class SourceCluster implements BrokerCalls {
 
     void close() {
         peers.close();
+        if (login != null) login.release();
     }
 }

@@ -1,13 +1,19 @@
 package moldau.broker.plugin;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.base.metrics.Readings;
+import moldau.base.settings.Setting;
+import moldau.broker.config.BrokerSettings;
+import moldau.broker.config.ListenerJaas;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.config.SettingsRefused;
 import moldau.broker.quota.QuotaRules;
 import moldau.state.cluster.ClusterImage;
+import moldau.wire.sasl.Mechanism;
 
 /// The plug-ins of one node. A part is null where the settings name none: then Moldau's own way holds.
 public interface NodePlugins extends AutoCloseable {
@@ -31,6 +37,28 @@ public interface NodePlugins extends AutoCloseable {
     /// @throws moldau.broker.config.SettingsRefused if it cannot be had
     default PrincipalMaker principals(String listener) {
         return null;
+    }
+
+    /// Makes the plug-in that checks the credentials of a listener's mechanism. Blocks.
+    ///
+    /// @param setting names a server callback handler or a JWT validator
+    /// @throws SettingsRefused if it cannot be had
+    default LoginHandler loginHandler(Setting<String> setting, ListenerJaas jaas) {
+        throw withoutFolder(setting.key());
+    }
+
+    /// Returns a mechanism by which this node logs in elsewhere. The plug-in's code first runs with the first login.
+    ///
+    /// @param key of the setting that names the class `name`, whose plug-in must have all classes of the login
+    /// @param client the settings with which a client would log in
+    /// @throws SettingsRefused if there is no such class
+    default Mechanism login(String key, String name, Map<String, String> client) {
+        throw withoutFolder(key);
+    }
+
+    private static SettingsRefused withoutFolder(String key) {
+        return SettingsRefused.because(key + " names a plug-in. Set " + BrokerSettings.MOLDAU_PLUGINS.key()
+                + " to the directory with its jars.");
     }
 
     default ChangePolicy policy() {

@@ -1,29 +1,21 @@
 package moldau.broker.security;
 
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
-import moldau.base.Kerberos;
 import moldau.base.Network.Connection;
-import moldau.base.Work;
 import moldau.base.World;
 import moldau.base.audit.AuditEntry;
 import moldau.base.audit.Outcome;
 import moldau.base.fault.Malformed;
-import moldau.base.settings.Secret;
 import moldau.base.settings.Settings;
 import moldau.broker.audit.Actors;
 import moldau.broker.config.AccessSettings;
 import moldau.broker.config.Listener;
 import moldau.broker.config.ListenerSettings;
 import moldau.broker.config.NodeSettings;
-import moldau.broker.config.OidcSettings;
 import moldau.broker.config.SecurityProtocol;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.config.TokenSettings;
@@ -33,42 +25,25 @@ import moldau.broker.connection.Principal;
 import moldau.broker.plugin.NodePlugins;
 import moldau.broker.plugin.PrincipalMaker;
 import moldau.state.cluster.ClusterImage;
-import moldau.wire.ScramMechanism;
-import moldau.wire.sasl.Credentials;
-import moldau.wire.sasl.Jaas;
-import moldau.wire.sasl.JaasFile;
-import moldau.wire.sasl.Urls;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// How clients prove who they are, listener by listener: by certificates, or by the SASL mechanisms that
 /// `sasl.enabled.mechanisms` names.
 public final class Authentications {
-    static final String OAUTHBEARER = "OAUTHBEARER";
-
-    private static final Logger LOG = LoggerFactory.getLogger(Authentications.class);
-    private static final String PLAIN = "PLAIN";
-    private static final String JAAS = ".sasl.jaas.config";
-    /// Of a JAAS option that names a user and holds a password.
-    private static final String USER = "user_";
-
     private final Map<String, ListenerAuthentication> byName = new ConcurrentHashMap<>();
-    private final List<IssuerKeys> issuers = new CopyOnWriteArrayList<>();
-    private final Map<String, BearerTokens> tokensByListener = new ConcurrentHashMap<>();
-    /// The users of PLAIN on all listeners.
-    private final Set<String> plainUsers = ConcurrentHashMap.newKeySet();
+    /// Of the listeners that use SASL.
+    private final Map<String, ListenerMechanisms> mechanisms = new ConcurrentHashMap<>();
+    private final ListenerMechanisms.Shared shared;
     private final ScramUsers users;
     private final SuperUserNames superUsers;
-    /// The URL of the provider for single sign-on, or empty.
-    private final String provider;
     private final NodePlugins plugins;
 
     /// @throws SettingsRefused if a listener is to ask for a log-in and cannot
     public Authentications(World world, NodeSettings node, NodePlugins plugins) {
         this.plugins = plugins;
         users = new ScramUsers(world.random(), world.clock(), TokenSettings.of(node.settings()));
-        superUsers = new SuperUserNames(node.settings(), user -> plainUsers.contains(user) || users.has(user));
-        provider = node.settings().get(OidcSettings.ISSUER);
+        superUsers = new SuperUserNames(node.settings(),
+                user -> users.has(user) || mechanisms.values().stream().anyMatch(each -> each.hasPassword(user)));
+        shared = new ListenerMechanisms.Shared(world, node.settings(), plugins, users, superUsers);
         for (Listener each : node.listeners()) add(world, each, node.settings());
     }
 
@@ -77,14 +52,19 @@ public final class Authentications {
         byName.put(listener.name(), authentication(world, listener, all));
     }
 
+    /// A listener that is gone must not keep the node unready for lack of its keys.
+    void remove(String listener) {
+        mechanisms.remove(listener);
+    }
+
     /// What stands behind a listener.
     ///
     /// @param mechanisms empty where nobody has to log in
     /// @param maker has the last word on who a client is; null without such a plug-in
     private record Guarded(
             String listener, SecurityProtocol protocol, CertificateNames names,
-            Map<String, Supplier<Exchange>> mechanisms,
-            PrincipalMaker maker, SuperUserNames superUsers, int frameBytesMax, SaslLogin.Terms terms, Work work)
+            Map<String, ListenerMechanisms.Offer> mechanisms,
+            PrincipalMaker maker, SuperUserNames superUsers, int frameBytesMax, SaslLogin.Terms terms)
             implements ListenerAuthentication {
         @Override
         public Principal recognized(Connection it) {
@@ -116,7 +96,8 @@ public final class Authentications {
         }
 
         private Principal made(Connection it) {
-            var made = maker.make(new PrincipalMaker.Arrival(protocol, it.peer().host(), it.tlsSession(), null, null));
+            var made = maker.make(
+                    new PrincipalMaker.Arrival(protocol, it.peer().host(), it.tlsSession(), null, null, Map.of()));
             if (made == null) throw new Malformed(SaslLogin.NAMELESS);
             return made;
         }
@@ -129,14 +110,15 @@ public final class Authentications {
         @Override
         public Login login(ClientConnection client) {
             if (mechanisms.isEmpty()) return null;
-            if (maker == null) return new SaslLogin(client, mechanisms, terms, work, (_, user) -> user);
-            return new SaslLogin(client, mechanisms, terms, work, (mechanism, user) -> made(client, mechanism, user));
+            if (maker == null) return new SaslLogin(client, mechanisms, terms, (_, proof) -> proof.principal());
+            return new SaslLogin(client, mechanisms, terms, (mechanism, proof) -> made(client, mechanism, proof));
         }
 
         /// The plug-in renames the user. The groups of a token stay, and so does the rule for its name.
-        private Principal made(ClientConnection client, String mechanism, Principal user) {
-            Principal made = maker.make(
-                    new PrincipalMaker.Arrival(protocol, client.peer().host(), client.tlsSession(), mechanism, user));
+        private Principal made(ClientConnection client, String mechanism, Exchange.Said.Proved proof) {
+            Principal user = proof.principal();
+            Principal made = maker.make(new PrincipalMaker.Arrival(
+                    protocol, client.peer().host(), client.tlsSession(), mechanism, user, proof.negotiated()));
             if (made == null) throw new Malformed(SaslLogin.NAMELESS);
             if (user.claimed() != null) superUsers.check(made);
             return made.withClaimed(user.claimed());
@@ -150,13 +132,13 @@ public final class Authentications {
         Settings own = ListenerSettings.of(all, listener.name());
         boolean isSasl = protocol == SecurityProtocol.SASL_PLAINTEXT || protocol == SecurityProtocol.SASL_SSL;
         try {
+            if (isSasl) mechanisms.put(listener.name(), new ListenerMechanisms(shared, listener.name(), own));
             return new Guarded(listener.name(), protocol,
                     new CertificateNames(own.get(AccessSettings.SSL_PRINCIPAL_MAPPING_RULES)),
-                    isSasl ? mechanisms(world, own, listener) : Map.of(), maker, superUsers,
+                    isSasl ? mechanisms.get(listener.name()).offers() : Map.of(), maker, superUsers,
                     own.get(AccessSettings.SASL_SERVER_MAX_RECEIVE_SIZE),
                     new SaslLogin.Terms(own.get(AccessSettings.CONNECTION_FAILED_AUTHENTICATION_DELAY_MS),
-                            isSasl ? lifetimesMs(own) : Map.of(), world.audit()),
-                    world.work());
+                            isSasl ? lifetimesMs(own) : Map.of(), world.audit()));
         } catch (IllegalArgumentException e) {
             throw SettingsRefused.because("Listener " + listener.name() + ": " + e.getMessage());
         }
@@ -171,95 +153,25 @@ public final class Authentications {
         return lifetimesMs;
     }
 
-    private Map<String, Supplier<Exchange>> mechanisms(World world, Settings own, Listener listener) {
-        List<String> enabled = own.get(AccessSettings.SASL_ENABLED_MECHANISMS);
-        var offered = new LinkedHashMap<String, Supplier<Exchange>>();
-        for (String each : enabled) {
-            ScramMechanism scram = ScramMechanism.of(each);
-            if (each.equals(PLAIN)) {
-                Map<String, Secret> passwords = passwords(world, own, listener.name());
-                plainUsers.addAll(passwords.keySet());
-                offered.put(each, () -> new Exchange.Plain(passwords));
-            } else if (scram != null) {
-                offered.put(each, () -> new Exchange.ByScram(scram, users));
-            } else if (each.equals(OAUTHBEARER)) {
-                Settings its = ListenerSettings.ofMechanism(own, each);
-                var keys = new IssuerKeys(world.clock(), url -> Urls.read(world, url, List.of(), null), provider, its);
-                var tokens = new BearerTokens(world.clock(), keys, superUsers, its);
-                issuers.add(keys);
-                tokensByListener.put(listener.name(), tokens);
-                offered.put(each, () -> new Exchange.ByToken(tokens));
-            } else if (each.equals(Credentials.GSSAPI) && enabled.size() > 1
-                    && find(world, own, listener.name(), each) == null) {
-                // The default of the setting has it, and lists are copied: others can log in all the same.
-                LOG.warn("GSSAPI authentication is disabled on listener {}: {}",
-                        listener.name(), missing(listener.name(), each));
-            } else if (each.equals(Credentials.GSSAPI)) {
-                Supplier<Kerberos.Talk> key = key(world, own, listener.name());
-                var names = new KerberosNames(
-                        world.kerberos().realm(), own.get(AccessSettings.SASL_KERBEROS_PRINCIPAL_TO_LOCAL_RULES));
-                offered.put(each, () -> new Exchange.ByTicket(key, names));
-            } else {
-                LOG.warn("Listener {} does not offer the SASL mechanism {}, because Moldau does not support it",
-                        listener.name(), each);
-            }
-        }
-        if (offered.isEmpty()) {
-            throw new IllegalArgumentException("sasl.enabled.mechanisms contains no supported mechanism: " + enabled
-                    + "; expected PLAIN, SCRAM-SHA-256, SCRAM-SHA-512, OAUTHBEARER or GSSAPI");
-        }
-        return offered;
-    }
-
-    private static Supplier<Kerberos.Talk> key(World world, Settings own, String listener) {
-        Jaas.Entry entry = jaas(world, own, listener, Credentials.GSSAPI);
-        Credentials.check(Credentials.GSSAPI, entry);
-        return world.kerberos().acceptor(entry.option("keyTab"), entry.option("principal"));
-    }
-
-    private static Map<String, Secret> passwords(World world, Settings own, String listener) {
-        var passwords = new HashMap<String, Secret>();
-        jaas(world, own, listener, PLAIN).options().forEach((name, value) -> {
-            if (name.startsWith(USER)) passwords.put(name.substring(USER.length()), new Secret(value));
-        });
-        return passwords;
-    }
-
-    /// The entry of one mechanism: `listener.name.<name>.<mechanism>.sasl.jaas.config` (KIP-85), or else
-    /// that of `KafkaServer` in the file of the whole process.
-    ///
-    /// @param own settings of the listener
-    /// @throws IllegalArgumentException if it is missing, or none
-    static Jaas.Entry jaas(World world, Settings own, String listener, String mechanism) {
-        Jaas.Entry entry = find(world, own, listener, mechanism);
-        if (entry == null) throw new IllegalArgumentException(missing(listener, mechanism));
-        return entry;
-    }
-
-    /// @return null if it is missing
-    private static Jaas.Entry find(World world, Settings own, String listener, String mechanism) {
-        String text = own.given().get(mechanism.toLowerCase(Locale.ROOT) + JAAS);
-        if (text != null) return Jaas.entry(text);
-        return JaasFile.find(world::file, List.of(listener.toLowerCase(Locale.ROOT) + ".KafkaServer", "KafkaServer"),
-                Credentials.module(mechanism));
-    }
-
-    private static String missing(String listener, String mechanism) {
-        return "listener.name." + listener.toLowerCase(Locale.ROOT) + "." + mechanism.toLowerCase(Locale.ROOT) + JAAS
-                + " is missing: "
-                + (mechanism.equals(Credentials.GSSAPI) ? "it must name this node's"
-                        + " keytab" : "it must list the users and"
-                        + " their passwords");
-    }
-
     /// Whether there is something to [#look] at.
     boolean wantsLooking() {
-        return !issuers.isEmpty();
+        return mechanisms.values().stream().anyMatch(each -> each.issuers().isPresent());
     }
 
     /// Fetches what may have changed elsewhere. Blocks; one call at a time.
     void look() {
-        for (IssuerKeys each : issuers) each.look();
+        for (ListenerMechanisms each : mechanisms.values()) each.issuers().ifPresent(TokenIssuers::look);
+    }
+
+    /// Says of each listener that cannot check an issuer's tokens why that is. On any thread.
+    public List<String> missingKeys() {
+        var reasons = new ArrayList<String>();
+        mechanisms.forEach((listener, its) -> {
+            for (String why : its.issuers().map(TokenIssuers::missingKeys).orElse(List.of())) {
+                reasons.add("listener " + listener + " has no keys of its identity provider: " + why);
+            }
+        });
+        return reasons;
     }
 
     /// By the name of a listener, in upper case.
@@ -268,8 +180,8 @@ public final class Authentications {
     }
 
     /// Returns what checks the bearer tokens of a listener, or null if it does not offer OAUTHBEARER.
-    public BearerTokens tokens(String listener) {
-        return tokensByListener.get(listener);
+    public TokenCheck tokens(String listener) {
+        return mechanisms.get(listener) instanceof ListenerMechanisms its ? its.tokens() : null;
     }
 
     /// What the cluster knows of its users from now on. On any thread.

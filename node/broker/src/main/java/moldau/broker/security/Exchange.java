@@ -1,11 +1,14 @@
 package moldau.broker.security;
 
 import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import moldau.base.Kerberos;
 import moldau.base.fault.Malformed;
 import moldau.base.settings.Secret;
 import moldau.broker.connection.Principal;
+import moldau.broker.plugin.LoginUndecided;
 import moldau.state.cluster.Scram;
 import moldau.wire.ScramMechanism;
 import moldau.wire.sasl.Bearer;
@@ -13,18 +16,16 @@ import moldau.wire.sasl.ScramText;
 
 /// What the end that lets people in says to each message of a mechanism.
 interface Exchange {
+    /// May block.
+    ///
     /// @throws Malformed if the message is none of the mechanism
     Said next(byte[] message);
 
-    /// Null if an answer is there at once. Else it takes files, and is to be looked for off the loops, one after the
-    /// other for all who have an equal lane: strangers keep one thread busy at most.
-    default Object lane() {
-        return null;
-    }
-
-    /// The lane for this message, which [#next] is given afterwards.
-    default Object lane(byte[] message) {
-        return lane();
+    /// As [#next], on an event loop. It is not called where a plug-in checks credentials.
+    ///
+    /// @return null if the answer could block, in which case [#next] gets the same message on another thread
+    default Said nextAtOnce(byte[] message) {
+        return next(message);
     }
 
     /// The user that the client has claimed to be; empty if it has named none.
@@ -45,9 +46,11 @@ interface Exchange {
         /// The client is who it says it is.
         ///
         /// @param lifetimeMs of the proof; 0 for ever
-        record Proved(byte[] bytes, Principal principal, long lifetimeMs) implements Said {
+        /// @param negotiated what a plug-in has said about the login, for a principal builder
+        record Proved(byte[] bytes, Principal principal, long lifetimeMs, Map<String, Object> negotiated)
+                implements Said {
             Proved(byte[] bytes, Principal principal) {
-                this(bytes, principal, 0);
+                this(bytes, principal, 0, Map.of());
             }
         }
 
@@ -61,13 +64,11 @@ interface Exchange {
 
     /// PLAIN (RFC 4616): `authzid NUL user NUL password`.
     final class Plain implements Exchange {
-        private static final Secret NOBODY = new Secret("");
-
-        private final Map<String, Secret> passwords;
+        private final BiPredicate<String, Secret> passwords;
         private String user = "";
 
-        /// @param passwords by user
-        Plain(Map<String, Secret> passwords) {
+        /// @param passwords tells whether a user has this password
+        Plain(BiPredicate<String, Secret> passwords) {
             this.passwords = passwords;
         }
 
@@ -88,11 +89,8 @@ interface Exchange {
                 return new Said.Refused(
                         "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
-            Secret known = passwords.getOrDefault(parts[1], NOBODY);
-            // Compared in any case: nobody learns from the time whether there is such a user.
-            boolean matches = known.matches(new Secret(parts[2]));
             // Applications recognize a wrong password by this text.
-            return matches && known != NOBODY
+            return passwords.test(user, new Secret(parts[2]))
                     ? new Said.Proved(new byte[0], new Principal("User", parts[1], false))
                     : new Said.Refused("Authentication failed: Invalid username or password");
         }
@@ -102,23 +100,17 @@ interface Exchange {
     final class ByToken implements Exchange {
         private static final String BAD = "{\"status\":\"invalid_token\"}";
 
-        private final BearerTokens tokens;
+        private final TokenCheck tokens;
+        private String user = "";
         private String trouble = "";
-        /// Whether the next message is handled off the event loops.
-        private boolean mayBlock;
 
-        ByToken(BearerTokens tokens) {
+        ByToken(TokenCheck tokens) {
             this.tokens = tokens;
         }
 
         @Override
-        public Object lane(byte[] message) {
-            try {
-                mayBlock = tokens.needsFreshKeys(Bearer.token(message));
-            } catch (Malformed refusedByNext) {
-                mayBlock = false;
-            }
-            return mayBlock ? tokens : null;
+        public String user() {
+            return user;
         }
 
         @Override
@@ -128,23 +120,33 @@ interface Exchange {
 
         @Override
         public Said next(byte[] message) {
+            return next(message, token -> tokens.check(token, Bearer.extensions(message)));
+        }
+
+        @Override
+        public Said nextAtOnce(byte[] message) {
+            return next(message, tokens::checkAtOnce);
+        }
+
+        private Said next(byte[] message, Function<String, TokenCheck.Good> check) {
             if (!trouble.isEmpty()) return new Said.Refused(trouble);
-            BearerTokens.Good good;
+            TokenCheck.Good good;
             try {
-                String token = Bearer.token(message);
-                good = mayBlock ? tokens.judgeWithFreshKeys(token) : tokens.judge(token);
-            } catch (IssuerKeysMissing missing) {
-                return new Said.Undecided(missing.getMessage());
+                good = check.apply(Bearer.token(message));
+            } catch (LoginUndecided later) {
+                throw later;
             } catch (Malformed bad) {
+                if (bad instanceof TokenExpired expired) user = expired.user();
                 trouble = "Authentication failed: " + bad.getMessage();
                 return new Said.Challenge(ScramText.utf8(BAD));
             }
+            if (good == null) return null;
             String actsFor = Bearer.actsFor(message);
             if (!actsFor.isEmpty() && !actsFor.equals(good.user())) {
                 return new Said.Refused(
                         "Authentication failed: the authorization id must be empty or name the user who logs in");
             }
-            return new Said.Proved(new byte[0], good.principal(), good.lifetimeMs());
+            return new Said.Proved(new byte[0], good.principal(), good.lifetimeMs(), good.negotiated());
         }
     }
 
@@ -159,9 +161,10 @@ interface Exchange {
             this.names = names;
         }
 
+        /// The JDK reads the keytab for each ticket.
         @Override
-        public Object lane() {
-            return key;
+        public Said nextAtOnce(byte[] message) {
+            return null;
         }
 
         @Override
@@ -264,7 +267,7 @@ interface Exchange {
             String signature = "v=" + ScramText.base64(mechanism.signature(known.serverKey(), all));
             return token == null ? new Said.Proved(ScramText.utf8(signature), new Principal("User", user, false))
                     : new Said.Proved(ScramText.utf8(signature), new Principal("User", token.owner(), true),
-                            token.lifetimeMs());
+                            token.lifetimeMs(), Map.of());
         }
 
         private Said refused() {

@@ -3,6 +3,7 @@ package moldau.broker.security;
 import java.util.function.Supplier;
 import moldau.base.Containment;
 import moldau.base.Loop;
+import moldau.base.Work;
 import moldau.base.World;
 import moldau.base.settings.Settings;
 import moldau.broker.config.Listener;
@@ -17,13 +18,16 @@ public final class Guards {
     private final ListenerNetworks networks;
     private final Authentications authentications;
     private final Containment containment;
+    /// An identity provider that hangs must not take a thread that flushes logs.
+    private final Work reloading;
     private Supplier<Settings> now;
     private boolean isWatching;
 
-    private Guards(World world, ListenerNetworks networks, Authentications authentications, Containment containment) {
+    private Guards(World world, NodeSettings node, NodePlugins plugins, Containment containment) {
         this.world = world;
-        this.networks = networks;
-        this.authentications = authentications;
+        this.reloading = world.workApart("keys", () -> 1);
+        this.networks = new ListenerNetworks(world, node, new OutgoingLogins(world, plugins), containment);
+        this.authentications = new Authentications(world, node, plugins);
         this.containment = containment;
     }
 
@@ -31,8 +35,7 @@ public final class Guards {
     ///
     /// @throws moldau.broker.config.SettingsRefused if they ask for what cannot be had
     public static Guards of(World world, NodeSettings node, NodePlugins plugins, Containment containment) {
-        return new Guards(world, new ListenerNetworks(world, node, containment),
-                new Authentications(world, node, plugins), containment);
+        return new Guards(world, node, plugins, containment);
     }
 
     /// Looks from now on whether keys were exchanged. On the controller's loop.
@@ -50,7 +53,7 @@ public final class Guards {
         Loop loop = world.loops().controller();
         loop.at(world.clock().nowNanos() + LOOK_NANOS, () -> {
             Settings effective = now.get();
-            world.work().run(this, () -> {
+            reloading.run(this, () -> {
                 networks.look(effective);
                 authentications.look();
             }, loop, failure -> {
@@ -73,6 +76,7 @@ public final class Guards {
     /// A listener that is no more.
     public void remove(String listener) {
         networks.remove(listener);
+        authentications.remove(listener);
     }
 
     /// The node's. It is made before the node, because the listeners are.

@@ -4,14 +4,15 @@ import com.nimbusds.jose.JWSObject;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import java.text.ParseException;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.Optional;
 import moldau.base.Clock;
+import moldau.base.Printable;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
-import moldau.base.settings.SecuritySettings;
-import moldau.base.settings.Settings;
+import moldau.base.fault.WebFault;
 import moldau.broker.config.OidcSettings;
-import moldau.wire.sasl.ScramText;
+import moldau.broker.plugin.LoginUndecided;
+import moldau.wire.sasl.ProviderHttp;
 import moldau.wire.sasl.Urls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,12 +22,16 @@ import org.slf4j.LoggerFactory;
 final class IssuerKeys {
     private static final Logger LOG = LoggerFactory.getLogger(IssuerKeys.class);
     private static final long PAUSE_MS = 60_000;
-    private static final String DISCOVERY = "/.well-known/openid-configuration";
     private static final String HTTPS = "https://";
     private static final String HTTP = "http://";
 
+    /// Reads a URL, or throws [WebFault] or [DiskFault].
+    interface Pages {
+        String read(String url);
+    }
+
     private final Clock clock;
-    private final Function<String, byte[]> pages;
+    private final Pages pages;
     /// Empty if the provider is asked for it.
     private final String url;
     private final String provider;
@@ -35,30 +40,34 @@ final class IssuerKeys {
     private volatile boolean isWanted;
     /// No token makes the node fetch the keys before this time.
     private volatile long pausedUntilMs = Long.MIN_VALUE;
+    /// Why the latest fetch gave no keys.
+    private volatile String failure = "";
     private long fetchedMs;
 
     /// Blocks, because it fetches the keys.
     ///
-    /// @param pages reads a URL, or throws [DiskFault]
-    /// @param provider `moldau.oidc.issuer`
-    /// @param own the settings of the listener
-    /// @throws IllegalArgumentException if the settings name no place that keys may be fetched from
-    IssuerKeys(Clock clock, Function<String, byte[]> pages, String provider, Settings own) {
+    /// @param provider the issuer's URL, at which its keys are discovered if `url` is empty
+    /// @throws IllegalArgumentException if there is no place that keys may be fetched from
+    IssuerKeys(Clock clock, Pages pages, String provider, String url, long refreshMs) {
         this.clock = clock;
         this.pages = pages;
         this.provider = provider;
-        this.url = own.find(SecuritySettings.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL).orElse("");
-        this.refreshMs = own.get(SecuritySettings.SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS);
+        this.url = url;
+        this.refreshMs = refreshMs;
         if (!url.isEmpty()) {
             Urls.check("sasl.oauthbearer.jwks.endpoint.url", url);
         } else if (provider.isEmpty()) {
             throw new IllegalArgumentException("sasl.oauthbearer.jwks.endpoint.url is missing: set it to the URL of"
                     + " the token issuer's keys, or set " + OidcSettings.ISSUER.key());
         } else if (!provider.startsWith(HTTPS) && !provider.startsWith(HTTP)) {
-            throw new IllegalArgumentException(
-                    OidcSettings.ISSUER.key() + " must be an https or http URL: " + provider);
+            throw new IllegalArgumentException("an issuer in moldau.oidc.* must be an https or http URL: " + provider);
         }
         fetch();
+    }
+
+    /// Why no token of this issuer can be checked; empty if there are keys. On any thread.
+    Optional<String> whyMissing() {
+        return keys.isEmpty() ? Optional.of(failure) : Optional.empty();
     }
 
     /// On any thread.
@@ -68,7 +77,8 @@ final class IssuerKeys {
         SigningKeys known = keys;
         if (known.signed(token)) return;
         isWanted = true;
-        throw known.isEmpty() ? new IssuerKeysMissing() : new Malformed(BearerTokens.NOT_SIGNED);
+        if (known.isEmpty()) throw new LoginUndecided("the node could not load the token issuer's keys yet");
+        throw new Malformed(BearerTokens.NOT_SIGNED);
     }
 
     /// Whether the token names an unknown key, and the issuer may be asked for it now. On any thread.
@@ -99,22 +109,27 @@ final class IssuerKeys {
         isWanted = false;
         try {
             String at = url.isEmpty() ? discover() : url;
-            keys = SigningKeys.read(json(at));
-            if (keys.isEmpty()) LOG.error("The JWKS at {} contains no usable key", at);
-        } catch (DiskFault | Malformed | ParseException e) {
+            SigningKeys read = SigningKeys.read(json(at));
+            if (read.isEmpty()) failed("the JWKS at " + at + " contains no usable key");
+            keys = read;
+        } catch (DiskFault | WebFault | Malformed | ParseException e) {
             // A key that the issuer has withdrawn must not stay in use for another whole period.
             isWanted = true;
-            LOG.error("Could not load the token issuer's keys, so the previous keys stay in use: {}", e.getMessage());
+            failed(e.getMessage() + (keys.isEmpty() ? "" : "; the previous keys stay in use"));
         }
+    }
+
+    private void failed(String why) {
+        failure = Printable.escape(why);
+        LOG.error("Could not load the token issuer's keys: {}", failure);
     }
 
     /// Asks the provider for the URL of its keys (OpenID Connect Discovery).
     private String discover() throws ParseException {
-        Map<String, Object> metadata = json(provider.replaceFirst("/$", "") + DISCOVERY);
+        Map<String, Object> metadata = json(ProviderHttp.discoveryUrl(provider));
         String named = JSONObjectUtils.getString(metadata, "issuer");
         if (!provider.equals(named)) {
-            throw new Malformed("the provider calls itself " + named + ", but " + OidcSettings.ISSUER.key() + " is "
-                    + provider);
+            throw new Malformed("the provider calls itself " + named + ", but the settings call it " + provider);
         }
         // The provider must not send the node to a local file, or from TLS to plain text.
         String at = JSONObjectUtils.getString(metadata, "jwks_uri");
@@ -123,7 +138,7 @@ final class IssuerKeys {
     }
 
     private Map<String, Object> json(String at) throws ParseException {
-        Map<String, Object> object = JSONObjectUtils.parse(ScramText.text(pages.apply(at)));
+        Map<String, Object> object = JSONObjectUtils.parse(pages.read(at));
         if (object == null) throw new Malformed(at + " is not a JSON object");
         return object;
     }

@@ -23,8 +23,7 @@ import moldau.broker.config.ListenerSettings;
 import moldau.broker.config.NodeSettings;
 import moldau.broker.config.SecurityProtocol;
 import moldau.broker.config.SettingsRefused;
-import moldau.wire.sasl.Credentials;
-import moldau.wire.sasl.SaslNetwork;
+import moldau.wire.sasl.Mechanism;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,13 +39,16 @@ public final class ListenerNetworks {
     private final Containment containment;
     private final Map<String, Network> byName = new ConcurrentHashMap<>();
     private final Map<String, ListenerKeys> keys = new ConcurrentHashMap<>();
+    private final OutgoingLogins logins;
+    private final Map<String, Mechanism> ownLogins = new ConcurrentHashMap<>();
     private final Network toBrokers;
     private final Network toControllers;
 
     /// Blocks: keys and certificates are read.
     ///
     /// @throws SettingsRefused if a listener's keys cannot be used
-    public ListenerNetworks(World world, NodeSettings node, Containment containment) {
+    public ListenerNetworks(World world, NodeSettings node, OutgoingLogins logins, Containment containment) {
+        this.logins = logins;
         this.world = world;
         this.containment = containment;
         this.settings = node.settings();
@@ -73,13 +75,8 @@ public final class ListenerNetworks {
         Network network = byName.getOrDefault(listener, world.network());
         if (protocol != SecurityProtocol.SASL_PLAINTEXT && protocol != SecurityProtocol.SASL_SSL) return network;
         try {
-            if (mechanism.equals(Credentials.OAUTHBEARER)) {
-                throw new IllegalArgumentException("only clients can use OAUTHBEARER. Between nodes, use PLAIN, SCRAM,"
-                        + " GSSAPI or certificates.");
-            }
-            Settings own = ListenerSettings.of(settings, listener);
-            return new SaslNetwork(network, world, Credentials.of(
-                    world, own, mechanism, Authentications.jaas(world, own, listener, mechanism)));
+            ownLogins.put(listener, logins.toNodes(settings, listener, mechanism));
+            return logins.network(network, ownLogins.get(listener));
         } catch (IllegalArgumentException e) {
             throw SettingsRefused.because(
                     "This node cannot authenticate to other nodes on listener " + listener + ": " + e.getMessage());
@@ -197,6 +194,11 @@ public final class ListenerNetworks {
     /// @param name in upper case
     public Network of(String name) {
         return byName.get(name);
+    }
+
+    /// How this node logs in to that listener of other nodes; null if it does not.
+    public Mechanism ownLogin(String listener) {
+        return ownLogins.get(listener);
     }
 
     /// By which other brokers are reached.

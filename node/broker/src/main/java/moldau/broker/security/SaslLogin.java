@@ -4,11 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import moldau.base.Printable;
-import moldau.base.Work;
 import moldau.base.audit.Actor;
 import moldau.base.audit.Audit;
 import moldau.base.audit.AuditEntry;
@@ -20,6 +19,7 @@ import moldau.broker.connection.ListenerAuthentication;
 import moldau.broker.connection.Principal;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
+import moldau.broker.plugin.LoginUndecided;
 import moldau.wire.Errors;
 import moldau.wire.WireReader;
 import moldau.wire.message.Api;
@@ -28,8 +28,7 @@ import moldau.wire.message.SaslAuthenticateRequest;
 import moldau.wire.message.SaslAuthenticateResponse;
 import moldau.wire.message.SaslHandshakeRequest;
 import moldau.wire.message.SaslHandshakeResponse;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import moldau.wire.sasl.Credentials;
 
 /// One client that logs in by SASL (KIP-43, KIP-152).
 ///
@@ -45,16 +44,15 @@ final class SaslLogin implements ListenerAuthentication.Login {
     static final String NAMELESS =
             "the principal.builder.class plug-in could not build a principal for this connection";
 
-    private static final Logger LOG = LoggerFactory.getLogger(SaslLogin.class);
-
     private final ClientConnection client;
-    private final Map<String, Supplier<Exchange>> mechanisms;
+    private final Map<String, ListenerMechanisms.Offer> mechanisms;
     private final Terms terms;
-    private final Work work;
-    private final BiFunction<String, Principal, Principal> naming;
+    private final BiFunction<String, Exchange.Said.Proved, Principal> naming;
     private String mechanism = NO_MECHANISM;
     private Exchange exchange;
     private boolean isBare;
+    /// Whether another thread has the exchange.
+    private boolean isChecking;
     /// Who began the latest attempt; null once its outcome is in the audit log.
     private Actor attempt;
 
@@ -63,17 +61,15 @@ final class SaslLogin implements ListenerAuthentication.Login {
     record Terms(int delayMs, Map<String, Long> lifetimesMs, Audit audit) {}
 
     /// @param mechanisms that are offered, by their names
-    /// @param work for those that take long
     /// @param naming says, given a mechanism and who has proved itself by it, whose the connection is, or throws
     ///     [Malformed]
     SaslLogin(
-            ClientConnection client, Map<String, Supplier<Exchange>> mechanisms, Terms terms, Work work,
-            BiFunction<String, Principal, Principal> naming) {
+            ClientConnection client, Map<String, ListenerMechanisms.Offer> mechanisms, Terms terms,
+            BiFunction<String, Exchange.Said.Proved, Principal> naming) {
         this.naming = naming;
         this.client = client;
         this.mechanisms = mechanisms;
         this.terms = terms;
-        this.work = work;
     }
 
     @Override
@@ -84,7 +80,8 @@ final class SaslLogin implements ListenerAuthentication.Login {
             choose(asked, request, responder);
         } else if (request.api() == Api.SASL_AUTHENTICATE && exchange != null) {
             SaslAuthenticateRequest asked = SaslAuthenticateRequest.read(body, request.version());
-            prove(asked, responder);
+            // Until it is answered, no other request of the connection is handled.
+            check(asked.authBytes(), said -> answer(said, responder));
         } else if (request.api() == Api.API_VERSIONS) {
             client.turnAway(responder,
                     ApiVersionsResponse.DEFAULT.withErrorCode(Errors.ILLEGAL_SASL_STATE)::write, terms.delayMs(),
@@ -104,7 +101,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
 
     private void choose(SaslHandshakeRequest asked, Request request, Responder responder) {
         List<String> offered = new ArrayList<>(mechanisms.keySet());
-        Supplier<Exchange> chosen = mechanisms.get(asked.mechanism());
+        ListenerMechanisms.Offer chosen = mechanisms.get(asked.mechanism());
         attempt = Actors.of(request);
         mechanism = chosen == null ? NO_MECHANISM : asked.mechanism();
         if (chosen == null) {
@@ -118,9 +115,9 @@ final class SaslLogin implements ListenerAuthentication.Login {
                     terms.delayMs(), "the client tried to re-authenticate with SaslHandshake version 0, which does not"
                             + " support that");
         } else {
-            exchange = chosen.get();
+            exchange = chosen.exchanges().get();
             isBare = request.version() == 0;
-            if (isBare && exchange.lane() != null) {
+            if (isBare && mechanism.equals(Credentials.GSSAPI)) {
                 client.turnAway(responder, new SaslHandshakeResponse(Errors.UNSUPPORTED_VERSION, offered)::write,
                         terms.delayMs(), "the client requested " + asked.mechanism() + " with SaslHandshake version 0,"
                                 + " which is not supported for this mechanism");
@@ -137,7 +134,12 @@ final class SaslLogin implements ListenerAuthentication.Login {
 
     @Override
     public void handleBare(byte[] proof) {
-        switch (named(said(exchange, proof))) {
+        if (isChecking) hangUp("the client sent more before its credentials were checked");
+        else check(proof, this::answerBare);
+    }
+
+    private void answerBare(Exchange.Said said) {
+        switch (said) {
             case Exchange.Said.Challenge(byte[] bytes) -> client.sendBare(challenge(bytes));
             case Exchange.Said.Proved proved -> {
                 exchange = null;
@@ -151,43 +153,39 @@ final class SaslLogin implements ListenerAuthentication.Login {
         }
     }
 
-    /// Until it is answered, no other request of the connection is handled.
-    private void prove(SaslAuthenticateRequest asked, Responder responder) {
-        Exchange asker = exchange;
-        Object lane = asker.lane(asked.authBytes());
-        if (lane == null) {
-            answer(said(asker, asked.authBytes()), responder);
+    private void check(byte[] proof, Consumer<Exchange.Said> then) {
+        ListenerMechanisms.Offer offer = mechanisms.get(mechanism);
+        Exchange asked = exchange;
+        Exchange.Said atOnce = offer.isPlugin() ? null : outcome(() -> asked.nextAtOnce(proof));
+        if (atOnce != null) {
+            then.accept(atOnce);
             return;
         }
-        var said = new AtomicReference<Exchange.Said>();
-        work.run(lane, () -> said.set(said(asker, asked.authBytes())), client.loop(), client.done(failure -> {
-            // Strangers must not bring a node down by what the JDK stumbles over.
-            if (failure != null) LOG.error("Authentication failed because of an internal error", failure);
-            if (client.isClosed()) return;
-            answer(failure == null ? said.get() : new Exchange.Said.Refused("Authentication failed"), responder);
-        }));
+        isChecking = true;
+        offer.threads().run(client, proof.length, () -> outcome(() -> asked.next(proof)), said -> {
+            if (!isChecking) return;
+            isChecking = false;
+            then.accept(said);
+        });
     }
 
-    private static Exchange.Said said(Exchange exchange, byte[] proof) {
+    /// The principal is built on the thread that has checked the proof, because a plug-in's handler may leave something
+    /// there for its principal builder.
+    private Exchange.Said outcome(Supplier<Exchange.Said> step) {
         try {
-            return exchange.next(proof);
+            Exchange.Said said = step.get();
+            if (!(said instanceof Exchange.Said.Proved proved)) return said;
+            return new Exchange.Said.Proved(
+                    proved.bytes(), naming.apply(mechanism, proved), proved.lifetimeMs(), Map.of());
+        } catch (LoginUndecided later) {
+            return new Exchange.Said.Undecided(later.getMessage());
         } catch (Malformed nonsense) {
             return new Exchange.Said.Refused("Authentication failed: " + nonsense.getMessage());
         }
     }
 
-    private Exchange.Said named(Exchange.Said said) {
-        if (!(said instanceof Exchange.Said.Proved proved)) return said;
-        try {
-            return new Exchange.Said.Proved(
-                    proved.bytes(), naming.apply(mechanism, proved.principal()), proved.lifetimeMs());
-        } catch (Malformed nobody) {
-            return new Exchange.Said.Refused("Authentication failed: " + nobody.getMessage());
-        }
-    }
-
     private void answer(Exchange.Said said, Responder responder) {
-        switch (named(said)) {
+        switch (said) {
             case Exchange.Said.Challenge(byte[] bytes) ->
                     responder.send(SaslAuthenticateResponse.DEFAULT.withAuthBytes(challenge(bytes))::write);
             case Exchange.Said.Proved proved -> letIn(proved, responder);
@@ -236,6 +234,7 @@ final class SaslLogin implements ListenerAuthentication.Login {
     }
 
     private void hangUp(String why) {
+        isChecking = false;
         failed(why);
         client.turnAway(terms.delayMs(), why);
     }

@@ -1,6 +1,5 @@
 package moldau.broker.security;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,11 +31,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import moldau.base.Clock;
-import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
+import moldau.base.fault.WebFault;
 import moldau.base.settings.Settings;
 import moldau.broker.config.BrokerSettings;
-import moldau.broker.config.OidcSettings;
 import moldau.state.access.UserGroups;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -73,7 +71,7 @@ class BearerTokensTest {
             return nowMs;
         }
     };
-    private IssuerKeys keys;
+    private TokenIssuers keys;
     private BearerTokens tokens;
 
     @BeforeAll
@@ -96,16 +94,16 @@ class BearerTokensTest {
 
     @Test
     void aGoodTokenGivesItsUserGroupsAndLifetime() throws JOSEException {
-        assertEquals(new BearerTokens.Good("alice", UserGroups.of(List.of("billing", "/eu/ops")), 300_000),
-                tokens.judge(token("groups", List.of("billing", "/eu/ops"), "aud", List.of("mail", "kafka"))));
-        assertEquals("alice", tokens.judge(signed(JWSAlgorithm.PS256, "one", new RSASSASigner(key))).user());
-        assertEquals("alice", tokens.judge(signed(JWSAlgorithm.RS256, null, new RSASSASigner(key))).user());
+        assertEquals(new TokenCheck.Good("alice", UserGroups.of(List.of("billing", "/eu/ops")), 300_000, Map.of()),
+                judge(token("groups", List.of("billing", "/eu/ops"), "aud", List.of("mail", "kafka"))));
+        assertEquals("alice", judge(signed(JWSAlgorithm.PS256, "one", new RSASSASigner(key))).user());
+        assertEquals("alice", judge(signed(JWSAlgorithm.RS256, null, new RSASSASigner(key))).user());
     }
 
     @Test
     void tokensOfAnotherTimeAudienceOrIssuerAreRefused() throws JOSEException {
         long now = nowMs / 1_000;
-        assertEquals(1, tokens.judge(token("exp", now - 29)).lifetimeMs());
+        assertEquals(1, judge(token("exp", now - 29)).lifetimeMs());
         assertRefused(token("exp", now - 30), "has expired");
         assertRefused(token("exp", null), "exp is missing");
         assertRefused(token("exp", "tomorrow"), "claims are not valid");
@@ -148,7 +146,7 @@ class BearerTokensTest {
 
         assertRefused(signed(JWSAlgorithm.HS256, "shared", new MACSigner(secret)), BearerTokens.NOT_SIGNED);
         assertRefused(token(), BearerTokens.NOT_SIGNED);
-        assertEquals("alice", tokens.judge(byNextKey()).user());
+        assertEquals("alice", judge(byNextKey()).user());
     }
 
     @Test
@@ -156,11 +154,11 @@ class BearerTokensTest {
         for (String answer : new String[] {"<html>Bad gateway</html>", "{}", "null", "{\"keys\": 7}", null}) {
             pages.put(JWKS, answer);
             pass(HOUR_MS);
-            assertEquals("alice", tokens.judge(token()).user());
+            assertEquals("alice", judge(token()).user());
         }
         pages.clear();
         pass(HOUR_MS);
-        assertEquals("alice", tokens.judge(token()).user());
+        assertEquals("alice", judge(token()).user());
 
         discover(ISSUER, JWKS);
         publish(next);
@@ -177,7 +175,7 @@ class BearerTokensTest {
         assertEquals(List.of(), fetched);
 
         pass(1);
-        assertEquals("alice", tokens.judge(byNextKey()).user());
+        assertEquals("alice", judge(byNextKey()).user());
         pass(60_000);
         assertEquals(List.of(DISCOVERY, JWKS), fetched);
     }
@@ -186,14 +184,14 @@ class BearerTokensTest {
     void theFirstTokenWithANewKeyWaitsForItAndOtherUnknownKeysWaitAMinute() throws JOSEException {
         publish(key, next);
         fetched.clear();
-        tokens.judgeWithFreshKeys(token());
+        check(token());
         assertEquals(List.of(), fetched);
-        assertEquals("alice", tokens.judgeWithFreshKeys(byNextKey()).user());
+        assertEquals("alice", check(byNextKey()).user());
 
         String unknown = signed(JWSAlgorithm.ES256, "three", new ECDSASigner(next));
         for (long ms : new long[] {0, 59_999, 1, 59_999}) {
             pass(ms);
-            assertThrows(Malformed.class, () -> tokens.judgeWithFreshKeys(unknown));
+            assertThrows(Malformed.class, () -> check(unknown));
         }
         assertEquals(List.of(DISCOVERY, JWKS, DISCOVERY, JWKS), fetched);
     }
@@ -203,10 +201,34 @@ class BearerTokensTest {
         pages.remove(DISCOVERY);
         start();
         assertRefused(token(), "could not load the token issuer's keys");
+        assertEquals(List.of(DISCOVERY + ": Connection refused"), keys.missingKeys());
 
         discover(ISSUER, JWKS);
         pass(10_000);
-        assertEquals("alice", tokens.judge(token()).user());
+        assertEquals(List.of(), keys.missingKeys());
+        assertEquals("alice", judge(token()).user());
+    }
+
+    @Test
+    void eachIssuerSignsOnlyInItsOwnName() throws JOSEException {
+        String other = "https://other.test/";
+        pages.put(other + ".well-known/openid-configuration",
+                "{\"issuer\": \"%s\", \"jwks_uri\": \"%skeys\"}".formatted(other, other));
+        pages.put(other + "keys", new JWKSet(next).toString());
+        start("moldau.oidc.extra.issuers", other);
+
+        assertEquals("alice", judge(token()).user());
+        assertEquals("alice", judge(signed(JWSAlgorithm.ES256, "two", new ECDSASigner(next), "iss", other)).user());
+        assertRefused(byNextKey(), BearerTokens.NOT_SIGNED);
+        assertRefused(token("iss", other), BearerTokens.NOT_SIGNED);
+    }
+
+    @Test
+    void anotherClaimMayHoldTheAudience() throws JOSEException {
+        start("moldau.oidc.audience.claim", "client_id");
+        assertEquals("alice", judge(token("aud", null, "client_id", "kafka")).user());
+        assertRefused(token("client_id", "mail"), "the expected audience");
+        assertRefused(token(), "the expected audience");
     }
 
     @Test
@@ -250,7 +272,7 @@ class BearerTokensTest {
         assertRefused(token("sub", "robot"), "moldau.oidc.super.users");
 
         start("moldau.oidc.super.users", "User:robot");
-        assertEquals("robot", tokens.judge(token("sub", "robot")).user());
+        assertEquals("robot", judge(token("sub", "robot")).user());
         assertRefused(token("sub", "admin"), "User:admin is a super user");
     }
 
@@ -259,10 +281,10 @@ class BearerTokensTest {
         System.setProperty(ALLOWED, JWKS);
         start("moldau.oidc.issuer", "", "sasl.oauthbearer.jwks.endpoint.url", JWKS,
                 "sasl.oauthbearer.expected.issuer", ISSUER);
-        assertEquals("robot", tokens.judge(token("sub", "robot")).user());
+        assertEquals("robot", judge(token("sub", "robot")).user());
         for (String name : List.of("admin", "CN=node", "ANONYMOUS")) assertRefused(token("sub", name), "super user");
 
-        // Nodes never log in with tokens, so this setting is no reason to let one take their name.
+        // That nodes log in with tokens is no reason to let a token take the name of a password.
         start("sasl.mechanism.inter.broker.protocol", "OAUTHBEARER");
         assertRefused(token("sub", "admin"), "super user");
     }
@@ -273,14 +295,22 @@ class BearerTokensTest {
     private void start(String... pairs) {
         for (int i = 0; i < pairs.length; i += 2) settings.put(pairs[i], pairs[i + 1]);
         Settings own = Settings.parse(BrokerSettings.TABLE, settings).orThrow();
-        keys = new IssuerKeys(clock, this::page, own.get(OidcSettings.ISSUER), own);
+        keys = new TokenIssuers(clock, this::page, own, own);
         tokens = new BearerTokens(clock, keys, new SuperUserNames(own, Set.of("admin", "alice")::contains), own);
     }
 
-    private byte[] page(String url) {
+    private TokenCheck.Good judge(String token) {
+        return tokens.judge(BearerTokens.parsed(token));
+    }
+
+    private TokenCheck.Good check(String token) {
+        return tokens.check(token, Map.of());
+    }
+
+    private String page(String url) {
         fetched.add(url);
-        if (pages.get(url) == null) throw new DiskFault(DiskFault.Kind.BROKEN, url + ": Connection refused", null);
-        return pages.get(url).getBytes(UTF_8);
+        if (pages.get(url) == null) throw new WebFault(WebFault.Kind.NOT_SENT, url + ": Connection refused", null);
+        return pages.get(url);
     }
 
     private void discover(String issuer, String jwks) {
@@ -297,12 +327,12 @@ class BearerTokensTest {
     }
 
     private void assertRefused(String token, String why) {
-        String message = assertThrows(Malformed.class, () -> tokens.judge(token), token).getMessage();
+        String message = assertThrows(Malformed.class, () -> judge(token), token).getMessage();
         assertTrue(message.contains(why), message);
     }
 
     private UserGroups groups(Object... pairs) throws JOSEException {
-        return tokens.judge(token(pairs)).groups();
+        return judge(token(pairs)).groups();
     }
 
     private String token(Object... pairs) throws JOSEException {

@@ -4,6 +4,9 @@ import { get, post } from './api.js';
 import { announce, hasAskedToLogOut } from './identity.js';
 import './theme.js';
 
+const WENT_ON_KEY = 'moldau-went-on';
+const BOUNCE_MS = 5000;
+
 /** The page that was asked for, with its query; never one of another site. */
 function wanted() {
   const to = params.get('to') ?? '';
@@ -87,12 +90,28 @@ async function finish() {
   enter(user, to);
 }
 
+/** A page that sends the browser back here at once does need a new login. */
+function mayGoOn() {
+  try {
+    const lastMs = Number(sessionStorage.getItem(WENT_ON_KEY));
+    sessionStorage.setItem(WENT_ON_KEY, Date.now());
+    return Date.now() - lastMs > BOUNCE_MS;
+  } catch {
+    return false;
+  }
+}
+
 async function offer() {
   // A node that does not respond now may be back by the time a password is typed.
-  const { singleSignOn, password } = await get('/api/login').catch((fault) => {
+  const { singleSignOn, password, loggedIn } = await get('/api/login').catch((fault) => {
     complain(fault);
     return { password: true };
   });
+  // A link from another site comes without the cookie, and so leads here. This page's own requests have it.
+  if (loggedIn && params.has('to') && !hasAskedToLogOut() && mayGoOn()) {
+    location.replace(`./${wanted()}`);
+    return;
+  }
   put(ways);
   if (singleSignOn) ways.append(providerButton());
   if (password) ways.append(passwordForm(!singleSignOn));

@@ -1,5 +1,7 @@
 package moldau.http.oidc;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.KeySourceException;
@@ -7,7 +9,6 @@ import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
 import com.nimbusds.jose.proc.BadJOSEException;
 import com.nimbusds.jose.proc.JWSVerificationKeySelector;
 import com.nimbusds.jose.proc.SecurityContext;
-import com.nimbusds.jose.util.DefaultResourceRetriever;
 import com.nimbusds.jwt.SignedJWT;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
@@ -29,11 +30,11 @@ import com.nimbusds.oauth2.sdk.auth.Secret;
 import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationRequest;
 import com.nimbusds.oauth2.sdk.device.DeviceAuthorizationSuccessResponse;
 import com.nimbusds.oauth2.sdk.device.DeviceCodeGrant;
-import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.oauth2.sdk.id.Issuer;
 import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallenge;
 import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
 import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
 import com.nimbusds.oauth2.sdk.token.RefreshToken;
@@ -44,19 +45,22 @@ import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
-import java.io.IOException;
+import java.net.MalformedURLException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import moldau.base.Printable;
+import moldau.base.fault.WebFault;
+import moldau.wire.sasl.ProviderHttp;
+import moldau.wire.sasl.ProviderHttp.Retry;
 
 /// An OpenID Connect provider, as one of its clients asks it. Every method may block. The provider's endpoints are
 /// discovered with the first request, so it need not be up when a node starts.
 public final class IdentityProvider {
-    private static final int TIMEOUT_MS = 10_000;
-    private static final int KEYS_BYTES_MAX = 1 << 20;
     private static final Duration DISCOVERY_LIFE = Duration.ofHours(1);
     private static final Duration TOKEN_LIFE_MAX = Duration.ofDays(365);
     /// What RFC 8628 adds to the time between two polls when the provider asks to slow down.
@@ -75,15 +79,21 @@ public final class IdentityProvider {
     private final Issuer issuer;
     private final ClientID client;
     private final Secret secret;
+    private final Scope scope;
+    private final ProviderTransport transport;
     private volatile Discovered discovered;
 
     /// @param secret null for a public client
+    /// @param scope what logins ask for, separated by spaces
     /// @throws IllegalArgumentException if the issuer is not a URL to which tokens may be sent
-    public IdentityProvider(String issuer, String clientId, String secret) {
+    public IdentityProvider(String issuer, String clientId, String secret, String scope, ProviderTransport transport) {
         safeUrl(issuer);
         this.issuer = new Issuer(issuer);
         this.client = new ClientID(clientId);
         this.secret = secret == null ? null : new Secret(secret);
+        this.scope = Scope.parse(scope);
+        this.scope.add("openid");
+        this.transport = transport;
     }
 
     /// @throws IllegalArgumentException unless tokens that are sent there are encrypted, or stay on this machine
@@ -104,23 +114,19 @@ public final class IdentityProvider {
     }
 
     /// The page on which a person logs in, and from which the browser returns to `redirect` with a code.
-    public URI loginPage(Attempt attempt, URI redirect, String scope) throws ProviderFailure {
-        return new AuthenticationRequest.Builder(ResponseType.CODE, withOpenId(scope), client, redirect)
+    public URI loginPage(Attempt attempt, URI redirect) throws ProviderFailure {
+        var request = new AuthenticationRequest.Builder(ResponseType.CODE, scope, client, redirect)
                 .endpointURI(endpoint(endpoints().getAuthorizationEndpointURI(), "authorization"))
                 .state(new State(attempt.state)).nonce(new Nonce(attempt.nonce))
-                .codeChallenge(new CodeVerifier(attempt.verifier), CodeChallengeMethod.S256).build().toURI();
-    }
-
-    private static Scope withOpenId(String scope) {
-        Scope all = Scope.parse(scope);
-        all.add("openid");
-        return all;
+                .codeChallenge(new CodeVerifier(attempt.verifier), CodeChallengeMethod.S256);
+        transport.parameters().forEach(request::customParameter);
+        return request.build().toURI();
     }
 
     /// Exchanges a code for tokens, and checks by the ID token that they belong to this attempt.
     public Grant redeem(Attempt attempt, String code, URI redirect) throws ProviderFailure {
         Grant grant = ask(new AuthorizationCodeGrant(new AuthorizationCode(code), redirect,
-                new CodeVerifier(attempt.verifier)));
+                new CodeVerifier(attempt.verifier)), Map.of(), Retry.IF_UNUSED);
         if (grant.idToken() == null) throw new ProviderFailure("invalid_token", "the provider issued no ID token");
         try {
             discover().idTokens.validate(SignedJWT.parse(grant.idToken()), new Nonce(attempt.nonce));
@@ -134,37 +140,60 @@ public final class IdentityProvider {
 
     /// A provider that does not rotate refresh tokens issues no new one, and the result then has the given one.
     public Grant refresh(String refreshToken) throws ProviderFailure {
-        Grant grant = ask(new RefreshTokenGrant(new RefreshToken(refreshToken)));
+        Grant grant = refresh(new RefreshTokenGrant(new RefreshToken(refreshToken)));
         return grant.refreshToken() != null ? grant
                 : new Grant(grant.accessToken(), grant.lifetimeMs(), refreshToken, grant.idToken());
+    }
+
+    /// Entra ID learns from the scope which API the new token is for. Other providers refuse a scope that they have not
+    /// granted in full, and are then asked without one.
+    private Grant refresh(RefreshTokenGrant grant) throws ProviderFailure {
+        try {
+            if (scope.size() > 1) return ask(grant, Map.of("scope", scope.toString()), Retry.IF_UNUSED);
+        } catch (ProviderFailure e) {
+            if (!e.is("invalid_scope")) throw e;
+        }
+        return ask(grant, Map.of(), Retry.IF_UNUSED);
     }
 
     /// Logs in by the device flow (RFC 8628), and waits until the person has confirmed or the code has expired.
     ///
     /// @param prompt is given the page to open, and the code that the person must see or type there
-    public Grant logInByDevice(String scope, BiConsumer<URI, String> prompt)
-            throws ProviderFailure, InterruptedException {
-        DeviceAuthorizationSuccessResponse started;
-        try {
-            started = DeviceAuthorizationSuccessResponse.parse(send(new DeviceAuthorizationRequest(
-                    endpoint(endpoints().getDeviceAuthorizationEndpointURI(), "device authorization"), client,
-                    withOpenId(scope))));
-        } catch (ParseException e) {
-            throw unavailable("its response cannot be parsed: " + e.getMessage());
-        }
+    public Grant logInByDevice(BiConsumer<URI, String> prompt) throws ProviderFailure, InterruptedException {
+        List<CodeChallengeMethod> offered = endpoints().getCodeChallengeMethods();
+        CodeVerifier verifier =
+                offered != null && offered.contains(CodeChallengeMethod.S256) ? new CodeVerifier() : null;
+        Map<String, String> proof = verifier == null ? Map.of() : Map.of("code_verifier", verifier.getValue());
+        DeviceAuthorizationSuccessResponse started = beginDeviceFlow(verifier);
         URI page = started.getVerificationURIComplete();
         prompt.accept(page != null ? page : started.getVerificationURI(), started.getUserCode().getValue());
         long pauseSeconds = Math.max(1, started.getInterval());
         for (long leftSeconds = started.getLifetime(); leftSeconds > 0; leftSeconds -= pauseSeconds) {
             Thread.sleep(Duration.ofSeconds(pauseSeconds));
             try {
-                return ask(new DeviceCodeGrant(started.getDeviceCode()));
+                return ask(new DeviceCodeGrant(started.getDeviceCode()), proof, Retry.NEVER);
             } catch (ProviderFailure e) {
                 if (e.is("slow_down") || !e.isRefusal()) pauseSeconds += SLOWER_SECONDS;
                 else if (!e.is("authorization_pending")) throw e;
             }
         }
         throw new ProviderFailure("expired_token", "the code expired before the login was confirmed");
+    }
+
+    /// @param verifier null without PKCE, which the standard does not have in this flow but Keycloak can require
+    private DeviceAuthorizationSuccessResponse beginDeviceFlow(CodeVerifier verifier) throws ProviderFailure {
+        var request = new DeviceAuthorizationRequest.Builder(client).scope(scope)
+                .endpointURI(endpoint(endpoints().getDeviceAuthorizationEndpointURI(), "device authorization"));
+        transport.parameters().forEach(request::customParameter);
+        if (verifier != null) {
+            request.customParameter("code_challenge_method", CodeChallengeMethod.S256.getValue()).customParameter(
+                    "code_challenge", CodeChallenge.compute(CodeChallengeMethod.S256, verifier).getValue());
+        }
+        try {
+            return DeviceAuthorizationSuccessResponse.parse(send(request.build(), Retry.ALWAYS));
+        } catch (ParseException e) {
+            throw unavailable("its response cannot be parsed: " + e.getMessage());
+        }
     }
 
     /// Makes a refresh token useless.
@@ -175,7 +204,7 @@ public final class IdentityProvider {
         if (at == null) return false;
         var token = new RefreshToken(refreshToken);
         send(secret == null ? new TokenRevocationRequest(endpoint(at, "revocation"), client, token)
-                : new TokenRevocationRequest(endpoint(at, "revocation"), authentication(), token));
+                : new TokenRevocationRequest(endpoint(at, "revocation"), authentication(), token), Retry.ALWAYS);
         return true;
     }
 
@@ -186,19 +215,22 @@ public final class IdentityProvider {
         URI at = endpoints().getEndSessionEndpointURI();
         if (at == null) return null;
         try {
-            return new LogoutRequest(endpoint(at, "logout"), idToken == null ? null : SignedJWT.parse(idToken), null,
-                    client, redirect, null, null).toURI();
+            URI page = new LogoutRequest(endpoint(at, "logout"), idToken == null ? null : SignedJWT.parse(idToken),
+                    null, client, redirect, null, null).toURI();
+            // Cognito has its own name for the address to return to. Others ignore a parameter that they do not know.
+            return URI.create(page + "&logout_uri=" + URLEncoder.encode(redirect.toString(), UTF_8));
         } catch (java.text.ParseException _) {
             return logoutPage(null, redirect);
         }
     }
 
-    private Grant ask(AuthorizationGrant grant) throws ProviderFailure {
+    private Grant ask(AuthorizationGrant grant, Map<String, String> parameters, Retry retry) throws ProviderFailure {
         URI at = endpoint(endpoints().getTokenEndpointURI(), "token");
-        TokenRequest request = secret == null ? new TokenRequest.Builder(at, client, grant).build()
-                : new TokenRequest.Builder(at, authentication(), grant).build();
+        TokenRequest.Builder request = secret == null ? new TokenRequest.Builder(at, client, grant)
+                : new TokenRequest.Builder(at, authentication(), grant);
+        parameters.forEach(request::customParameter);
         try {
-            OIDCTokens tokens = OIDCTokenResponse.parse(send(request)).getOIDCTokens();
+            OIDCTokens tokens = OIDCTokenResponse.parse(send(request.build(), retry)).getOIDCTokens();
             long seconds = Math.clamp(tokens.getAccessToken().getLifetime(), 0, TOKEN_LIFE_MAX.toSeconds());
             return new Grant(tokens.getAccessToken().getValue(), seconds * 1_000,
                     tokens.getRefreshToken() == null ? null : tokens.getRefreshToken().getValue(),
@@ -215,16 +247,12 @@ public final class IdentityProvider {
                 ? new ClientSecretBasic(client, secret) : new ClientSecretPost(client, secret);
     }
 
-    private HTTPResponse send(Request request) throws ProviderFailure {
-        HTTPRequest http = request.toHTTPRequest();
-        http.setConnectTimeout(TIMEOUT_MS);
-        http.setReadTimeout(TIMEOUT_MS);
-        http.setFollowRedirects(false);
+    private HTTPResponse send(Request request, Retry retry) throws ProviderFailure {
         HTTPResponse response;
         try {
-            response = http.send();
-        } catch (IOException e) {
-            throw unavailable(e.toString());
+            response = transport.post(request.toHTTPRequest(), retry);
+        } catch (WebFault e) {
+            throw unavailable(e.getMessage());
         }
         if (response.indicatesSuccess()) return response;
         ErrorObject error = ErrorObject.parse(response);
@@ -252,25 +280,27 @@ public final class IdentityProvider {
         Discovered known = discovered;
         if (known != null && System.nanoTime() - known.atNanos < DISCOVERY_LIFE.toNanos()) return known;
         try {
-            var endpoints = OIDCProviderMetadata.resolve(issuer, TIMEOUT_MS, TIMEOUT_MS);
+            var endpoints = OIDCProviderMetadata.parse(transport.get(ProviderHttp.discoveryUrl(issuer())));
+            if (!issuer.equals(endpoints.getIssuer())) {
+                throw new GeneralException("it calls itself " + endpoints.getIssuer());
+            }
             discovered = new Discovered(endpoints, validator(endpoint(endpoints.getJWKSetURI(), "JWKS")),
                     System.nanoTime());
-        } catch (IOException | GeneralException e) {
-            if (known == null) throw unavailable(e instanceof IOException ? e.toString() : e.getMessage());
+        } catch (WebFault | MalformedURLException | GeneralException e) {
+            if (known == null) throw unavailable(e.getMessage());
             discovered = new Discovered(known.endpoints, known.idTokens, System.nanoTime());
         }
         return discovered;
     }
 
-    private IDTokenValidator validator(URI keys) throws IOException {
-        var source = JWKSourceBuilder.<SecurityContext>create(keys.toURL(),
-                new DefaultResourceRetriever(TIMEOUT_MS, TIMEOUT_MS, KEYS_BYTES_MAX)).refreshAheadCache(false).build();
+    private IDTokenValidator validator(URI keys) throws MalformedURLException {
+        var source = JWKSourceBuilder.<SecurityContext>create(keys.toURL(), transport).refreshAheadCache(false).build();
         return new IDTokenValidator(issuer, client,
                 new JWSVerificationKeySelector<>(JWSAlgorithm.Family.SIGNATURE, source), null);
     }
 
     private ProviderFailure unavailable(String why) {
-        return new ProviderFailure(null,
+        return ProviderFailure.unusable(
                 "the identity provider at " + issuer + " cannot be used: " + Printable.escape(String.valueOf(why)));
     }
 }

@@ -12,6 +12,11 @@ public final class ProviderFailure extends Exception {
         this.code = code;
     }
 
+    /// The provider could not be asked.
+    public static ProviderFailure unusable(String why) {
+        return new ProviderFailure(null, why);
+    }
+
     /// Whether the provider has said no. Otherwise the same request may succeed later.
     public boolean isRefusal() {
         return code != null;

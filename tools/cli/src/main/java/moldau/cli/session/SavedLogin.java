@@ -28,6 +28,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.http.oidc.Grant;
 import moldau.http.oidc.IdentityProvider;
 import moldau.http.oidc.ProviderFailure;
+import moldau.http.oidc.ProviderTransport;
 import moldau.http.oidc.TokenHandler;
 import moldau.http.oidc.TokenHandler.AccessToken;
 
@@ -36,6 +37,7 @@ import moldau.http.oidc.TokenHandler.AccessToken;
 public final class SavedLogin {
     /// Begins the keys of the file that are not client settings.
     private static final String OWN = "login.";
+    private static final String OPTION = OWN + "provider.";
     private static final String ACCESS_TOKEN = OWN + "access.token";
     private static final String REFRESH_TOKEN = OWN + "refresh.token";
     private static final String RENEW_MS = OWN + "renew.ms";
@@ -48,10 +50,16 @@ public final class SavedLogin {
     ///
     /// @param registry empty for none
     /// @param connection the client settings for TLS and the protocol
+    /// @param options how the provider is reached: see [moldau.wire.sasl.ProviderOptions]
     public record Choices(String issuer, String clientId, String scope, String registry,
-            Map<String, String> connection) {
-        public IdentityProvider provider() {
-            return new IdentityProvider(issuer, clientId, null);
+            Map<String, String> connection, Map<String, String> options) {
+        /// @throws ProviderFailure if the choices cannot be used, as when the truststore is gone
+        public IdentityProvider provider() throws ProviderFailure {
+            try {
+                return new IdentityProvider(issuer, clientId, null, scope, new ProviderTransport(options, connection));
+            } catch (IllegalArgumentException e) {
+                throw ProviderFailure.unusable(e.getMessage());
+            }
         }
     }
 
@@ -125,8 +133,12 @@ public final class SavedLogin {
     private Choices choices(Map<String, String> saved) {
         var connection = new HashMap<>(saved);
         connection.keySet().removeIf(key -> key.startsWith(OWN));
+        var options = new HashMap<String, String>();
+        saved.forEach((key, value) -> {
+            if (key.startsWith(OPTION)) options.put(key.substring(OPTION.length()), value);
+        });
         return new Choices(saved.get(OWN + "issuer"), saved.get(OWN + "client.id"), saved.get(OWN + "scope"),
-                saved.get(OWN + "registry"), connection);
+                saved.get(OWN + "registry"), connection, options);
     }
 
     /// The settings of a client that authenticates with this login, and renews it when it has to.
@@ -221,6 +233,7 @@ public final class SavedLogin {
         long lifeMs = grant.lifetimeMs() > 0 ? grant.lifetimeMs() : ASSUMED_LIFE_MS;
         var all = new Properties();
         all.putAll(choices.connection);
+        choices.options.forEach((key, value) -> all.put(OPTION + key, value));
         all.putAll(Map.of(OWN + "issuer", choices.issuer, OWN + "client.id", choices.clientId,
                 OWN + "scope", choices.scope, OWN + "registry", choices.registry, ACCESS_TOKEN, grant.accessToken(),
                 RENEW_MS, Long.toString(nowMs + lifeMs / 2), EXPIRES_MS, Long.toString(nowMs + lifeMs)));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import moldau.base.Printable;
+import moldau.base.settings.SecurityKeys;
 import moldau.cli.local.ClientFile;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
@@ -17,11 +18,13 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.http.oidc.IdentityProvider;
 import moldau.http.oidc.ProviderFailure;
+import moldau.http.oidc.ProviderTransport;
+import moldau.wire.sasl.ProviderOptions;
 
 /// `moldau login` and `moldau logout`: a person's tokens for a cluster, by OpenID Connect's device flow.
 public final class LoginCommand {
     private static final String PROTOCOL = "security.protocol";
-    private static final Choices DEFAULTS = new Choices("", "moldau-cli", "openid", "", Map.of());
+    private static final Choices DEFAULTS = new Choices("", "moldau-cli", "openid", "", Map.of(), Map.of());
 
     private LoginCommand() {}
 
@@ -30,11 +33,16 @@ public final class LoginCommand {
                 .value("--issuer", "url", "the identity provider's issuer URL (default: that of the last login)")
                 .value("--client-id", "id", "a public client that may use the device flow (default: moldau-cli)")
                 .value("--scope", "scopes", "the scopes to ask for, separated by spaces (default: openid)")
+                .value("--parameter", "name=value", "a further parameter for the provider, such as audience=kafka;"
+                        + " can be repeated")
+                .value("--issuer-ca", "file", "a PEM file with the CA of the provider's certificate")
+                .value("--proxy", "url", "an HTTP proxy for the requests to the provider, as http://HOST:PORT")
                 .connection("--registry", "url", "a schema registry that later commands use with the token")
                 .flag("--token", "only print the access token of the current login, renewed if necessary"), words);
         if (given == null) return Exit.OK;
         refuseWords(given);
-        for (String each : List.of("--issuer", "--client-id", "--scope", "--registry")) given.exclude("--token", each);
+        List.of("--issuer", "--client-id", "--scope", "--parameter", "--issuer-ca", "--proxy", "--registry")
+                .forEach(each -> given.exclude("--token", each));
         Map<String, String> settings = Session.settings(terminal, given);
         String brokers = Session.takeBrokers(settings);
         SavedLogin login = SavedLogin.at(terminal, brokers);
@@ -44,7 +52,7 @@ public final class LoginCommand {
         }
         Choices choices = choices(given, login, settings, brokers);
         try {
-            login.save(choices, choices.provider().logInByDevice(choices.scope(), (page, code) ->
+            login.save(choices, choices.provider().logInByDevice((page, code) ->
                     terminal.err().println("Open " + page + " in a browser, and confirm the code "
                             + Printable.escape(code) + " there.")));
         } catch (ProviderFailure e) {
@@ -78,24 +86,40 @@ public final class LoginCommand {
         Choices last = login.exists() && !given.has("--issuer") ? login.choices() : DEFAULTS;
         var choices = new Choices(given.get("--issuer", last.issuer()), given.get("--client-id", last.clientId()),
                 given.get("--scope", last.scope()), given.get("--registry", last.registry()),
-                connection(last.connection().isEmpty() ? ClientFile.of(brokers) : last.connection(), settings));
+                connection(last.connection().isEmpty() ? ClientFile.of(brokers) : last.connection(), settings),
+                options(given, last.options()));
         if (choices.issuer().isEmpty()) {
             throw given.grammar().misused("the first login to " + brokers + " needs --issuer");
         }
         try {
             choices.provider();
             if (!choices.registry().isEmpty()) IdentityProvider.safeUrl(choices.registry());
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | ProviderFailure e) {
             throw given.grammar().misused(e.getMessage());
         }
         return choices;
     }
 
-    /// Of the client settings, only those for TLS are kept. Later commands may run in other directories.
+    private static Map<String, String> options(Arguments given, Map<String, String> last) {
+        var options = new HashMap<>(last);
+        if (given.has("--proxy")) options.put(ProviderOptions.PROXY, given.get("--proxy", ""));
+        if (given.has("--parameter")) {
+            options.put(ProviderOptions.PARAMETERS, String.join("&", given.all("--parameter")));
+        }
+        if (given.has("--issuer-ca")) {
+            options.put(SecurityKeys.SSL_TRUSTSTORE_LOCATION,
+                    Path.of(given.get("--issuer-ca", "")).toAbsolutePath().toString());
+        }
+        return options;
+    }
+
+    /// Of the client settings, only those for TLS and the provider's timeouts are kept.
+    /// Later commands may run in other directories.
     private static Map<String, String> connection(Map<String, String> known, Map<String, String> typed) {
         var kept = new HashMap<>(typed.keySet().stream().anyMatch(key -> key.startsWith("ssl.")) ? Map.of() : known);
         kept.putAll(typed);
-        kept.keySet().removeIf(key -> !key.startsWith("ssl.") && !key.equals(PROTOCOL));
+        kept.keySet().removeIf(key -> !key.startsWith("ssl.") && !key.equals(PROTOCOL)
+                && !ProviderTransport.isTiming(key));
         kept.replaceAll((key, value) -> key.endsWith(".location") ? Path.of(value).toAbsolutePath().toString() : value);
         boolean isPlain = kept.getOrDefault(PROTOCOL, "").toUpperCase(Locale.ROOT).endsWith("PLAINTEXT");
         kept.put(PROTOCOL, isPlain ? "SASL_PLAINTEXT" : "SASL_SSL");

@@ -6,6 +6,7 @@ import java.util.Map;
 import javax.security.auth.login.AppConfigurationEntry;
 import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
+import moldau.base.fault.WebFault;
 import moldau.base.os.LibraryWorld;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
@@ -38,7 +39,7 @@ public class DefaultJwtRetriever implements JwtRetriever {
         if (source == null) throw new IllegalStateException("Call configure() before asking for a token.");
         try {
             return source.token();
-        } catch (Malformed | DiskFault none) {
+        } catch (Malformed | DiskFault | WebFault none) {
             throw new JwtRetrieverException(none.getMessage(), none);
         }
     }
