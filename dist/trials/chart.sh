@@ -80,6 +80,7 @@ END
       "moldau.fast.failover": false},
     extraEnv: [{name: "KAFKA_JVM_PERFORMANCE_OPTS", value: "-Xmx256m -XX:TieredStopAtLevel=1"}]}' > "$WORK/values.json"
   refuse_values
+  render_console
   release --set stopWaitSeconds=0 > /dev/null
   rolled_out
   [ "$(client broker ls | awk 'NR > 1 { print $3 }' | sort | xargs)" = "a b c" ] || fail "the brokers are not in three racks"
@@ -107,6 +108,10 @@ resources.limits.memory=512m          needs at least 256Mi
 resources.limits.memory=0.2Gi         needs at least 256Mi
 users.secretName=users                needs tls.secretName
 external.domain=kafka.test            needs users.secretName
+console.enabled=true                  needs users.secretName
+console.ingress.host=kafka.test       needs console.enabled
+signOn.clientId=console               needs signOn.issuer
+signOn.issuer=https://id.test         needs signOn.audience
 config.log.dirs=/tmp                  outside the pod's volume
 extraEnv[0].name=KAFKA_BROKER_RACK    set racks.nodeLabel
 serviceMonitor.enabled=true           needs the Prometheus Operator
@@ -118,6 +123,22 @@ END
   refused "have 3 different values" release --set racks.minimum=4
   refused "lacks the key tls.crt" release --set tls.secretName=users
   step "values that cannot work are refused with their cause"
+}
+
+render_console() {
+  local line
+  helm template moldau "$CHART" --values - > "$WORK/rendered" <<'END'
+tls: {secretName: tls}
+users: {secretName: users}
+console: {enabled: true, trustedProxies: [10.1.0.0/16], ingress: {host: kafka.test, className: nginx}}
+signOn: {issuer: "https://id.test", audience: kafka, clientId: console, secretName: client, caSecretName: company}
+audit: {enabled: true}
+END
+  for line in 'kind: Ingress' 'targetPort: console' SCRAM-SHA-512,OAUTHBEARER moldau.http.trusted.proxies=10.1.0.0/16 \
+    moldau.oidc.console.url=https://kafka.test moldau.audit.file.bytes=104857600 'key: client-secret'; do
+    grep -qF -- "$line" "$WORK/rendered" || fail "the chart's output lacks $line"
+  done
+  step "the values of the console, sign-on and the audit log reach their resources"
 }
 
 refuse_changes() {

@@ -14,6 +14,7 @@
 
   <properties>
     <trials.forks>2C</trials.forks>
+    <strimzi-oauth.version>0.17.1</strimzi-oauth.version>
     <!-- It is no library. -->
     <maven.source.skip>true</maven.source.skip>
   </properties>
@@ -74,6 +75,22 @@
                 </artifactItem>
               </artifactItems>
               <outputDirectory>${project.build.directory}/s3proxy</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Login plug-ins, which only the nodes of one test load. -->
+            <id>strimzi</id>
+            <phase>process-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>io.strimzi</groupId><artifactId>kafka-oauth-common</artifactId><version>${strimzi-oauth.version}</version></artifactItem>
+                <artifactItem><groupId>io.strimzi</groupId><artifactId>kafka-oauth-client</artifactId><version>${strimzi-oauth.version}</version></artifactItem>
+                <artifactItem><groupId>io.strimzi</groupId><artifactId>kafka-oauth-server</artifactId><version>${strimzi-oauth.version}</version></artifactItem>
+                <artifactItem><groupId>io.strimzi</groupId><artifactId>kafka-oauth-server-plain</artifactId><version>${strimzi-oauth.version}</version></artifactItem>
+                <artifactItem><groupId>com.jayway.jsonpath</groupId><artifactId>json-path</artifactId><version>2.9.0</version></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/strimzi</outputDirectory>
             </configuration>
           </execution>
         </executions>

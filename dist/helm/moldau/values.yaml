@@ -47,6 +47,46 @@ schemaRegistry:
   # Serves the schema registry on port 8081. With TLS, it needs users.
   enabled: false
 
+console:
+  # Serves the web console by HTTPS on port 9080 of the Service. Needs users.
+  enabled: false
+  # The addresses or networks of the Ingress controller's pods. The audit log and ACLs then see the callers behind them.
+  trustedProxies: []
+  ingress:
+    # Creates an Ingress for this host name.
+    host: ""
+    className: ""
+    # A Secret with the certificate for that name. Without one, the controller uses its default.
+    tlsSecretName: ""
+    annotations: {}
+
+signOn:
+  # The URL of an OpenID Connect provider, whose tokens clients can then use. Needs users.
+  issuer: ""
+  extraIssuers: []
+  # Tokens must name this audience.
+  audience: ""
+  userClaim: sub
+  groupsClaim: groups
+  # A Secret with the key ca.crt, if the provider's certificate is from a private CA.
+  caSecretName: ""
+  # The console's client at the provider, and a Secret with the key client-secret.
+  clientId: ""
+  secretName: ""
+  scope: openid
+  # Further parameters for the provider, as in audience=kafka.
+  parameters: ""
+  # Where browsers reach the console. The default is the address of the Ingress.
+  consoleUrl: ""
+
+audit:
+  # Writes an audit log to /var/lib/kafka/data/audit on each pod's volume.
+  enabled: false
+  fileMiB: 100
+  files: 10
+  # Refuses changes while the audit log cannot be written.
+  required: false
+
 persistence:
   # Neither value can change later, but you can enlarge the claims themselves.
   size: 20Gi

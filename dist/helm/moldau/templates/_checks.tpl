@@ -6,6 +6,7 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
 {{- define "moldau.check" -}}
 {{- include "moldau.checkSizes" . -}}
 {{- include "moldau.checkFeatures" . -}}
+{{- include "moldau.checkConsole" . -}}
 {{- include "moldau.checkSettings" . -}}
 {{- include "moldau.checkSecrets" . -}}
 {{- include "moldau.checkRacks" . -}}
@@ -56,6 +57,27 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
 {{- end -}}
 {{- end -}}
 
+{{/* After `helm upgrade --reuse-values` from an older chart, these values are missing. */}}
+{{- define "moldau.checkConsole" -}}
+{{- $console := .Values.console | default dict -}}
+{{- $signOn := .Values.signOn | default dict -}}
+{{- if and $console.enabled (not .Values.users.secretName) -}}
+  {{- fail "console.enabled needs users.secretName, or anyone who reaches the Service could read and delete all data" -}}
+{{- else if and ($console.ingress).host (not $console.enabled) -}}
+  {{- fail "console.ingress.host needs console.enabled" -}}
+{{- else if and $signOn.clientId (not (and $signOn.issuer $signOn.secretName)) -}}
+  {{- fail "signOn.clientId needs signOn.issuer, and signOn.secretName with the client's secret" -}}
+{{- else if and $signOn.clientId (not (or $signOn.consoleUrl ($console.ingress).host)) -}}
+  {{- fail "signOn.clientId needs console.ingress.host or signOn.consoleUrl, to which the provider sends browsers back" -}}
+{{- else if and $signOn.issuer (not $signOn.audience) -}}
+  {{- fail "signOn.issuer needs signOn.audience, or tokens for other services would be accepted" -}}
+{{- else if and $signOn.issuer (not .Values.users.secretName) -}}
+  {{- fail "signOn.issuer needs users.secretName, which turns on authentication and ACLs" -}}
+{{- else if and (.Values.audit).enabled (not (and .Values.audit.fileMiB .Values.audit.files (hasKey .Values.audit "required"))) -}}
+  {{- fail "audit lacks its default values: upgrade with --reset-then-reuse-values instead of --reuse-values" -}}
+{{- end -}}
+{{- end -}}
+
 {{- define "moldau.checkSettings" -}}
 {{- $owned := dict
   "(node|broker)\\.id|process\\.roles|controller\\.quorum\\.(voters|bootstrap\\.servers|auto\\.join\\.enable)" "it follows from the value controllers"
@@ -96,6 +118,13 @@ Checks that use `lookup` need the API server, so `helm template` skips them.
     {{- end -}}
     {{- if not (index $secret.data "tls.key" | b64dec | contains "BEGIN PRIVATE KEY") -}}
       {{- fail (printf "tls.key in the Secret %s is not an unencrypted PKCS#8 key: convert it with `openssl pkcs8 -topk8 -nocrypt`, or set privateKey.encoding to PKCS8 in cert-manager" $name) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- with $name := (.Values.signOn).secretName -}}
+  {{- with $secret := lookup "v1" "Secret" $.Release.Namespace $name -}}
+    {{- if lt (dig "data" "client-secret" "" $secret | b64dec | trim | len) 24 -}}
+      {{- fail (printf "signOn.secretName names the Secret %s, which needs the key client-secret with at least 24 characters" $name) -}}
     {{- end -}}
   {{- end -}}
 {{- end -}}

@@ -13,6 +13,9 @@ spec:
     {{- if .Values.schemaRegistry.enabled }}
     - {name: registry, port: 8081, targetPort: registry}
     {{- end }}
+    {{- if (.Values.console).enabled }}
+    - {name: https-console, port: 9080, targetPort: console, appProtocol: https}
+    {{- end }}
 ---
 # Gives each pod its DNS name.
 apiVersion: v1

@@ -80,6 +80,9 @@ spec:
             {{- if .Values.schemaRegistry.enabled }}
             - {name: registry, containerPort: 8081}
             {{- end }}
+            {{- if (.Values.console).enabled }}
+            - {name: console, containerPort: 9080}
+            {{- end }}
           # /live depends on no other node. /health would restart every pod when the quorum is lost.
           startupProbe:
             httpGet: {path: /live, port: metrics}
@@ -110,6 +113,9 @@ spec:
         - {name: tmp, emptyDir: {}}
         {{- if $hasTls }}
         - {name: tls, secret: {secretName: {{ quote .Values.tls.secretName }}}}
+        {{- end }}
+        {{- with (.Values.signOn).caSecretName }}
+        - {name: provider, secret: {secretName: {{ quote . }}, items: [{key: ca.crt, path: ca.crt}]}}
         {{- end }}
         {{- if .Values.racks.nodeLabel }}
         # Only the init container gets a token.
@@ -151,6 +157,9 @@ env:
   {{- if .Values.schemaRegistry.enabled }}
   - {name: REGISTRY_SCHEME, value: {{ empty .Values.users.secretName | ternary "http" "https" }}}
   {{- end }}
+  {{- with (.Values.signOn).secretName }}
+  - {name: KAFKA_MOLDAU_OIDC_CLIENT_SECRET, valueFrom: {secretKeyRef: {name: {{ quote . }}, key: client-secret}}}
+  {{- end }}
   {{- range .Values.extraEnv }}
   - {{ toJson . }}
   {{- end }}
@@ -161,6 +170,9 @@ volumeMounts:
   - {name: tmp, mountPath: /tmp}
   {{- if .Values.tls.secretName }}
   - {name: tls, mountPath: /etc/moldau/tls, readOnly: true}
+  {{- end }}
+  {{- if (.Values.signOn).caSecretName }}
+  - {name: provider, mountPath: /etc/moldau/provider, readOnly: true}
   {{- end }}
   {{- range .Values.extraVolumeMounts }}
   - {{ toJson . }}

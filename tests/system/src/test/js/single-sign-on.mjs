@@ -71,6 +71,16 @@ await page.locator('#username').fill('alice')
 await page.keyboard.press('Enter')
 await page.getByText('Logged in as alice').waitFor()
 
+// A link from another site comes without the cookie, and still leads to its page.
+const elsewhere = `${address.replace('localhost', '127.0.0.1')}/wiki`
+const wiki = await context.newPage()
+await wiki.route(elsewhere, route => route.fulfill({ contentType: 'text/html', body: `<a href="${address}/topics">Go</a>` }))
+await wiki.goto(elsewhere)
+await wiki.getByText('Go').click()
+await wiki.getByText('Logged in as alice').waitFor()
+assert.equal(wiki.url(), `${address}/topics`)
+await wiki.close()
+
 // A logout that fails leaves no data on any tab, and says so.
 await tab.goto(`${address}/topics`)
 await tab.getByText('invoices').first().waitFor()

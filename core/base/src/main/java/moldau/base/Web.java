@@ -6,6 +6,19 @@ import moldau.base.fault.WebFault;
 
 /// Single HTTP requests to the addresses that settings name. Every method blocks.
 public interface Web {
+    /// Of a simulated machine, which reaches no server.
+    Web NONE = new Web() {
+        @Override
+        public Response send(Request request, Route route) {
+            throw new WebFault(WebFault.Kind.FINAL, "there is no " + request + " in a simulation", null);
+        }
+
+        @Override
+        public void pause(long ms) {
+            throw new AssertionError("a final failure is not retried");
+        }
+    };
+
     /// @param body to be posted; null for a GET
     record Request(String url, Map<String, String> headers, byte[] body) {
         /// The headers and the body may hold credentials.

@@ -24,10 +24,8 @@ public interface World {
     byte[] file(String path);
 
     /// HTTP requests, as to an identity provider.
-    ///
-    /// @throws moldau.base.fault.DiskFault if this machine cannot make any
     default Web web() {
-        throw new DiskFault(DiskFault.Kind.BROKEN, "there is no HTTP in a simulation", null);
+        return Web.NONE;
     }
 
     /// Log-ins by Kerberos, as this machine is set up for them.

@@ -56,6 +56,7 @@ final class HttpEndpoints implements AutoCloseable {
         Settings settings = node.settings();
         String others = settings.get(BrokerSettings.MOLDAU_METRICS_LISTENERS);
         if (!others.isEmpty()) address(METRICS, others, false);
+        CallerAddresses.trustedProxies(settings);
         checkRegistry(node);
         if (hasRestProxy(node)) new RestProxyEndpoint(node);
         ConsolePassword.check(node);

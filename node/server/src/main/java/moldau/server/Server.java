@@ -59,7 +59,7 @@ public final class Server implements AutoCloseable {
         this.connection = new NodeConnection(() -> new NodeClients(node.settings()).ofOwnWork(node));
         this.services = new ServiceContext(new ServiceMemory(world.memory().serviceBytes()),
                 (subject, bug) -> node.containment().report(Containment.Part.SERVICE, subject, bug),
-                world.audit(), "console");
+                world.audit(), "console", CallerAddresses.trustedProxies(node.settings().settings()));
         this.registry = new NodeRegistry(node, connection, services.memory().schemas());
         node.knowSchemasBy(registry);
         node.importSchemasBy(registry::importFrom);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import moldau.client.Refused;
 import moldau.registry.json.PlainJson;
 import moldau.wire.Errors;
@@ -126,8 +127,19 @@ public final class Call {
         if (hasTokenExpired()) throw new Refusal(401, "the token has expired");
     }
 
-    /// Whether a client that outlives requests has failed only because the caller's previous token had expired.
-    public boolean isOfEarlierToken(Refused failure) {
+    /// Uses a client that outlives requests. It may still hold failures from the time between the caller's previous
+    /// token and this one, which say nothing about this request.
+    public <T> T withPresentToken(Supplier<T> use) {
+        while (true) {
+            try {
+                return use.get();
+            } catch (Refused e) {
+                if (!isOfEarlierToken(e)) throw e;
+            }
+        }
+    }
+
+    private boolean isOfEarlierToken(Refused failure) {
         return hasToken() && !hasTokenExpired() && failure.code() == Errors.SASL_AUTHENTICATION_FAILED
                 && failure.getMessage().contains(CallerTokens.EXPIRED);
     }
@@ -279,7 +291,7 @@ public final class Call {
 
     /// The address of who asks.
     public String client() {
-        return Request.getRemoteAddr(request);
+        return context.proxies().caller(request);
     }
 
     /// The length of the body in bytes; -1 if the request does not say.

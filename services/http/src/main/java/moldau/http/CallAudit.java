@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import moldau.base.audit.Actor;
 import moldau.base.audit.Audit;
 import moldau.base.audit.AuditEntry;
@@ -17,7 +18,7 @@ import org.eclipse.jetty.server.Request;
 /// stream has its entry when it begins. Neither the query nor a body gets into it.
 ///
 /// ```text
-///   a change                                  always has an entry
+///   a change                                  has an entry, unless it succeeds and has one where it is stored
 ///   a read or write of records                has one the first time on its connection
 ///   any other request                         has one if it is refused with 401 or 403
 /// ```
@@ -29,6 +30,8 @@ public final class CallAudit {
 
     private final Request request;
     private final Audit audit;
+    private final ReverseProxies proxies;
+    private BooleanSupplier brokersKnowCaller = () -> false;
     private String service;
     private String principal = "";
     private String route;
@@ -40,6 +43,7 @@ public final class CallAudit {
     CallAudit(Request request, ServiceContext context) {
         this.request = request;
         this.audit = context.audit();
+        this.proxies = context.proxies();
         this.service = context.service();
     }
 
@@ -72,7 +76,7 @@ public final class CallAudit {
     }
 
     public Actor actor() {
-        return new Actor(principal, Request.getRemoteAddr(request).replace("[", "").replace("]", ""), service, "",
+        return new Actor(principal, proxies.caller(request).replace("[", "").replace("]", ""), service, "",
                 Objects.requireNonNullElse(request.getHeaders().get("User-Agent"), ""));
     }
 
@@ -116,6 +120,21 @@ public final class CallAudit {
     public void attempts(Activity how, Resource what) {
         changes(how, what);
         onlyIfFailed = true;
+    }
+
+    /// @param isSo whether a broker's entry would have the caller's name and address
+    void brokersKnowCaller(BooleanSupplier isSo) {
+        brokersKnowCaller = isSo;
+    }
+
+    /// The change is a Kafka request, whose entry says what has changed.
+    void leaveToBrokers() {
+        onlyIfFailed = audit.isOn() && brokersKnowCaller.getAsBoolean();
+    }
+
+    /// A page has asked by itself, and copes with the refusal that follows. The request gets no entry.
+    public void expectedRefusal() {
+        isRecorded = true;
     }
 
     /// The request turns out to be a dry run.

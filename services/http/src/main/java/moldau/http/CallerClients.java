@@ -34,6 +34,7 @@ public final class CallerClients implements AutoCloseable {
     private final String user;
     private Supplier<Registry> registry = () -> new LocalRegistry(new SchemaStore(this::admin));
     private SchemaCache schemaCache = new SchemaCache();
+    private volatile Supplier<String> consolePass = () -> null;
     private RegistryClient schemas;
     private Admin admin;
     private Admin quickAdmin;
@@ -107,6 +108,14 @@ public final class CallerClients implements AutoCloseable {
         return this;
     }
 
+    /// Has brokers know the clients that ask for a page, and not because the caller wants them to.
+    ///
+    /// @param pass gives null if brokers need none
+    CallerClients withConsolePass(Supplier<String> pass) {
+        consolePass = pass;
+        return this;
+    }
+
     public synchronized RegistryClient schemas() {
         if (schemas == null) schemas = new RegistryClient(registry.get(), schemaCache);
         return schemas;
@@ -114,7 +123,7 @@ public final class CallerClients implements AutoCloseable {
 
     public synchronized Admin admin() {
         if (isClosed) throw new Refusal(503, "the node is shutting down");
-        if (isDue(admin)) admin = Admin.open(settings(Map.of("request.timeout.ms", "10000")));
+        if (isDue(admin)) admin = Admin.open(ofPage(settings(Map.of("request.timeout.ms", "10000"))));
         return admin;
     }
 
@@ -123,7 +132,8 @@ public final class CallerClients implements AutoCloseable {
     public synchronized Admin quickAdmin() {
         if (isClosed) throw new Refusal(503, "the node is shutting down");
         if (isDue(quickAdmin)) {
-            quickAdmin = Admin.open(settings(Map.of("request.timeout.ms", "10000", "default.api.timeout.ms", "10000")));
+            quickAdmin = Admin.open(
+                    ofPage(settings(Map.of("request.timeout.ms", "10000", "default.api.timeout.ms", "10000"))));
         }
         return quickAdmin;
     }
@@ -153,9 +163,20 @@ public final class CallerClients implements AutoCloseable {
         return new RecordReader(memory, consumerSettings(changes));
     }
 
+    /// As [#reader], for records that the caller is not shown. The audit log does not count it as the caller's read.
+    public RecordReader lookupReader(ServiceMemory memory, Map<String, String> changes) {
+        return new RecordReader(memory, ofPage(consumerSettings(changes)));
+    }
+
     /// A consumer that only tells when records were written, which the caller closes.
     public Consumer recordTimes() {
-        return RecordTimes.open(consumerSettings(Map.of("max.partition.fetch.bytes", "16384")));
+        return RecordTimes.open(ofPage(consumerSettings(Map.of("max.partition.fetch.bytes", "16384"))));
+    }
+
+    private Map<String, String> ofPage(Map<String, String> settings) {
+        String pass = consolePass.get();
+        if (pass != null) settings.put(Links.NODE_PASS, settings.getOrDefault(Links.NODE_PASS, "") + "\n" + pass);
+        return settings;
     }
 
     private Map<String, String> consumerSettings(Map<String, String> changes) {

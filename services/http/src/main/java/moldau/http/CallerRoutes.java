@@ -19,10 +19,12 @@ public final class CallerRoutes implements AutoCloseable {
 
     private final class Caller implements Logins.Clients {
         private final CallerClients cluster;
+        private final String address;
         private Routes routes;
 
         Caller(Logins.Identity identity) {
-            cluster = identity.at().apply(identity.address());
+            address = identity.address();
+            cluster = identity.at().apply(address).withConsolePass(access.addresses()::consolePass);
         }
 
         synchronized Routes routes() {
@@ -88,6 +90,9 @@ public final class CallerRoutes implements AutoCloseable {
                 : call.bearerToken() != null ? logins.ofProgram(call) : ofBrowser(call);
         if (caller == null) throw new Refusal(401, "log in first");
         access.addresses().checkBrokers(call);
+        // A login with a password keeps the connections of the address at which it began.
+        call.audit().brokersKnowCaller(() -> caller.address.equals(access.addresses().address(call))
+                && access.addresses().areKnownToBrokers());
         caller.routes().answer(call);
     }
 

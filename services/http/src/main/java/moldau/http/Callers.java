@@ -16,6 +16,16 @@ public interface Callers {
     /// @throws moldau.http.Refusal if a broker would apply ACLs for a host to the node and not to the caller
     void checkBrokers(Call call);
 
+    /// Returns the pass by which brokers know the console's own requests, or null if they need none.
+    default String consolePass() {
+        return null;
+    }
+
+    /// Whether every broker's audit log would name the caller and the caller's address for a change.
+    default boolean areKnownToBrokers() {
+        return false;
+    }
+
     /// As [#address], but callers share one address, and so one set of connections, while addresses do not matter.
     default String sharedAddress(Call call) {
         return addressesMatter() ? address(call) : THIS_MACHINE;

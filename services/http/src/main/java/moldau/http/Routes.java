@@ -1,9 +1,11 @@
 package moldau.http;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /// Which path is answered by whom. A part of a path in braces stands for any one part:
 /// `/api/topics/{topic}`; one that ends in `*` for all that follow and no other route answers, the longest first.
@@ -36,6 +38,7 @@ public final class Routes {
     record Found(Route route, Map<String, String> parts) {}
 
     private final List<Route> routes = new ArrayList<>();
+    private final Set<String> auditedByBrokers = new HashSet<>();
 
     /// Reads; changes nothing.
     public Routes get(String path, Answerer answerer) {
@@ -45,6 +48,13 @@ public final class Routes {
     /// Changes something: only pages of this console may ask.
     public Routes post(String path, Answerer answerer) {
         routes.add(new Route("POST", path.split("/", -1), answerer, Callers.OWN_PAGES, true));
+        return this;
+    }
+
+    /// Names the routes of [#post] whose changes are Kafka requests, which brokers record with their content.
+    public Routes auditedByBrokers(List<String> paths) {
+        assert paths.stream().allMatch(each -> lines().contains("POST " + each)) : paths;
+        auditedByBrokers.addAll(paths);
         return this;
     }
 
@@ -79,7 +89,10 @@ public final class Routes {
     /// @throws Refusal if nobody here answers it
     public void answer(Call call) throws Exception {
         Found found = find(call);
-        if (found.route.isChange) call.audit().changes();
+        if (found.route.isChange) {
+            call.audit().changes();
+            if (auditedByBrokers.contains(String.join("/", found.route.parts))) call.audit().leaveToBrokers();
+        }
         found.route.answerer.answer(call.with(found.parts));
     }
 

@@ -10,15 +10,16 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param bugs is given what has failed, such as a request, and why
 /// @param service what the audit log calls the listener that has this context
-public record ServiceContext(ServiceMemory memory, BiConsumer<String, Throwable> bugs, Audit audit, String service) {
+public record ServiceContext(ServiceMemory memory, BiConsumer<String, Throwable> bugs, Audit audit, String service,
+        ReverseProxies proxies) {
     /// Without an audit log.
     public ServiceContext(ServiceMemory memory, BiConsumer<String, Throwable> bugs) {
-        this(memory, bugs, Audit.OFF, "");
+        this(memory, bugs, Audit.OFF, "", ReverseProxies.NONE);
     }
 
     /// The same for another listener.
     public ServiceContext named(String other) {
-        return new ServiceContext(memory, bugs, audit, other);
+        return new ServiceContext(memory, bugs, audit, other, proxies);
     }
 
     /// For a listener in a process without a node, whose bugs are only logged.

@@ -227,7 +227,7 @@ public final class SingleSignOn {
         try {
             return new Proof(session.id, session.token, tokens.check(session.token));
         } catch (Refusal e) {
-            if (e.status() == 401 && isDue(session)) call.with(RENEW_HEADER, "expired");
+            if (e.status() == 401 && isDue(session)) call.with(RENEW_HEADER, "expired").audit().expectedRefusal();
             throw e;
         }
     }

@@ -129,9 +129,8 @@ final class ConsumerInstance {
             subscribeMatching(call, pattern);
         }
         try {
-            return reader.next(wait);
+            return call.http().withPresentToken(() -> reader.next(wait));
         } catch (Refused e) {
-            if (call.http().isOfEarlierToken(e)) return next(call, wait);
             boolean isOfProtocol = e.code() == Errors.UNSUPPORTED_VERSION || e.code() == Errors.GROUP_ID_NOT_FOUND;
             if (!isOfProtocol || !isSubscribed || isClassic || !mayFallBack) throw e;
             becomeClassic(call);

@@ -75,7 +75,7 @@ final class QueueMember {
         call.checkCallerWaits();
         taking = call;
         try {
-            return hold(worker.pollOnce(timeout, JOINING));
+            return hold(call.http().withPresentToken(() -> worker.pollOnce(timeout, JOINING)));
         } finally {
             taking = null;
         }
@@ -93,7 +93,7 @@ final class QueueMember {
 
     /// Gives back jobs that the caller has not been sent.
     void release(List<PackedJob> jobs) {
-        if (!jobs.isEmpty()) acknowledge(jobs.stream().collect(toMap(Place::of, _ -> AcknowledgeType.RELEASE)));
+        if (!jobs.isEmpty()) commit(jobs.stream().collect(toMap(Place::of, _ -> AcknowledgeType.RELEASE)));
     }
 
     /// The records that are not acknowledged yet.
@@ -106,7 +106,15 @@ final class QueueMember {
     }
 
     /// Returns when the brokers have stored the acknowledgements.
-    void acknowledge(Map<Place, AcknowledgeType> actions) {
+    void acknowledge(ProxyCall call, Map<Place, AcknowledgeType> actions) {
+        commit(actions);
+        // The client hands renewed records out again.
+        if (actions.containsValue(AcknowledgeType.RENEW)) {
+            hold(call.http().withPresentToken(() -> worker.poll(Duration.ZERO)));
+        }
+    }
+
+    private void commit(Map<Place, AcknowledgeType> actions) {
         actions.forEach((place, action) -> {
             boolean isKnown = worker.acknowledge(new TopicPartition(purpose.topic, place.partition), place.offset,
                     true, action.id);
@@ -115,8 +123,6 @@ final class QueueMember {
         });
         Refused failure = worker.commit(ANSWER).values().stream().filter(Objects::nonNull).findFirst().orElse(null);
         if (failure != null) throw failure;
-        // The client hands renewed records out again.
-        if (actions.containsValue(AcknowledgeType.RENEW)) hold(worker.poll(Duration.ZERO));
     }
 
     /// Releases the records that it still holds.

@@ -143,7 +143,7 @@ final class QueueRoutes implements AutoCloseable {
         QueueMember member = borrow(call, receipt);
         int remaining;
         try {
-            remaining = acknowledge(member, receipt, body, action);
+            remaining = acknowledge(call, member, receipt, body, action);
         } finally {
             endUse(receipt);
         }
@@ -151,7 +151,7 @@ final class QueueRoutes implements AutoCloseable {
     }
 
     /// @return how many records the receipt still holds
-    private int acknowledge(QueueMember member, String receipt, Members body, AcknowledgeType action) {
+    private int acknowledge(ProxyCall call, QueueMember member, String receipt, Members body, AcknowledgeType action) {
         var actions = new HashMap<Place, AcknowledgeType>();
         try {
             for (Place each : places(body, member.held(), action)) actions.put(each, action);
@@ -160,7 +160,7 @@ final class QueueRoutes implements AutoCloseable {
             throw e;
         }
         try {
-            member.acknowledge(actions);
+            member.acknowledge(call, actions);
         } catch (RuntimeException | Error e) {
             member.close();
             throw e;

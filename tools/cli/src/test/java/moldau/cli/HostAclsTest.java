@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Brokers compare an ACL's host with a client's address as text, and people spell IPv6 addresses in many ways.
+/// Brokers compare an ACL's host with a client's address as text, and people spell IPv6 addresses in many ways. A
+/// principal is compared as text too.
 @Timeout(120)
 class HostAclsTest {
     @TempDir
@@ -78,8 +79,28 @@ class HostAclsTest {
     }
 
     @Test
-    void aHostNameGetsAWarning() {
+    void aPrincipalThatNobodyHasIsRefusedAndTheDoctorFindsAStoredOne() throws InterruptedException {
+        String pod = "system:serviceaccount:shop:worker";
+        for (String each : List.of(pod, "user:dan", "User:", "dan-*")) {
+            assertEquals(Exit.USAGE, acl("grant " + each + " read topic orders --deny").exit(), each);
+        }
+        assertTrue(acl("explain " + pod + " read topic orders").err().contains("write User:" + pod));
+        assertEquals("", acl("grant User:" + pod + " read topic orders").err());
+        try (Admin admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
+            Rules.add(admin.links(), List.of(new Acl(ResourceType.TOPIC.code(), "orders", PatternType.LITERAL.code(),
+                    pod, Acl.ANY, AclOperation.READ.code(), AclPermission.DENY.code())));
+        }
+        awaitListed(pod, 2);
+
+        Said doctor = Said.of("", List.of("doctor", "-b", server.bootstrapServers()));
+        assertTrue(doctor.out().contains("FAILED   ACLs: " + pod + " may not read"), doctor.toString());
+        assertEquals("1 ACL removed", acl("revoke " + pod + " read topic orders --deny").out().strip());
+    }
+
+    @Test
+    void aHostNameIsRefused() {
         Said said = acl("grant cid read topic orders --deny --host app.example");
+        assertEquals(Exit.USAGE, said.exit());
         assertTrue(said.err().contains("matches no client"), said.toString());
         assertEquals("", acl("grant cid read topic orders --host 10.0.0.1").err());
     }

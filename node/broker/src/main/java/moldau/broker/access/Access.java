@@ -6,6 +6,8 @@ import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import moldau.base.audit.Audit;
+import moldau.broker.audit.Changes;
+import moldau.broker.connection.ConsoleClient;
 import moldau.broker.connection.Request;
 import moldau.broker.plugin.Judge;
 import moldau.state.access.Whom;
@@ -26,6 +28,8 @@ public final class Access {
     private final boolean logsAll;
     /// Null until there is something to report.
     private Decisions decisions;
+    /// Whether a page of the console asks by itself, so that a refusal is no event.
+    private boolean isQuiet;
 
     /// @param ofPlugin the decisions of the authorizer plug-in; null without one
     public Access(ClusterImage image, Policy policy, Request request, PluginDecisions ofPlugin) {
@@ -35,6 +39,11 @@ public final class Access {
         this.request = request;
         this.judge = widened(ofPlugin != null ? ofPlugin : policy.judge(image, whom));
         this.logsAll = ofPlugin == null && Decisions.areAllLogged();
+    }
+
+    /// Is told what the request asks, before any decision.
+    public void about(moldau.wire.message.Request question) {
+        isQuiet = ConsoleClient.hasSent(request) && !Changes.isOne(question);
     }
 
     private Judge widened(Judge usual) {
@@ -107,6 +116,8 @@ public final class Access {
     }
 
     boolean may(AclOperation operation, ResourceType type, String name) {
+        // A plug-in is asked about reading in the same way as later by the handler, which must find the decision made.
+        if (isQuiet) return judge.allows(operation, type, name, operation == AclOperation.READ);
         if (judge.allows(operation, type, name, true)) return logged(true, operation, type, name);
         decisions().refused(new Decisions.Asked(operation, type, name));
         return false;
@@ -194,6 +205,7 @@ public final class Access {
     /// As [#readable], and reports the refusal of a topic that the request has not named: one of its session.
     public Request.Readable readable(Audit audit) {
         Request.Readable readable = readable();
+        if (isQuiet) return readable;
         return (now, topic) -> {
             if (readable.mayRead(now, topic)) return true;
             var asked = new Decisions.Asked(AclOperation.READ, ResourceType.TOPIC, topic);

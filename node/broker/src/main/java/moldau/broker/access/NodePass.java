@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import moldau.base.Addresses;
 import moldau.base.fault.Malformed;
 import moldau.broker.connection.ClientConnection;
+import moldau.broker.connection.ConsoleClient;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.ScramMechanism;
@@ -16,6 +17,7 @@ import moldau.wire.ScramMechanism;
 /// ```text
 ///   <broker id> <address> <signature>    the client works for an HTTP caller at this address
 ///   <broker id> self <signature>         the client does the node's own work: see NodeJudge
+///   <broker id> console <signature>      as a second line: the client is the console's, see ConsoleClient
 /// ```
 ///
 /// The signature is an HMAC whose key is the broker's incarnation id. That id is random, is new at every start, and
@@ -23,12 +25,18 @@ import moldau.wire.ScramMechanism;
 /// `ClusterAction` can already name any address in an Envelope request.
 public final class NodePass {
     private static final String SELF = "self";
+    private static final String CONSOLE = "console";
 
     private NodePass() {}
 
     /// Returns the pass for the node's own clients.
     public static String forSelf(BrokerImage issuer) {
         return signed(issuer, SELF);
+    }
+
+    /// Returns the second line of the pass for the console's clients.
+    public static String forConsole(BrokerImage issuer) {
+        return signed(issuer, CONSOLE);
     }
 
     /// Returns the pass for a client that works for a caller.
@@ -50,6 +58,10 @@ public final class NodePass {
     /// @throws Malformed if no registered broker has signed the pass. The connection must then be closed, because its
     ///     requests would be authorized for the wrong address.
     public static void apply(String pass, ClusterImage image, ClientConnection client) {
+        for (String line : pass.split("\n", 2)) applyLine(line, image, client);
+    }
+
+    private static void applyLine(String pass, ClusterImage image, ClientConnection client) {
         String[] parts = pass.split(" ");
         BrokerImage issuer = parts.length == 3 && parts[0].matches("\\d{1,10}")
                 && Long.parseLong(parts[0]) <= Integer.MAX_VALUE ? image.broker(Integer.parseInt(parts[0])) : null;
@@ -57,6 +69,7 @@ public final class NodePass {
             throw new Malformed("the client presented a node pass that no registered broker has signed");
         }
         if (parts[1].equals(SELF)) client.worksForNode();
+        else if (parts[1].equals(CONSOLE)) ConsoleClient.confirm(client);
         else client.worksFor(parts[1]);
     }
 

@@ -65,7 +65,7 @@ final class Audited implements Handler {
 
     private void change(Request request, moldau.wire.message.Request question, Responder responder) {
         ClusterImage image = images.apply(request.loop());
-        OpenChanges.Open open = audit.changes().begin(Actors.of(request), question, image);
+        OpenChanges.Open open = audit.changes().begin(Actors.ofChange(request), question, image);
         var watched = new Watched(request, question, responder, open);
         responder.whenGone(watched::abandoned);
         Response refusal = audit.log().refusesChanges() ? FailedChanges.refusal(question) : null;

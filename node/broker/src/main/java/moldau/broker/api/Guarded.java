@@ -105,6 +105,7 @@ final class Guarded implements Handler {
             Access access, moldau.wire.message.Request question, Screened screened, boolean asksAsNode) {}
 
     private Verdict screen(Access access, moldau.wire.message.Request question) {
+        access.about(question);
         return new Verdict(access, question, Rights.screen(right, access, question),
                 api == Api.CREATE_TOPICS && access.isNode());
     }

@@ -2,6 +2,7 @@ package moldau.broker.audit;
 
 import moldau.base.audit.Actor;
 import moldau.broker.connection.Asker;
+import moldau.broker.connection.ConsoleClient;
 import moldau.broker.connection.Request;
 
 /// Who the audit log says is behind a Kafka request.
@@ -14,6 +15,13 @@ public final class Actors {
         // The listener of a forwarded request is that of the broker which forwarded it, and is not known here.
         return new Actor(request.principal().toString(), request.host(), request.isOfNode() ? "node" : KAFKA,
                 request.isEnclosed() ? "" : request.listener().name(), request.clientId());
+    }
+
+    /// For a change, which has no second entry of the console that would name the service.
+    public static Actor ofChange(Request request) {
+        Actor actor = of(request);
+        if (!ConsoleClient.hasSent(request)) return actor;
+        return new Actor(actor.principal(), actor.address(), "console", actor.listener(), actor.client());
     }
 
     /// A client that has not yet said who it is.

@@ -10,6 +10,7 @@ import moldau.base.audit.AuditEntry.Activity;
 import moldau.base.audit.Outcome;
 import moldau.base.audit.Resource;
 import moldau.broker.connection.Asker;
+import moldau.broker.connection.ConsoleClient;
 import moldau.broker.connection.Request;
 import moldau.state.cluster.ClusterImage;
 import moldau.wire.Errors;
@@ -76,6 +77,7 @@ public final class FirstUses {
         if (now.bits.get(topic) instanceof Integer bit && used.get(bit) || image.topic(topic) == null) return;
         if (request.readable() != null && !request.readable().mayRead(image, topic)) return;
         used.set(bit(now, topic));
+        if (ConsoleClient.hasSent(request)) return;
         record(request, Activity.READ, request.api().apiName(), Resource.topic(topic));
     }
 

@@ -87,6 +87,11 @@ public final class AccessSettings {
             TABLE.add(ofString("ssl.principal.mapping.rules", "DEFAULT").low()
                     .note("Rules that make short names from certificate subjects."));
 
+    public static final Setting<List<String>> TRUSTED_PROXIES =
+            TABLE.add(ofList("moldau.http.trusted.proxies").internal()
+                    .note("IP addresses or networks of reverse proxies whose `X-Forwarded-For` gives an HTTP caller's "
+                            + "address, for the audit log and for ACLs."));
+
     /// The only authorizer there is, as Kafka calls it.
     public static final String STANDARD_AUTHORIZER = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 

@@ -163,6 +163,7 @@ final class NodeChecks {
     private void checkUnsupported() {
         warnings.addAll(WithoutEffect.warnings(settings));
         warnings.addAll(PluginSettings.warnings(settings));
+        warnings.addAll(Protection.warnings(settings));
         var persister = ShareGroupSettings.GROUP_SHARE_PERSISTER_CLASS_NAME;
         if (!settings.get(persister).equals(persister.preset())) {
             warnings.add(persister.key()

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Setting;
 import moldau.base.settings.Settings;
+import moldau.wire.acl.PrincipalName;
 
 /// What settings ask for against strangers and this version does not have: rules of who may do what (ACLs);
 /// or what they ask for in vain, such as certificates in plain text.
@@ -38,8 +39,15 @@ final class Protection {
         protection.checkLoaded(AccessSettings.PRINCIPAL_BUILDER_CLASS, "which principal a client has");
         protection.checkAbsent(SecuritySettings.SSL_ENGINE_FACTORY_CLASS, "which certificates are trusted");
         protection.checkAbsent(SecuritySettings.SECURITY_PROVIDERS, "which algorithms check certificates and logins");
-        protection.checkHandlerKeys();
+        if (PluginSettings.hasFolder(settings)) protection.checkHandlerKeys();
         return List.copyOf(protection.complaints);
+    }
+
+    /// A sentence for each super user that no client can be. That lets nobody in, so the node starts.
+    static List<String> warnings(Settings settings) {
+        if (!new Protection(settings).pluginKeys(AccessSettings.PRINCIPAL_BUILDER_CLASS).isEmpty()) return List.of();
+        return AccessSettings.superUsers(settings).stream().flatMap(each -> PrincipalName.typed(each).flaw().stream())
+                .map(why -> "An entry of super.users matches no client: " + why + ".").toList();
     }
 
     /// Of all listeners, or of one: `listener.name.external.ssl.client.auth`.
@@ -111,7 +119,7 @@ final class Protection {
                     + " use the built-in " + AccessSettings.STANDARD_AUTHORIZER + ". " + IF_TRUSTED);
         }
         for (String each : AccessSettings.superUsers(settings)) {
-            if (each.indexOf(':') > 0) continue;
+            if (PrincipalName.parse(each) != null) continue;
             complaints.add("super.users contains " + each + ", which is not a principal. A principal is a type, a"
                     + " colon and a name, such as User:" + each + ". Separate principals with semicolons.");
         }

@@ -38,8 +38,14 @@ class ProtectionTest {
         String node = NODE + "listeners=PLAINTEXT://:9092,CONTROLLER://:9093\n";
         String handler = "listener.name.external.oauthbearer.sasl.server.callback.handler.class";
 
-        for (String key : List.of(handler, "sasl.server.callback.handler.class", "ssl.engine.factory.class")) {
+        for (String key : List.of(handler, "sasl.server.callback.handler.class", "ssl.engine.factory.class",
+                "sasl.oauthbearer.jwt.validator.class", "principal.builder.class", "security.providers")) {
             assertTrue(refused(node + key + "=a.B").startsWith(key + " names a plug-in that decides which"));
+        }
+        assertTrue(refused(node + handler + "=org.apache.kafka.common.security.ldap.Handler").contains("plug-in"));
+        for (String key : List.of("sasl.server.callback.handler.class", handler.replace("oauthbearer", "gssapi"),
+                handler.replace("external", "EXTERNAL"))) {
+            assertTrue(refused(node + "moldau.plugins=jars\n" + key + "=a.B").contains("would not be asked"), key);
         }
         NodeSettings good = Nodes.read(PropertiesText.parse(node + handler
                 + "=org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallbackHandler"));

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
 /// ```text
 ///   audit-1.jsonl            node 1 appends here
 ///   audit-1.000007.jsonl     a rotated file; the highest number is the newest
+///   changes/                 the changes of the rotated files that were deleted, under the same names
 /// ```
 ///
 /// Logback's rolling appender is not used, because it does not say which lines it has failed to write.
@@ -37,7 +39,8 @@ public final class AuditFiles implements AuditLog.Sink {
     private static final Pattern NAME = Pattern.compile("audit-(\\d{1,10})(?:\\.(\\d{1,18}))?\\.jsonl");
 
     /// @param number `Long.MAX_VALUE` for the file that is being written
-    public record AuditFile(Path path, long node, long number) {}
+    /// @param isWhole false if only its changes are left
+    public record AuditFile(Path path, long node, long number, boolean isWhole) {}
 
     private final Path dir;
     private final int node;
@@ -60,25 +63,33 @@ public final class AuditFiles implements AuditLog.Sink {
 
     /// Lists the audit logs in a directory by their nodes, each with its oldest file first.
     public static List<AuditFile> list(Path dir) throws IOException {
+        var all = new TreeSet<>(Comparator.comparingLong(AuditFile::node).thenComparingLong(AuditFile::number));
+        // While a file is there both ways, the whole one counts.
+        all.addAll(list(dir, true));
+        Path changes = dir.resolve(KeptChanges.DIRECTORY);
+        if (Files.isDirectory(changes)) all.addAll(list(changes, false));
+        return List.copyOf(all);
+    }
+
+    private static List<AuditFile> list(Path dir, boolean areWhole) throws IOException {
         try (Stream<Path> paths = Files.list(dir)) {
-            return paths.map(AuditFiles::of).filter(Objects::nonNull)
-                    .sorted(Comparator.comparingLong(AuditFile::node).thenComparingLong(AuditFile::number)).toList();
+            return paths.map(each -> of(each, areWhole)).filter(Objects::nonNull).toList();
         }
     }
 
     /// Lists the files that another program, such as logrotate, seems to have renamed or compressed.
     public static List<Path> renamed(Path dir) throws IOException {
         try (Stream<Path> paths = Files.list(dir)) {
-            return paths.filter(each -> each.getFileName().toString().startsWith("audit-") && of(each) == null)
+            return paths.filter(each -> each.getFileName().toString().startsWith("audit-") && of(each, true) == null)
                     .sorted().toList();
         }
     }
 
-    private static AuditFile of(Path path) {
+    private static AuditFile of(Path path, boolean isWhole) {
         Matcher name = NAME.matcher(path.getFileName().toString());
         if (!name.matches()) return null;
         return new AuditFile(path, Long.parseLong(name.group(1)),
-                name.group(2) == null ? Long.MAX_VALUE : Long.parseLong(name.group(2)));
+                name.group(2) == null ? Long.MAX_VALUE : Long.parseLong(name.group(2)), isWhole);
     }
 
     /// The messages of some of the JDK's exceptions are only the name of a file.
@@ -159,19 +170,31 @@ public final class AuditFiles implements AuditLog.Sink {
     }
 
     private void rotate() throws IOException {
-        List<AuditFile> older =
-                list(dir).stream().filter(each -> each.node == node && each.number != Long.MAX_VALUE).toList();
+        List<AuditFile> older = rotated();
         long number = older.isEmpty() ? 1 : older.getLast().number + 1;
         close();
         Files.move(current, dir.resolve(String.format(Locale.ROOT, "audit-%d.%06d.jsonl", node, number)));
         open();
-        for (int i = 0; kept > 0 && i <= older.size() - kept; i++) {
-            try {
-                Files.deleteIfExists(older.get(i).path);
-            } catch (IOException e) {
-                LOG.warn("An old file of the audit log cannot be deleted: {}", why(e));
-            }
+        try {
+            if (kept > 0) deleteOldest();
+        } catch (IOException e) {
+            LOG.warn("An old file of the audit log cannot be deleted: {}", why(e));
         }
+    }
+
+    private List<AuditFile> rotated() throws IOException {
+        return list(dir).stream().filter(each -> each.node == node && each.number != Long.MAX_VALUE).toList();
+    }
+
+    private void deleteOldest() throws IOException {
+        List<AuditFile> whole = rotated().stream().filter(AuditFile::isWhole).toList();
+        for (AuditFile each : whole.subList(0, Math.max(0, whole.size() - kept))) {
+            Path changes = Files.createDirectories(dir.resolve(KeptChanges.DIRECTORY), permissions("rwxr-x---"));
+            KeptChanges.save(each.path, changes, permissions("rw-r-----"));
+            Files.delete(each.path);
+        }
+        KeptChanges.trim(rotated().stream().filter(each -> !each.isWhole).map(AuditFile::path).toList(),
+                (long) kept * bytesMax);
     }
 
     @Override

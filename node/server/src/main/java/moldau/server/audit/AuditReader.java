@@ -18,6 +18,7 @@ import moldau.server.audit.AuditFiles.AuditFile;
 public final class AuditReader implements AutoCloseable {
     private final List<OfNode> nodes = new ArrayList<>();
     private final SortedMap<Long, Long> beginsMs = new TreeMap<>();
+    private final SortedMap<Long, Long> wholeFromMs = new TreeMap<>();
     private long damaged;
 
     /// @throws IOException also if a directory has no audit log
@@ -38,12 +39,18 @@ public final class AuditReader implements AutoCloseable {
         AuditLine line = first.head;
         first.head = null;
         beginsMs.putIfAbsent(first.node, line.timeMs());
+        if (first.isWhole) wholeFromMs.putIfAbsent(first.node, line.timeMs());
         return line;
     }
 
     /// The time of the first entry that was read of each node.
     public SortedMap<Long, Long> beginsMs() {
         return beginsMs;
+    }
+
+    /// The time before which each node has kept only changes.
+    public SortedMap<Long, Long> wholeFromMs() {
+        return wholeFromMs;
     }
 
     /// How many lines were skipped because they are no entries.
@@ -56,6 +63,7 @@ public final class AuditReader implements AutoCloseable {
         private final long node;
         /// The number of the file that was opened last.
         private long number = -1;
+        private boolean isWhole;
         private BufferedReader lines;
         private AuditLine head;
 
@@ -85,6 +93,7 @@ public final class AuditReader implements AutoCloseable {
                 }
                 if (file.number() != Long.MAX_VALUE || file.equals(following())) {
                     number = file.number();
+                    isWhole = file.isWhole();
                     return true;
                 }
                 close();

@@ -3,6 +3,7 @@ package moldau.server.audit;
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import moldau.base.audit.Actor;
 import moldau.base.audit.AuditEntry;
 import moldau.base.audit.AuditEntry.Activity;
@@ -20,6 +21,10 @@ final class Ocsf {
     private static final int OTHER = 99;
     /// Only ASCII is written, so that no name can end a line or steer a terminal, whatever reads the file.
     private static final JsonFactory JSON = JsonFactory.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
+
+    /// The beginning of a line that [#write] makes of a change that has, or may have, taken effect.
+    private static final Pattern CHANGE =
+            Pattern.compile("\\{[^{]*\"type_uid\":60030[134],[^{]*?\"severity_id\":1,\"status_id\":[01],");
 
     private enum EventClass {
         AUTHENTICATION(3002, "Authentication"), LIFECYCLE(6002, "Application Lifecycle"), API(6003, "API Activity");
@@ -41,6 +46,11 @@ final class Ocsf {
     Ocsf(int node, String release) {
         this.node = node;
         this.release = release;
+    }
+
+    /// Does not parse the line, because whole files are searched in this way.
+    static boolean isChange(String line) {
+        return CHANGE.matcher(line).lookingAt();
     }
 
     private static Type type(Activity activity) {

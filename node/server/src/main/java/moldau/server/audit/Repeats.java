@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import moldau.base.audit.Actor;
 import moldau.base.audit.AuditEntry;
 import moldau.base.audit.AuditEntry.Activity;
@@ -14,16 +15,21 @@ import moldau.base.audit.Resource;
 
 /// Keeps a client that retries in a loop from pushing everything else out of the audit log. Of failures that are
 /// alike, the first few in each minute have entries, and the rest share one that says how many they were. The same
-/// goes, in each hour, for commits from outside a group, which is how mirrors and some consumers commit all day.
+/// goes, in each hour, for commits from outside a group, which is how mirrors and some consumers commit all day,
+/// and for the logins and first uses of a client that keeps reconnecting.
 final class Repeats {
     static final int SINGLE_MAX = 10;
     static final long PERIOD_MS = 60_000;
-    private static final long COMMITS_PERIOD_MS = 3_600_000;
+    private static final long HOUR_MS = 3_600_000;
     /// What a [Tally] remembers in one period. Further entries are not counted together.
     private static final int BYTES_MAX = 4 << 20;
     /// A client that has not logged in chooses its names freely, so an address has only so many kinds of failures.
     private static final int KINDS_OF_ADDRESS_MAX = 10;
     private static final Set<String> COMMITS = Set.of("OffsetCommit", "AlterShareGroupOffsets");
+    private static final Set<Activity> OF_CONNECTIONS = Set.of(Activity.LOGIN, Activity.READ, Activity.WRITE);
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+    /// Its callers are programs, many of which open a connection for each request.
+    private static final String REST_PROXY = "rest-proxy";
 
     private static final class Seen {
         long count;
@@ -35,10 +41,12 @@ final class Repeats {
         final Map<Object, Seen> seen = new LinkedHashMap<>();
         final Map<String, Integer> kindsOfAddresses = new HashMap<>();
         final long periodMs;
+        final int singleMax;
         long periodEndMs = Long.MIN_VALUE;
         long bytes;
 
-        Tally(long periodMs) {
+        Tally(long periodMs, int singleMax) {
+            this.singleMax = singleMax;
             this.periodMs = periodMs;
         }
 
@@ -49,7 +57,7 @@ final class Repeats {
             bytes += more;
             if (it == null) it = seen.computeIfAbsent(kind, _ -> new Seen());
             it.last = stamped;
-            return ++it.count <= SINGLE_MAX;
+            return ++it.count <= singleMax;
         }
 
         void drainIfDue(long nowMs, List<Stamped> to) {
@@ -60,8 +68,8 @@ final class Repeats {
 
         void drain(List<Stamped> to) {
             for (Seen each : seen.values()) {
-                if (each.count <= SINGLE_MAX) continue;
-                to.add(new Stamped(each.last.entry(), each.last.wallMs(), each.count - SINGLE_MAX));
+                if (each.count <= singleMax) continue;
+                to.add(new Stamped(each.last.entry(), each.last.wallMs(), each.count - singleMax));
             }
             seen.clear();
             kindsOfAddresses.clear();
@@ -69,8 +77,11 @@ final class Repeats {
         }
     }
 
-    private final Tally failures = new Tally(PERIOD_MS);
-    private final Tally commits = new Tally(COMMITS_PERIOD_MS);
+    private final Tally failures = new Tally(PERIOD_MS, SINGLE_MAX);
+    private final Tally commits = new Tally(HOUR_MS, SINGLE_MAX);
+    private final Tally connections = new Tally(HOUR_MS, SINGLE_MAX);
+    private final Tally restCalls = new Tally(HOUR_MS, 1);
+    private final List<Tally> tallies = List.of(commits, connections, restCalls, failures);
 
     /// @return whether the entry is to be written by itself
     boolean admits(Stamped stamped) {
@@ -80,7 +91,13 @@ final class Repeats {
             return commits.admits(List.of(it.actor(), it.operation(), it.resource().name(),
                     it.resource().details().getOrDefault("topic", ""), it.outcome()), stamped);
         }
-        return it.outcome().status() == Outcome.Status.SUCCESS || failures.admits(it, stamped);
+        if (it.outcome().status() != Outcome.Status.SUCCESS) return failures.admits(it, stamped);
+        if (!OF_CONNECTIONS.contains(it.activity())) return true;
+        Actor who = it.actor();
+        // Clients number their ids, as in producer-17.
+        List<?> kind = List.of(who.principal(), who.address(), who.service(), who.listener(),
+                NUMBER.matcher(who.client()).replaceAll(""), it.operation(), it.resource());
+        return (who.service().equals(REST_PROXY) ? restCalls : connections).admits(kind, stamped);
     }
 
     private static boolean isOfStranger(AuditEntry it) {
@@ -107,15 +124,13 @@ final class Repeats {
     /// @param nowMs monotonic
     List<Stamped> due(long nowMs) {
         var all = new ArrayList<Stamped>();
-        commits.drainIfDue(nowMs, all);
-        failures.drainIfDue(nowMs, all);
+        tallies.forEach(each -> each.drainIfDue(nowMs, all));
         return all;
     }
 
     List<Stamped> drain() {
         var all = new ArrayList<Stamped>();
-        commits.drain(all);
-        failures.drain(all);
+        tallies.forEach(each -> each.drain(all));
         return all;
     }
 }

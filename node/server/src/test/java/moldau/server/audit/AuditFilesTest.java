@@ -4,12 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import moldau.base.audit.Actor;
+import moldau.base.audit.AuditEntry;
+import moldau.base.audit.AuditEntry.Activity;
+import moldau.base.audit.Outcome;
+import moldau.base.audit.Resource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +52,32 @@ class AuditFilesTest {
         assertEquals(List.of("audit-1.000002.jsonl", "audit-1.000003.jsonl", "audit-1.jsonl", "audit-11.000001.jsonl",
                 "audit-11.jsonl"), AuditFiles.list(dir).stream().map(it -> it.path().getFileName() + "").toList());
         assertEquals(List.of(11L, 13L, 14L, 15L, 16L, 17L, 18L, 19L), rest(new AuditReader(List.of(dir))));
+    }
+
+    private static void append(AuditFiles files, int time, Activity activity, Outcome outcome) throws IOException {
+        var line = new ByteArrayOutputStream();
+        new Ocsf(1, "9.9").write(new Stamped(
+                new AuditEntry(Actor.node("test"), activity, "Any", Resource.CLUSTER, outcome), time, time), line);
+        files.append(line.toByteArray());
+    }
+
+    @Test
+    void onlyNewerChangesPushAChangeOut() throws IOException {
+        var files = new AuditFiles(dir, 1, 2_000, 2);
+        append(files, 1, Activity.DELETE, Outcome.SUCCESS);
+        append(files, 2, Activity.DELETE, Outcome.denied("not authorized"));
+        append(files, 3, Activity.UPDATE, Outcome.unknown("timeout"));
+        append(files, 4, Activity.READ, Outcome.SUCCESS);
+        for (int time = 5; time < 40; time++) append(files, time, Activity.LOGIN, Outcome.SUCCESS);
+
+        var reader = new AuditReader(List.of(dir));
+        List<Long> times = rest(reader);
+        assertEquals(List.of(1L, 3L, reader.wholeFromMs().get(1L)), times.subList(0, 3));
+        assertTrue(times.get(2) > 25, times::toString);
+
+        for (int time = 40; time < 70; time++) append(files, time, Activity.CREATE, Outcome.SUCCESS);
+        files.close();
+        assertTrue(rest(new AuditReader(List.of(dir))).getFirst() > 40);
     }
 
     @Test

@@ -91,6 +91,25 @@ class AuditLogTest {
     }
 
     @Test
+    void aClientThatKeepsReconnectingIsCounted() {
+        AuditLog log = log(false);
+        var script = new Actor("User:bob", "10.0.0.7", "rest-proxy", "", "curl");
+
+        for (int i = 0; i < 100; i++) {
+            log.record(AuditEntry.login(new Actor("User:bob", "10.0.0.7", "kafka", "SASL_SSL", "producer-" + i),
+                    "PLAIN", Outcome.SUCCESS));
+            log.record(new AuditEntry(script, Activity.WRITE, "POST", Resource.topic("orders"), Outcome.SUCCESS));
+        }
+        log.flush();
+        assertEquals(Repeats.SINGLE_MAX + 1, lines.size());
+
+        lines.clear();
+        nowMs += 3_600_000;
+        log.flush();
+        assertEquals(List.of("90", "99"), lines.stream().map(each -> each.get("count")).toList());
+    }
+
+    @Test
     void aNameStaysTextOnOneLineAndAVeryLongOneIsCut() {
         AuditLog log = log(false);
         String name = "a\"}\n{\"time\":1}\u2028\u001b[2J\u202e\ud83d\ude00\ud800";

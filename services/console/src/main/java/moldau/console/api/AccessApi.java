@@ -5,6 +5,7 @@ import static moldau.http.CallerClients.ifAllowed;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -20,11 +21,13 @@ import moldau.http.CallerClients;
 import moldau.http.Given;
 import moldau.http.Refusal;
 import moldau.http.Routes;
+import moldau.status.AclFlaws;
 import moldau.wire.Errors;
 import moldau.wire.ScramMechanism;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.acl.AclPermission;
 import moldau.wire.acl.PatternType;
+import moldau.wire.acl.PrincipalName;
 import moldau.wire.acl.ResourceType;
 import moldau.wire.message.CreateAclsRequest;
 import moldau.wire.message.CreateAclsResponse;
@@ -103,11 +106,20 @@ final class AccessApi {
     }
 
     private void grant(Call call) throws IOException {
-        var rules = rules(call, Activity.CREATE).stream().map(it -> it.withHost(Addresses.forAcl(it.host()))).toList();
+        var rules = rules(call, Activity.CREATE).stream().map(it -> it.withHost(Addresses.forAcl(it.host()))
+                .withPrincipal(PrincipalName.typed(it.principal()).toString())).toList();
+        AclFlaws flaws = AclFlaws.of(cluster.admin());
+        var warnings = new LinkedHashSet<String>();
+        for (var each : rules) {
+            flaws.find(each.principal(), each.host()).ifPresent(flaw -> {
+                if (flaw.isCertain()) throw new Refusal(400, flaw.text());
+                warnings.add(flaw.text());
+            });
+        }
         var answer = cluster.admin().links().askAny(
                 CreateAclsRequest.DEFAULT.withCreations(rules), CreateAclsResponse.class);
         for (var each : answer.results()) check(each.errorCode(), each.errorMessage());
-        SmallAnswer.send(call, Map.of());
+        SmallAnswer.send(call, warnings.isEmpty() ? Map.of() : Map.of("warning", String.join("; ", warnings)));
     }
 
     private void revoke(Call call) throws IOException {

@@ -6,6 +6,14 @@ import moldau.http.Routes;
 
 /// All that a console answers about its cluster.
 public final class Apis {
+    /// When one of these succeeds, its one entry in the audit log is the broker's. Any other change gets the console's.
+    private static final List<String> AUDITED_BY_BROKERS = List.of(
+            "/api/deleted-topics/purge", "/api/deleted-topics/undelete", "/api/groups/{group}/delete",
+            "/api/groups/{group}/reset", "/api/groups/{group}/settings", "/api/mirrors/change", "/api/moves",
+            "/api/moves/cancel", "/api/moves/elect", "/api/quotas", "/api/rules", "/api/rules/delete", "/api/settings",
+            "/api/topics", "/api/topics/{topic}/delete", "/api/topics/{topic}/partitions",
+            "/api/topics/{topic}/settings", "/api/transactions/abort", "/api/users", "/api/users/delete");
+
     private Apis() {}
 
     /// @param release of this software, as people are told it
@@ -33,6 +41,6 @@ public final class Apis {
         new SubjectApi(cluster).answerOn(routes);
         new GroupApi(cluster, views).answerOn(routes);
         pulse.answerOn(routes, cluster);
-        return routes;
+        return routes.auditedByBrokers(AUDITED_BY_BROKERS);
     }
 }

@@ -37,7 +37,7 @@ final class ConnectStatusReader {
     /// Blocks.
     static Read read(CallerClients cluster, ServiceMemory memory, List<TopicPartition> partitions, Duration time) {
         // A fetch that waits at the end of one partition would hold up the next range.
-        try (RecordReader reader = cluster.reader(memory, Map.of("fetch.max.wait.ms", "10"))) {
+        try (RecordReader reader = cluster.lookupReader(memory, Map.of("fetch.max.wait.ms", "10"))) {
             return new ConnectStatusReader(reader, System.nanoTime() + time.toNanos()).read(partitions);
         }
     }

@@ -82,7 +82,10 @@ final class HistoryApi {
         if (of.kind() != Measured.Kind.NODE && !shown(of.kind()).contains(of.name())) {
             throw new Refusal(404, "There is no " + (topic != null ? "topic " : "group ") + of.name());
         }
-        if (!cluster.mayDescribe()) throw new Refusal(403, CallerClients.NEEDS_DESCRIBE);
+        if (!cluster.mayDescribe()) {
+            call.audit().expectedRefusal();
+            throw new Refusal(403, CallerClients.NEEDS_DESCRIBE);
+        }
         NodeHistory.Course course = history().course(of, asked.fromMs, asked.toMs, POINTS, asked.nowMs);
         call.json(json -> {
             begin(json, course);

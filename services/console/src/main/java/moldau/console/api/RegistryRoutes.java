@@ -99,7 +99,10 @@ public final class RegistryRoutes {
             }
             try {
                 String body = hasBody ? text(call.body()) : "";
-                send(call, registry.ask(new RestRequest(call.method(), call.target(), call::header, body)));
+                RestResponse response = registry.ask(new RestRequest(call.method(), call.target(), call::header, body));
+                // Brokers close a connection whose token has expired, which is no failure of the registry.
+                if (response.status() >= 500) call.checkToken();
+                send(call, response);
             } finally {
                 room.release(share);
             }

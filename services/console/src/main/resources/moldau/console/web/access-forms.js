@@ -137,7 +137,10 @@ export function addRule(principal, known, me, done) {
       ],
       shell: shell('grant', rules),
       risky: denies || (isFirst && called.disabled),
-      run: () => post('/api/rules', { rules }).then(() => `${counted(rules.length, 'ACL')} added`),
+      run: async () => {
+        const { warning } = await post('/api/rules', { rules });
+        return `${counted(rules.length, 'ACL')} added${warning ? `, but ${warning}` : ''}`;
+      },
     };
   }
   const fields = [

@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import moldau.client.Admin;
+import moldau.client.Unreachable;
 import moldau.client.net.Links;
 import moldau.registry.format.SchemaType;
 import moldau.registry.rule.RegistryError;
@@ -60,7 +61,13 @@ final class SubjectRights {
                 .withIncludeTopicAuthorizedOperations(true);
         // The node's own broker is asked, because an Apache Kafka broker would not see the caller's address.
         Links links = caller.get().links();
-        var answer = (MetadataResponse) links.await(links.askSomebody(request, links.bootstrap()));
+        MetadataResponse answer;
+        try {
+            answer = (MetadataResponse) links.await(links.askSomebody(request, links.bootstrap()));
+        } catch (Unreachable _) {
+            // The connection may have ended with the caller's previous token. A new one uses the present token.
+            answer = (MetadataResponse) links.await(links.askSomebody(request, links.bootstrap()));
+        }
         for (MetadataResponse.Topic each : answer.topics()) {
             operations.put(each.name(), Math.max(0, each.topicAuthorizedOperations()));
         }

@@ -30,8 +30,8 @@ final class SettingsPages {
     private static final String REMOTE_STORAGE = "Remote storage";
     private static final String WITHOUT_EFFECT = "Settings without effect";
     private static final String REFUSED = """
-            A node refuses to start if `sasl.server.callback.handler.class` or `ssl.engine.factory.class` names a class
-            that is not Apache Kafka's own.
+            A node refuses to start with `security.providers`, or if `ssl.engine.factory.class` names a class that is
+            not Apache Kafka's own.
 
             """;
     /// A node accepts these at runtime, as Apache Kafka does, but reads them only from its file when it starts.

@@ -39,6 +39,7 @@ public final class Member implements AutoCloseable {
     private String clusterId = RunningNode.CLUSTER;
     private Path installation;
     private final List<String> jvmOptions = new ArrayList<>();
+    private String classPath;
     private Process process;
     private int starts;
 
@@ -112,6 +113,12 @@ public final class Member implements AutoCloseable {
         return this;
     }
 
+    /// From the next start on, the node has this class path instead of that of the tests.
+    public Member onClassPath(String path) {
+        classPath = path;
+        return this;
+    }
+
     /// From the next start on, the node is formatted and run by the scripts of this clone or package.
     public Member installedIn(Path directory) {
         installation = directory;
@@ -178,6 +185,14 @@ public final class Member implements AutoCloseable {
 
     /// `-Dmoldau.launcher=./moldau` has ours started with the very flags that users get.
     private List<String> command(Path file) {
+        if (classPath != null) {
+            var command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx400m", "-ea",
+                    "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", classPath));
+            command.addAll(jvmOptions);
+            command.addAll(make == Make.APACHE ? List.of("kafka.Kafka", file.toString())
+                    : List.of("moldau.cli.Main", "server", "start", "-c", file.toString()));
+            return command;
+        }
         if (make == Make.APACHE) {
             return List.of(System.getProperty("java.home") + "/bin/java", "-Xmx400m", "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED",

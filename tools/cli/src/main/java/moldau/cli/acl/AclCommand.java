@@ -16,15 +16,18 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Table;
 import moldau.cli.terminal.Terminal;
+import moldau.client.Admin;
 import moldau.state.access.Authorizer;
 import moldau.state.access.UserGroups;
 import moldau.state.access.Verdict;
 import moldau.state.access.Whom;
 import moldau.state.cluster.Acl;
 import moldau.state.cluster.Acls;
+import moldau.status.AclFlaws;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.acl.AclPermission;
 import moldau.wire.acl.PatternType;
+import moldau.wire.acl.PrincipalName;
 import moldau.wire.acl.ResourceType;
 
 /// `moldau acl ls|grant|revoke|explain`: rules in the order in which one says them, such as
@@ -55,7 +58,7 @@ public final class AclCommand {
         String user = given.word("");
         return Session.run(terminal, given, null, cluster -> {
             List<Acl> rules = Rules.find(cluster.admin().links(), Rules.ALL).stream()
-                    .filter(acl -> user.isEmpty() || acl.principal().equals(principal(user))).toList();
+                    .filter(acl -> user.isEmpty() || PrincipalName.isMeant(acl.principal(), user)).toList();
             var table = new Table("WHO", "MAY", "WHAT", "NAME", "FROM");
             for (Acl each : rules) {
                 boolean denies = each.permissionType() == AclPermission.DENY.code();
@@ -87,13 +90,17 @@ public final class AclCommand {
         String host = Addresses.forAcl(given.get("--host", Acl.ANY));
         List<Acl> rules = rules(given, host);
         return Session.run(terminal, given, null, cluster -> {
+            refuseNobody(terminal, cluster.admin(), rules.getFirst());
             Rules.add(cluster.admin().links(), rules);
             for (Acl each : rules) terminal.out().println(Rules.text(each));
-            if (!host.equals(Acl.ANY) && !host.contains("/") && Addresses.bytes(host) == null) {
-                terminal.err().println("warning '" + Printable.escape(host) + "' is not an IP address, so this ACL"
-                        + " matches no client");
-            }
             return Exit.OK;
+        });
+    }
+
+    private static void refuseNobody(Terminal terminal, Admin admin, Acl acl) {
+        AclFlaws.of(admin).find(acl.principal(), acl.host()).ifPresent(flaw -> {
+            if (flaw.isCertain()) throw Failure.usage(flaw.text());
+            terminal.err().println("warning " + flaw.text());
         });
     }
 
@@ -125,6 +132,7 @@ public final class AclCommand {
         var whom = new Whom(asked.getFirst().principal(), Addresses.forAcl(given.get("--host", "")),
                 UserGroups.of(given.all("--member-of").stream().map(AclCommand::group).toList()));
         return Session.run(terminal, given, null, cluster -> {
+            refuseNobody(terminal, cluster.admin(), asked.getFirst());
             var authorizer = new Authorizer(Acls.of(Rules.find(cluster.admin().links(), Rules.ALL)), Set.of(), false);
             boolean mayAll = true;
             for (Acl each : asked) {
@@ -192,7 +200,7 @@ public final class AclCommand {
         byte pattern = (isPrefix ? PatternType.PREFIXED : PatternType.LITERAL).code();
         boolean denies = given.grammar().has("--deny") && given.has("--deny");
         Function<AclOperation, Acl> rule = operation -> new Acl(type.code(), plain, pattern,
-                principal(words.getFirst()), host, operation.code(),
+                PrincipalName.typed(words.getFirst()).toString(), host, operation.code(),
                 (denies ? AclPermission.DENY : AclPermission.ALLOW).code());
         var rules = new ArrayList<Acl>();
         for (String word : words.subList(1, at)) {
@@ -204,10 +212,5 @@ public final class AclCommand {
             rules.add(rule.apply(operation));
         }
         return rules;
-    }
-
-    /// A name alone is a user's.
-    private static String principal(String text) {
-        return text.indexOf(':') >= 0 ? text : "User:" + text;
     }
 }

@@ -28,11 +28,19 @@ public final class Rules {
     private Rules() {}
 
     public static List<Acl> find(Links links, AclFilter filter) {
-        var answer = links.askAny(DescribeAclsRequest.DEFAULT
+        return listed(links.askAny(request(filter), DescribeAclsResponse.class));
+    }
+
+    public static DescribeAclsRequest request(AclFilter filter) {
+        return DescribeAclsRequest.DEFAULT
                 .withResourceTypeFilter(filter.resourceType().code()).withResourceNameFilter(filter.resourceName())
                 .withPatternTypeFilter(filter.patternType().code()).withPrincipalFilter(filter.principal())
                 .withHostFilter(filter.host()).withOperation(filter.operation().code())
-                .withPermissionType(filter.permission().code()), DescribeAclsResponse.class);
+                .withPermissionType(filter.permission().code());
+    }
+
+    /// @throws Refused if the response is an error
+    public static List<Acl> listed(DescribeAclsResponse answer) {
         check(answer.errorCode(), "ACLs", answer.errorMessage());
         var found = new ArrayList<Acl>();
         for (var resource : answer.resources()) {

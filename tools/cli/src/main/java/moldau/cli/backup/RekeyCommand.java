@@ -158,8 +158,13 @@ public final class RekeyCommand {
 
     private void rekeyBackups(String location, String storeConfig) {
         Location.use(terminal, location, storeConfig, false, store -> {
-            report("backups in " + store, "backup", store.keyPair(),
-                    new BackupRekeying(store, System::currentTimeMillis, this::problem).run(isDryRun));
+            var rekeying = new BackupRekeying(store, System::currentTimeMillis, this::problem);
+            // Success would tell the operator that no backup needs the old key pair any more.
+            if (store.ids().isEmpty()) {
+                throw Failure.of(Exit.NOT_FOUND, FAILED, "there is no backup in " + store + ". Keep the old key pairs,"
+                        + " and name the location exactly as `moldau backup` got it");
+            }
+            report("backups in " + store, "backup", store.keyPair(), rekeying.run(isDryRun));
             return Exit.OK;
         });
     }

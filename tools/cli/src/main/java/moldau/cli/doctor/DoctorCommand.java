@@ -108,6 +108,7 @@ public final class DoctorCommand {
             print(CheckResult.failed("coordinators", "The request for metadata failed: " + e.getMessage(),
                     "See the broker's log, or try a longer --timeout."));
         }
+        AclCheck.of(requests, bootstrap, settings).forEach(this::print);
     }
 
     /// @param twin another broker that advertises the same address; null if there is none

@@ -22,9 +22,11 @@ import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.state.cluster.Acl;
 import moldau.state.cluster.AclFilter;
+import moldau.status.AclFlaws;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.acl.AclPermission;
 import moldau.wire.acl.PatternType;
+import moldau.wire.acl.PrincipalName;
 import moldau.wire.acl.ResourceType;
 
 /// `kafka-acls.sh`: adds, removes and lists access rules.
@@ -183,6 +185,10 @@ final class KafkaAcls {
             throw given.grammar().misused(
                     "--add needs --allow-principal or --deny-principal.");
         }
+        // Apache Kafka's script stores such ACLs, so this one only warns.
+        AclFlaws flaws = AclFlaws.of(cluster.admin());
+        rules.values().stream().flatMap(Set::stream).flatMap(each -> flaws.find(each.principal, each.host).stream())
+                .distinct().forEach(flaw -> terminal.err().println("warning " + flaw.text()));
         var links = cluster.admin().links();
         rules.forEach((resource, entries) -> {
             List<Acl> there = Rules.find(links, resource.any());
@@ -322,7 +328,7 @@ final class KafkaAcls {
     private List<String> principals(String option) {
         List<String> principals = given.all(option).stream().map(String::strip).toList();
         for (String each : principals) {
-            if (each.indexOf(':') > 0) continue;
+            if (PrincipalName.parse(each) != null) continue;
             throw Failure.usage("expected a string in format principalType:principalName but got " + each);
         }
         return principals;

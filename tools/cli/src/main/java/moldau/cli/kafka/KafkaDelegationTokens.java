@@ -17,6 +17,7 @@ import moldau.client.Refused;
 import moldau.client.Unreachable;
 import moldau.client.net.Links;
 import moldau.wire.Errors;
+import moldau.wire.acl.PrincipalName;
 import moldau.wire.message.CreateDelegationTokenRequest;
 import moldau.wire.message.CreateDelegationTokenResponse;
 import moldau.wire.message.DescribeDelegationTokenRequest;
@@ -169,12 +170,12 @@ final class KafkaDelegationTokens {
     private List<Principal> principals(String option) {
         var principals = new ArrayList<Principal>();
         for (String each : given.all(option)) {
-            int colon = each.indexOf(':');
-            if (colon < 1) {
+            PrincipalName parsed = PrincipalName.parse(each);
+            if (parsed == null) {
                 throw given.grammar().misused(
                         "expected a string in format principalType:principalName but got " + each);
             }
-            principals.add(new Principal(each.substring(0, colon), each.substring(colon + 1)));
+            principals.add(new Principal(parsed.type(), parsed.name()));
         }
         return principals;
     }

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import moldau.base.settings.SecuritySettings;
 import moldau.base.settings.Settings;
 import moldau.base.tls.InlineStores;
+import moldau.broker.config.PluginSettings;
 import moldau.cli.local.NodeFolders;
 import moldau.cli.local.SettingsFile;
 import moldau.cli.options.Arguments;
@@ -66,8 +67,9 @@ final class SourceOptions {
         client.keySet().removeIf(key -> !key.equals(PROTOCOL) && !SecuritySettings.TABLE.has(key));
         for (String key : client.keySet()) {
             if (!key.endsWith(".class") && !key.equals("security.providers")) continue;
-            throw Failure.usage("a mirror cannot load the class in " + key)
-                    .hint("it can use", "TLS certificates, PLAIN, SCRAM, OAUTHBEARER and GSSAPI");
+            if (!PluginSettings.isPlugin(client.get(key))) continue;
+            throw Failure.usage("this command cannot load the class in " + key)
+                    .hint("brokers can", "put the jars into their moldau.plugins, and use --credentials-file alone");
         }
         Map<String, String> inline = InlineStores.of(
                 Settings.parse(SecuritySettings.TABLE, client).orThrow(), SourceOptions::bytes);

@@ -26,6 +26,7 @@ import moldau.cli.terminal.Terminal;
 import moldau.server.audit.AuditFiles;
 import moldau.server.audit.AuditLine;
 import moldau.server.audit.AuditReader;
+import moldau.wire.acl.PrincipalName;
 
 /// `moldau audit --user bob --since -1d`: the entries of audit logs. It reads their files, so it needs no running node,
 /// and no Kafka user can read the log through it.
@@ -97,9 +98,19 @@ public final class AuditCommand {
 
     /// Rotation deletes old entries, and their absence must not read as "nobody did it".
     private static List<String> lateBeginnings(AuditReader reader, long sinceMs, ZoneId zone) {
-        return reader.beginsMs().entrySet().stream().filter(each -> each.getValue() > sinceMs)
-                .map(each -> "Node " + each.getKey() + " has no entries before "
-                        + TIME.format(Instant.ofEpochMilli(each.getValue()).atZone(zone)) + ".").toList();
+        var notes = new ArrayList<String>();
+        reader.beginsMs().forEach((node, beginMs) -> {
+            long wholeMs = reader.wholeFromMs().getOrDefault(node, beginMs);
+            if (beginMs > sinceMs) notes.add("Node " + node + " has no entries before " + time(beginMs, zone) + ".");
+            if (wholeMs > Math.max(beginMs, sinceMs)) {
+                notes.add("Node " + node + " has kept only the changes before " + time(wholeMs, zone) + ".");
+            }
+        });
+        return notes;
+    }
+
+    private static String time(long ms, ZoneId zone) {
+        return TIME.format(Instant.ofEpochMilli(ms).atZone(zone));
     }
 
     private static List<String> unread(AuditReader reader, List<Path> dirs) throws IOException {
@@ -128,7 +139,7 @@ public final class AuditCommand {
     }
 
     private static boolean isBy(AuditLine line, String user) {
-        return line.user().equals(user) || line.user().equals("User:" + user);
+        return PrincipalName.isMeant(line.user(), user);
     }
 
     /// An entry about a group's offsets is also about their topic, and one about an ACL also about its resource.

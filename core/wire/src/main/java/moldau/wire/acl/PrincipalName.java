@@ -1,0 +1,52 @@
+package moldau.wire.acl;
+
+import java.util.List;
+import java.util.Optional;
+
+/// A principal as text: a type, a colon and a name, as in `User:alice`. The name may have colons of its own.
+public record PrincipalName(String type, String name) {
+    public static final String USER = "User";
+    public static final String GROUP = "Group";
+
+    /// Returns null unless the text begins with a type.
+    public static PrincipalName parse(String text) {
+        int colon = text.indexOf(':');
+        return colon < 1 ? null : new PrincipalName(text.substring(0, colon), text.substring(colon + 1));
+    }
+
+    /// Reads what a person has typed, where a name alone is a user's.
+    public static PrincipalName typed(String text) {
+        return parse(text) instanceof PrincipalName whole ? whole : new PrincipalName(USER, text);
+    }
+
+    /// Whether a search for `typed` should find a principal. The user's name may have a colon.
+    public static boolean isMeant(String principal, String typed) {
+        return principal.equals(typed) || principal.equals(USER + ":" + typed);
+    }
+
+    /// Says why no client has this principal unless a plug-in gives it a meaning, and what to write instead.
+    public Optional<String> flaw() {
+        if (name.isBlank()) return Optional.of("'" + this + "' has no name");
+        for (String known : List.of(USER, GROUP)) {
+            if (type.equals(known)) return flawOfName();
+            if (type.strip().equalsIgnoreCase(known)) {
+                return Optional.of("the type of '" + this + "' is misspelled: write " + known + ":" + name);
+            }
+        }
+        return Optional.of("'" + type + "' is not a type of principal: for a user whose name has a colon, write "
+                + USER + ":" + this);
+    }
+
+    private Optional<String> flawOfName() {
+        if (name.length() > 1 && name.endsWith("*")) {
+            return Optional.of("'" + this + "' is not a pattern: only " + type + ":* stands for several names");
+        }
+        if (Character.isWhitespace(name.charAt(0))) return Optional.of("'" + this + "' has a space after its colon");
+        return Optional.empty();
+    }
+
+    @Override
+    public String toString() {
+        return type + ":" + name;
+    }
+}

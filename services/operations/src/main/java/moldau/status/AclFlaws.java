@@ -1,0 +1,76 @@
+package moldau.status;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import moldau.base.Addresses;
+import moldau.base.Printable;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.Unreachable;
+import moldau.wire.acl.PrincipalName;
+
+/// Finds out whether an ACL can match any client. Brokers store one that cannot, as Apache Kafka does, and a deny ACL
+/// of that kind protects nothing.
+public final class AclFlaws {
+    private static final String AUTHORIZER = "authorizer.class.name";
+    private static final String BUILDER = "principal.builder.class";
+    private static final Set<String> BUILT_IN = Set.of("", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+            "org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder");
+
+    /// @param isCertain false if the cluster has a plug-in that may give the ACL a meaning, or hides its settings
+    public record Flaw(String reason, boolean isCertain) {
+        public String text() {
+            return "this ACL matches no client" + (isCertain ? "" : ", unless a plug-in gives it a meaning") + ": "
+                    + Printable.escape(reason);
+        }
+    }
+
+    private final Supplier<Map<String, String>> source;
+    /// Null until an ACL looks wrong.
+    private Map<String, String> settings;
+
+    /// @param source gives a broker's settings, or none if they cannot be read
+    public AclFlaws(Supplier<Map<String, String>> source) {
+        this.source = source;
+    }
+
+    public static AclFlaws of(Admin admin) {
+        return new AclFlaws(() -> {
+            var settings = new HashMap<String, String>();
+            try {
+                admin.describeCluster().brokers().stream().findFirst().ifPresent(broker ->
+                        admin.configs(Admin.BROKER, Integer.toString(broker.brokerId()), null)
+                                .forEach(each -> settings.put(each.name(), String.valueOf(each.value()))));
+            } catch (Refused | Unreachable _) {
+                // Whoever manages ACLs need not be allowed to read settings.
+            }
+            return settings;
+        });
+    }
+
+    /// May block.
+    public Optional<Flaw> find(String principal, String host) {
+        Optional<String> ofPrincipal = PrincipalName.parse(principal) instanceof PrincipalName name ? name.flaw()
+                : Optional.of("'" + principal + "' has no type");
+        return ofPrincipal.map(why -> new Flaw(why, isBuiltIn(AUTHORIZER) && isBuiltIn(BUILDER)))
+                .or(() -> ofHost(host).map(why -> new Flaw(why, isBuiltIn(AUTHORIZER))));
+    }
+
+    /// The controller checks networks, and an address with a zone is compared as it is.
+    private static Optional<String> ofHost(String host) {
+        if (host.equals("*") || host.contains("/") || host.contains("%")) return Optional.empty();
+        if (Addresses.bytes(host) == null) return Optional.of("'" + host + "' is not an IP address");
+        return Optional.of(Addresses.forAcl(host)).filter(spelled -> !spelled.equals(host))
+                .map(spelled -> "brokers spell the address " + host + " as " + spelled);
+    }
+
+    /// Also on each listener.
+    private boolean isBuiltIn(String key) {
+        if (settings == null) settings = source.get();
+        return settings.containsKey(key) && settings.entrySet().stream()
+                .allMatch(each -> !each.getKey().endsWith(key) || BUILT_IN.contains(each.getValue()));
+    }
+}
