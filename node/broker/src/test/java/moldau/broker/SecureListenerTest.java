@@ -96,9 +96,10 @@ class SecureListenerTest {
     void aTokenThatCannotBeCheckedYetIsNotRefused() {
         start();
         String header = Base64.getUrlEncoder().encodeToString("{\"alg\":\"RS256\"}".getBytes(UTF_8));
+        String claims = Base64.getUrlEncoder().encodeToString("{\"iss\":\"https://idp.test\"}".getBytes(UTF_8));
         var client = new Client();
 
-        assertNull(client.authenticate("OAUTHBEARER", Bearer.message(header + ".e30.c2ln")));
+        assertNull(client.authenticate("OAUTHBEARER", Bearer.message(header + "." + claims + ".c2ln")));
         assertTrue(client.isClosed);
     }
 

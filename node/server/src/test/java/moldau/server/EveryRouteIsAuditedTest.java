@@ -100,9 +100,10 @@ class EveryRouteIsAuditedTest {
                 .map(it -> it.operation() + " " + it.get("resources", "name") + " " + it.outcome()).toList();
     }
 
+    /// Without the broker's entries, which name a listener. This console has its own password, so it makes its own.
     private static List<AuditLine> since(int before, String service) throws Exception {
         return log.all().stream().skip(before).filter(it -> it.service().equals(service) && it.from().equals(CALLER))
-                .toList();
+                .filter(it -> it.get("dst_endpoint", "svc_name").isEmpty()).toList();
     }
 
     private static void eachHasAnEntry(String service, List<String> routes, String exempt) throws Exception {

@@ -35,7 +35,7 @@ class EveryClientSettingTest {
     /// The beginnings of the names of the classes that all clients share.
     private static final List<String> SHARED = List.of(CLIENT + "net.", CLIENT + "engine.metrics.",
             CLIENT + "common.security.", "moldau.base.tls.", "moldau.wire.sasl.Credentials",
-            "moldau.wire.sasl.TokenSource", "moldau.wire.sasl.Tickets");
+            "moldau.wire.sasl.TokenSource", "moldau.wire.sasl.ProviderHttp", "moldau.wire.sasl.Tickets");
     /// These are read by key, which the compiler copies into the reader, so that no class file shows it. Most name
     /// plug-ins, whose own tests show that they are loaded.
     private static final Set<String> READ_BY_KEY = Set.of("config.providers", "interceptor.classes", "key.serializer",

@@ -6,7 +6,6 @@ import java.util.TreeMap;
 import moldau.base.Saturating;
 import moldau.base.Web;
 import moldau.base.World;
-import moldau.base.fault.DiskFault;
 import moldau.base.fault.Malformed;
 import moldau.base.fault.WebFault;
 import moldau.base.settings.Secret;
@@ -84,7 +83,7 @@ public final class TokenSource implements Bearer.Supplier {
     /// A token that is good for a while or, if the provider fails, the last one until it expires. Blocks.
     ///
     /// @throws Malformed if there is none
-    /// @throws DiskFault if the file cannot be read
+    /// @throws moldau.base.fault.DiskFault if the file cannot be read
     /// @throws WebFault if the provider gives none
     public synchronized String token() {
         if (lasts(SPARE_MS)) return token;

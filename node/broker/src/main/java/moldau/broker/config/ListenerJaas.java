@@ -45,11 +45,11 @@ public record ListenerJaas(String listener, String mechanism, Jaas.Entry entry, 
 
     /// What to tell an operator who has given no entry.
     public String missing() {
-        return ("listener.name." + listener + "." + mechanism).toLowerCase(Locale.ROOT) + KEY + " is missing: it must "
-                + switch (mechanism) {
-                    case Credentials.GSSAPI -> "name this node's keytab";
-                    case Credentials.OAUTHBEARER -> "name the " + Credentials.module(mechanism);
-                    default -> "list the users and their passwords";
-                };
+        String key = ("listener.name." + listener + "." + mechanism).toLowerCase(Locale.ROOT) + KEY;
+        return key + " is missing: it must " + switch (mechanism) {
+            case Credentials.GSSAPI -> "name this node's keytab";
+            case Credentials.OAUTHBEARER -> "name the " + Credentials.module(mechanism);
+            default -> "list the users and their passwords";
+        };
     }
 }

@@ -1,12 +1,11 @@
 package moldau.broker.plugin;
 
 import java.util.Map;
-import moldau.base.fault.Malformed;
 import moldau.base.settings.Secret;
 import moldau.state.cluster.Scram;
 
 /// A plug-in that checks the credentials of one SASL mechanism on one listener. Every method may block, and throws
-/// [Malformed] if the plug-in fails.
+/// [moldau.base.fault.Malformed] if the plug-in fails.
 public interface LoginHandler {
     /// How many calls run at once. Further ones wait.
     int CALLS_MAX = 8;
@@ -25,6 +24,6 @@ public interface LoginHandler {
 
     /// For OAUTHBEARER.
     ///
-    /// @throws Malformed if the token or one of the extensions is refused
+    /// @throws moldau.base.fault.Malformed if the token or one of the extensions is refused
     Accepted validate(String token, Map<String, String> extensions);
 }

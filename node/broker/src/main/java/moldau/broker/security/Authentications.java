@@ -16,6 +16,7 @@ import moldau.broker.config.AccessSettings;
 import moldau.broker.config.Listener;
 import moldau.broker.config.ListenerSettings;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.config.PluginSettings;
 import moldau.broker.config.SecurityProtocol;
 import moldau.broker.config.SettingsRefused;
 import moldau.broker.config.TokenSettings;
@@ -128,8 +129,12 @@ public final class Authentications {
     private ListenerAuthentication authentication(World world, Listener listener, Settings all) {
         SecurityProtocol protocol = listener.protocol();
         PrincipalMaker maker = plugins.principals(listener.name());
-        if (protocol == SecurityProtocol.PLAINTEXT && maker == null) return ListenerAuthentication.OPEN;
         Settings own = ListenerSettings.of(all, listener.name());
+        if (maker == null && !PluginSettings.classes(own, AccessSettings.PRINCIPAL_BUILDER_CLASS).isEmpty()) {
+            throw SettingsRefused.because("Listener " + listener.name()
+                    + ": principal.builder.class can name a plug-in only in the node's file");
+        }
+        if (protocol == SecurityProtocol.PLAINTEXT && maker == null) return ListenerAuthentication.OPEN;
         boolean isSasl = protocol == SecurityProtocol.SASL_PLAINTEXT || protocol == SecurityProtocol.SASL_SSL;
         try {
             if (isSasl) mechanisms.put(listener.name(), new ListenerMechanisms(shared, listener.name(), own));

@@ -1,7 +1,6 @@
 package moldau.broker.security;
 
 import java.util.Map;
-import moldau.base.fault.Malformed;
 import moldau.broker.connection.Principal;
 import moldau.state.access.UserGroups;
 
@@ -20,7 +19,7 @@ public interface TokenCheck {
     /// May block.
     ///
     /// @param extensions what the client has sent beside the token (KIP-342)
-    /// @throws Malformed with the reason, which never quotes the token, if it is not accepted
+    /// @throws moldau.base.fault.Malformed with the reason, which never quotes the token, if it is not accepted
     Good check(String token, Map<String, String> extensions);
 
     /// As [#check], but never blocks.

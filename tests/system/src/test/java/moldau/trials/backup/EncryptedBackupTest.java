@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import moldau.base.settings.Secret;
+import moldau.cli.terminal.Exit;
 import moldau.client.TopicPartition;
 import moldau.trials.backup.Site.Said;
 import moldau.wire.ScramMechanism;
@@ -197,6 +198,8 @@ class EncryptedBackupTest {
 
             assertSays(site.say("rekey", node), 0, "moved 0 segments");
             assertFalse(Files.exists(killed));
+            assertSays(Site.offline("rekey", "--backups", Files.createDirectory(Path.of(backups + "-empty")).toString(),
+                    "--store-config", keys.storeConfig("new")), Exit.NOT_FOUND, "Keep the old key pairs");
             assertSays(Site.offline("rekey", "--backups", backups, "--store-config", keys.storeConfig("new")), 0,
                     "1 had it already");
         }
