@@ -11,6 +11,7 @@ import moldau.broker.connection.BoundListener;
 import moldau.replication.raft.Voter;
 import moldau.state.cluster.BrokerImage;
 import moldau.state.cluster.Features;
+import moldau.state.cluster.LogComparison;
 import moldau.state.cluster.Sorted;
 import moldau.wire.Uuid;
 import moldau.wire.message.BrokerRegistrationRequest;
@@ -96,6 +97,7 @@ final class Advertised {
         var features = new ArrayList<BrokerRegistrationRequest.Feature>();
         supported(node).each((name, range) ->
                 features.add(new BrokerRegistrationRequest.Feature(name, range.min(), range.max())));
+        features.add(new BrokerRegistrationRequest.Feature(LogComparison.FEATURE, (short) 0, (short) 1));
         if (FastFailover.shortensSessions(node.settings())) {
             features.add(
                     new BrokerRegistrationRequest.Feature(BrokerImage.FAST_FAILOVER_FEATURE, (short) 0, (short) 1));

@@ -38,6 +38,7 @@ import moldau.broker.connection.ClientConnections;
 import moldau.broker.connection.Limits;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.controller.DirectoryReports;
+import moldau.broker.controller.LogReports;
 import moldau.broker.controller.RefusedTopics;
 import moldau.broker.coordinator.Brokers;
 import moldau.broker.coordinator.CoordinatorTopics;
@@ -58,6 +59,7 @@ import moldau.broker.partition.Shards;
 import moldau.broker.replica.CopyRules;
 import moldau.broker.replica.FailoverOversight;
 import moldau.broker.replica.Fetchers;
+import moldau.broker.replica.LossRepair;
 import moldau.broker.replica.Mending;
 import moldau.broker.replica.Proposals;
 import moldau.broker.replica.SlowNodes;
@@ -267,6 +269,8 @@ final class BrokerLoop {
         var fetchers = new Fetchers(self, shard, assigned, rules, () -> Math.ceilDiv(
                 configs.layers(shard.image()).effective().get(ReplicationSettings.NUM_REPLICA_FETCHERS), loops));
         components.add(fetchers);
+        components.add(new LossRepair(fetchers));
+        components.add(new LogReports(node.nodeId(), shard, needs.controller(), needs.brokerEpoch()));
         var proposals = new Proposals(new BrokerIncarnation(node.nodeId(), needs.brokerEpoch()), shard,
                 needs.controller(), rules.lagMsMax(), common.slowNodes().brokers());
         shard.joins(proposals);

@@ -23,11 +23,22 @@ final class BatchCleaner implements AutoCloseable {
     private final Records records = Records.withinHeap();
     private final BatchRewriter rewriter = new BatchRewriter();
     private final BatchBuilder builder = new BatchBuilder();
+    private long keptFrom = Long.MAX_VALUE;
+    private long purgedEnd;
 
     BatchCleaner(long nowMs, long deleteRetentionMs, long unpackedBytesMax) {
         this.nowMs = nowMs;
         this.deleteRetentionMs = deleteRetentionMs;
         this.unpackedBytesMax = unpackedBytesMax;
+    }
+
+    void keepDeletionsFrom(long offset) {
+        keptFrom = offset;
+    }
+
+    /// The offset after the last batch that has lost a tombstone or a marker to its date; 0 if there is none.
+    long purgedEnd() {
+        return purgedEnd;
     }
 
     /// @param batch whole in its buffer
@@ -63,14 +74,21 @@ final class BatchCleaner implements AutoCloseable {
     private ByteBuffer control(Batch batch, boolean discard, boolean keepEmpty) {
         if (!discard || horizon(batch) == Batch.NO_TIMESTAMP) return whole(batch);
         if (!isDated(batch)) return rebuilt(batch, null, horizon(batch));
-        if (batch.deleteHorizonMs() > nowMs) return whole(batch);
+        if (!isExpired(batch)) return whole(batch);
+        if (batch.recordCount() > 0) purgedEnd = batch.nextOffset();
         return keepEmpty ? bareHeader(batch) : null;
     }
 
     private boolean stays(Batch batch, KeyOffsets newest) {
         if (newest == null) return true;
         if (!records.hasKey() || records.offset() < newest.get(records.key())) return false;
-        return records.hasValue() || !isDated(batch) || batch.deleteHorizonMs() > nowMs;
+        if (records.hasValue() || !isExpired(batch)) return true;
+        purgedEnd = batch.nextOffset();
+        return false;
+    }
+
+    private boolean isExpired(Batch batch) {
+        return isDated(batch) && batch.deleteHorizonMs() <= nowMs && batch.lastOffset() < keptFrom;
     }
 
     /// What is kept for ever gets no date, so that a shorter `delete.retention.ms` can still apply to it later.

@@ -138,6 +138,16 @@ public final class Cleaning {
         return upTo;
     }
 
+    /// Keeps the tombstones and markers from `offset` on, however old they are. Before the first `run`.
+    public void keepDeletionsFrom(long offset) {
+        cleaner.keepDeletionsFrom(offset);
+    }
+
+    /// As [BatchCleaner#purgedEnd].
+    long purgedEnd() {
+        return cleaner.purgedEnd();
+    }
+
     /// All of it. Blocks, for long. On any thread, once.
     ///
     /// @throws DiskFault of kind FULL if there is no room, ROTTEN if the log is damaged: nothing has changed then

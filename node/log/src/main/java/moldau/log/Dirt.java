@@ -12,7 +12,7 @@ package moldau.log;
 record Dirt(long from, long upTo, double ratio) {
     /// @return null if it does not pay or may not be
     static Dirt of(Log log, Workbench bench, long nowMs) {
-        if (!log.settings().compactsLocally()) return null;
+        if (!log.settings().compactsLocally() || log.losses().firstGap() != null) return null;
         LogSettings.Compaction compaction = log.settings().compaction();
         Segments segments = log.segments;
         long start = segments.first().baseOffset;

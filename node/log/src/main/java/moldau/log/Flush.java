@@ -148,6 +148,7 @@ public final class Flush {
         Workbench bench = new Workbench(disk, SegmentFiles.ALL.length);
         try {
             closing.close(bench);
+            closing.sealAsActive(bench);
             if (snapshot != null) Snapshots.write(disk, snapshotPath, snapshot);
         } finally {
             bench.close();

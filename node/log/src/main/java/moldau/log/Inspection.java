@@ -32,6 +32,7 @@ public final class Inspection {
     private int bytes;
     private Place next;
     private Damage damage;
+    private boolean isMissing;
 
     /// Where an inspection begins, or goes on.
     ///
@@ -92,6 +93,7 @@ public final class Inspection {
             inspect(new BatchScan(WINDOW_BYTES).over(file, from, limit, WINDOW_BYTES), new GoodAgain(file, limit));
         } catch (DiskFault fault) {
             if (fault.kind() != DiskFault.Kind.MISSING) throw fault;
+            isMissing = true;
             next = new Place(segment + 1, 0, -1, revision);
         }
     }
@@ -171,6 +173,11 @@ public final class Inspection {
     /// What is wrong; null if nothing is. If its offset is not known, the segment's beginning tells.
     public Damage damage() {
         return damage;
+    }
+
+    /// Whether the segment's file was not there. Retention or compaction may have removed it meanwhile.
+    public boolean isMissing() {
+        return isMissing;
     }
 
     /// The segment's beginning.

@@ -1,6 +1,5 @@
 package moldau.log;
 
-
 /// What a log knows of its producers: all; or that there are none; or that a snapshot tells, which
 /// nobody asked for yet, so that a start after a clean stop reads none of them.
 final class KnownProducers {
@@ -66,6 +65,7 @@ final class KnownProducers {
     void reload() {
         are(new Producers());
         Opening.loadProducers(log, log.bench(), producers, log.endOffset());
+        committed(log.highWatermark());
     }
 
     /// In a log that is or was mirrored, an open transaction holds nobody up once all its records are deleted. It has

@@ -55,6 +55,8 @@ public final class Log {
     final LogCompaction compaction;
     private final Health health = new Health(this);
     private final LogTier tier = new LogTier(this);
+    private final Losses losses = new Losses(this);
+    private final Purges purges = new Purges(this);
 
     Log(Disk disk, TopicPartition partition, Path directory, LogSettings settings, Epochs epochs, Snapshots snapshots) {
         this.disk = disk;
@@ -336,6 +338,7 @@ public final class Log {
 
     /// All segments as they are, to be read elsewhere.
     List<Segment> views() {
+        losses.requireComplete(startOffset, endOffset());
         return TimeSearch.views(segments, bench, tip.written());
     }
 
@@ -467,6 +470,14 @@ public final class Log {
         return health;
     }
 
+    public Losses losses() {
+        return losses;
+    }
+
+    public Purges purges() {
+        return purges;
+    }
+
     /// Raises the start to `offset`, at most [#highWatermark]: DeleteRecords, or the leader's
     /// start. Segments below go with the next [#removeOld].
     public void raiseStart(long offset) {
@@ -499,7 +510,6 @@ public final class Log {
         snapshots.truncateTo(disk, end);
         durable.directoryChanged();
         producers.reload();
-        producers.committed(highWatermark);
     }
 
     /// Everything was dropped.
@@ -515,6 +525,7 @@ public final class Log {
         tier.cutTo(start);
         highWatermark = Math.clamp(highWatermark, start, end);
         compaction.truncateTo(end);
+        purges.limitToLogEnd();
         durable.cutTo(end);
     }
 

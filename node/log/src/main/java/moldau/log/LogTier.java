@@ -109,7 +109,7 @@ public final class LogTier {
     /// @return null if there is none
     public ClosedSegment nextToCopy(long nowMs) {
         int i = firstUncopied();
-        if (i == log.segments.count() - 1) return null;
+        if (i == log.segments.count() - 1 || log.segments.get(i).isLost()) return null;
         Segment segment = log.segments.get(i);
         long end = log.segments.get(i + 1).baseOffset;
         Workbench bench = log.bench();
@@ -133,6 +133,14 @@ public final class LogTier {
         log.snapshots.write(log.bench().disk, log.endOffset(), known);
         if (!log.snapshots.has(log.endOffset())) log.snapshots.owe(log.endOffset(), known);
         log.knownProducers().are(known);
+    }
+
+    /// Whether the log does not know which transactions were open where its local part begins. It would not recognize
+    /// their markers, and would serve their aborted records from the tier as committed.
+    public boolean lacksPast() {
+        long base = log.segments.first().baseOffset;
+        boolean isOwed = log.snapshots.owed() != null && log.snapshots.owed().offset() == base;
+        return log.settings().tiering().isOn() && deletedBefore < base && !log.snapshots.has(base) && !isOwed;
     }
 
     /// No closed segment brings the snapshot of [#continueFrom] to the platter with it.

@@ -91,6 +91,18 @@ public final class Logs {
         return log;
     }
 
+    /// Opens a log whose batches below `flushedEnd` cannot have been torn by a crash.
+    ///
+    /// @throws moldau.base.fault.DiskFault of kind ROTTEN where a recovery would cut any of them off
+    public Log openFlushed(OpeningHints hints, TopicPartition partition, LogSettings settings, long flushedEnd) {
+        Workbench bench = new Workbench(disk, Opening.FILES_MAX);
+        try {
+            return new Opening(bench, partition, settings, hints).neverCutBelow(flushedEnd).run();
+        } finally {
+            bench.close();
+        }
+    }
+
     /// Replaces a checkpoint file, durably.
     public void write(Checkpoint kind, Map<TopicPartition, Long> offsets) {
         SmallFile.replace(disk, kind.path(), encode(offsets));

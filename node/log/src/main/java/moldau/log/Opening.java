@@ -3,7 +3,6 @@ package moldau.log;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import moldau.base.Disk;
 import moldau.base.Path;
@@ -22,6 +21,8 @@ import moldau.wire.batch.ProducerReset;
 /// 3. After a clean stop only the end of the last segment is looked at. If there is no good batch, the segment is
 ///    treated as after an unclean stop.
 /// 4. Producers come from the newest snapshot that can be trusted, and from the batches behind it.
+/// 5. Segments are compared with their [Seal]s. A transaction index that differs is made anew, and a segment that is
+///    missing or too short becomes a [Gap].
 ///
 /// For example: segments begin at 0, 500 and 900, the recovery point is 620, and the machine lost its power while
 /// offset 950 was written.
@@ -48,10 +49,12 @@ final class Opening {
     private final Snapshots snapshots;
     private final Log log;
     private final Segments segments;
+    private final SealCheck seals;
     private final TreeSet<String> names = new TreeSet<>();
 
     private long recoveryPoint;
     private long endOffset;
+    private long uncutEnd;
     /// Of the newest batch accepted by a recovery.
     private int lastEpoch = -1;
     /// What a recovery read bears traces of compaction.
@@ -80,6 +83,13 @@ final class Opening {
         this.snapshots = new Snapshots(directory);
         this.log = new Log(disk, partition, directory, settings, epochs, snapshots);
         this.segments = log.segments;
+        this.seals = new SealCheck(log, bench, hints);
+    }
+
+    /// As [Logs#openFlushed].
+    Opening neverCutBelow(long offset) {
+        uncutEnd = offset;
+        return this;
     }
 
     Log run() {
@@ -92,6 +102,8 @@ final class Opening {
         snapshots.dropBefore(disk, segments.first().baseOffset);
         // Without them a recovery has to find the epochs of all batches, wherever it could begin.
         recoveryPoint = readEpochs() ? Math.max(0, hints.recoveryPoint()) : 0;
+        if (settings.isOrWasMirrored()) assumeLowestStart();
+        findGaps();
         boolean clean = hints.clean() && endsWell();
         if (!clean) recover();
         long storedStart = TierStartFile.read(disk, directory, names);
@@ -103,11 +115,17 @@ final class Opening {
             startAnew(start);
             clean = false;
         }
+        snapshots.truncateTo(disk, endOffset);
         epochs.truncateEnd(endOffset + 1);
         epochs.truncateStart(settings.tiering().isOn() ? deletedBefore : start);
         log.opened(topicId(), start, endOffset, asFound(clean));
         openProducers(clean);
         snapshots.prune(disk, segments);
+        // A corrupt one is deleted here, so that LogTier.lacksPast tells.
+        if (settings.tiering().isOn()) producersOf(0);
+        seals.sealAll();
+        log.purges().opened(names, hints.cleanEnd());
+        if (hints.clean()) log.losses().expectEnd(hints.recoveryPoint());
         log.recovered(new Recovered(clean, scannedBytes, cutBytes, droppedSegments));
         log.checkInvariants();
         log.closeFiles(bench);
@@ -126,7 +144,7 @@ final class Opening {
             boolean leftover = name.endsWith(SegmentFiles.DELETED)
                 || name.endsWith(SegmentFiles.CLEANED)
                 || name.endsWith(SmallFile.TEMPORARY);
-            if (leftover) delete(name);
+            if (leftover && !seals.found(name)) delete(name);
         }
     }
 
@@ -137,10 +155,10 @@ final class Opening {
     }
 
     private void findSegments() {
-        TreeMap<Long, String> found = new TreeMap<>();
+        TreeSet<Long> found = new TreeSet<>();
         for (String name : names) {
             long base = SegmentFiles.offset(name, SegmentFiles.LOG);
-            if (base >= 0) found.put(base, name);
+            if (base >= 0) found.add(base);
             long snapshot = SegmentFiles.offset(name, ProducerSnapshot.SUFFIX);
             if (snapshot >= 0) snapshots.found(snapshot);
             log.durable().rollMarkers().found(name);
@@ -148,11 +166,33 @@ final class Opening {
         for (String name : List.copyOf(names)) {
             for (int i = 1; i < SegmentFiles.ALL.length; i++) {
                 long base = SegmentFiles.offset(name, SegmentFiles.ALL[i]);
-                if (base >= 0 && !found.containsKey(base)) delete(name);
+                if (base >= 0 && !found.contains(base)) delete(name);
             }
         }
-        for (long base : found.keySet()) addFound(base);
+        seals.addMissing(found);
+        for (long base : found) addFound(base);
         if (segments.count() == 0) addFresh(Math.max(0, hints.startOffset()));
+        seals.attach();
+    }
+
+    /// A lost segment keeps the batches that it still has, or has got back.
+    private void findGaps() {
+        for (int i = 0; i < segments.count() - 1; i++) {
+            Segment segment = segments.get(i);
+            if (!segment.isLost()) continue;
+            long intactEnd = rebuild(i);
+            long end = segments.get(i + 1).baseOffset;
+            bench.writing(segment.log).truncate(segment.size(bench));
+            bench.writing(segment.log).sync();
+            if (intactEnd < end) log.losses().add(new Gap(log, segment, intactEnd, end));
+            else segment.seal(bench, end);
+        }
+    }
+
+    private boolean hasSealedAborts(Segment segment) {
+        if (segment.hasSealedAborts()) return true;
+        log.losses().note(segment.path(SegmentFiles.TXN_INDEX) + " was missing or corrupt, and was rebuilt");
+        return false;
     }
 
     private void addFound(long base) {
@@ -199,12 +239,12 @@ final class Opening {
             boolean indexed = names.contains(SegmentFiles.name(base, SegmentFiles.INDEX))
                 && names.contains(SegmentFiles.name(base, SegmentFiles.TIME_INDEX));
             boolean last = i == segments.count() - 1;
-            if (!indexed && !last) rebuild(i);
+            if (!last && !(indexed && hasSealedAborts(segments.get(i)))) rebuild(i);
         }
         Segment active = segments.active();
         boolean small = active.assumeNoIndexes(bench, settings.indexIntervalBytes());
         boolean indexed = small || hasPlausibleIndexes(active, Long.MAX_VALUE);
-        if (!indexed || !active.recount(bench)) {
+        if (!indexed || !hasSealedAborts(active) || !active.recount(bench)) {
             recoveryPoint = active.baseOffset;
             return false;
         }
@@ -225,7 +265,7 @@ final class Opening {
     private boolean hasPlausibleIndexes(Segment segment, long endOffset) {
         boolean there = names.contains(SegmentFiles.name(segment.baseOffset, SegmentFiles.INDEX))
             && names.contains(SegmentFiles.name(segment.baseOffset, SegmentFiles.TIME_INDEX));
-        return there
+        return there && hasSealedAborts(segment)
             && segment.index.isPlausible(bench, segment.size(bench), endOffset)
             && segment.timeIndex.isPlausible(bench, endOffset)
             && (segment.txnIndex == null
@@ -240,8 +280,10 @@ final class Opening {
     }
 
     private void recover() {
-        if (settings.isOrWasMirrored()) assumeLowestStart();
         int from = segments.recoveredFrom(recoveryPoint);
+        // All before a lost segment was flushed, and a scan across it would end the log there.
+        for (int i = from; i < segments.count(); i++) if (segments.get(i).isLost()) from = i + 1;
+        if (from > 0) recoveryPoint = Math.max(recoveryPoint, segments.get(from).baseOffset);
         for (int i = 0; i < from; i++) {
             if (!hasPlausibleIndexes(segments.get(i), segments.get(i + 1).baseOffset)) rebuild(i);
         }
@@ -272,6 +314,10 @@ final class Opening {
         if (!hasBefore) return true;
         long base = segments.get(i).baseOffset;
         if (base <= endOffset) return base == endOffset;
+        Segment before = segments.get(i - 1);
+        if (before.seal != null && before.seal.isOfClosedSegment() && !isBeforeStart(i)) {
+            return before.seal.end() == base && before.seal.bytes() == before.size(bench);
+        }
         return isBeforeStart(i) || !isKnownLoss(base) && mayLackBatches(base);
     }
 
@@ -295,7 +341,7 @@ final class Opening {
 
     private void beginProducers(long upTo) {
         producers = new Producers();
-        long asOf = snapshots.load(disk, upTo, hints.cleanEnd(), producers);
+        long asOf = snapshots.load(disk, upTo, hints.cleanEnd(), producers, log.losses());
         replay(log, bench, producers, Math.max(asOf, segments.first().baseOffset), upTo);
         producersAsOf = upTo;
     }
@@ -383,6 +429,7 @@ final class Opening {
 
     /// Keeps what is cut off beside the log, for people, and makes the cut.
     private void cut(Segment segment, int good, int size) {
+        refuseToCutFlushed(segment.log.path + " is corrupt at byte " + good);
         cutBytes += size - good;
         Disk.File from = bench.reading(segment.log);
         ByteBuffer piece = ByteBuffer.allocate(Math.min(size - good, ASIDE_PIECE_BYTES));
@@ -401,8 +448,13 @@ final class Opening {
         log.durable().directoryChanged();
     }
 
+    private void refuseToCutFlushed(String what) {
+        if (endOffset < uncutEnd) throw new DiskFault(DiskFault.Kind.ROTTEN, what + ", at offset " + endOffset, null);
+    }
+
     /// Segments from `from` on are no part of the log. Their batches stay as `.cut` files.
     private void dropFrom(int from) {
+        refuseToCutFlushed("batches are missing");
         List<Path> files = new ArrayList<>();
         while (segments.count() > Math.max(from, 1)) {
             Segment dropped = segments.active();
@@ -421,7 +473,9 @@ final class Opening {
     /// order. No flush of the log comes by here again, so they are brought to the platter at once; and as
     /// long as they are not all there the time index has another name, so that the next opening begins
     /// again.
-    private void rebuild(int i) {
+    ///
+    /// @return the offset after those batches
+    private long rebuild(int i) {
         Segment segment = segments.get(i);
         int size = segment.size(bench);
         // Before the scan begins: this scans too, and the bench has one scan.
@@ -437,6 +491,8 @@ final class Opening {
             BatchScan.LOOKUP_BYTES);
         long end = segment.baseOffset;
         while (scan.next() && follows(segment, scan.batch(), end)) {
+            // A crash can tear the batches that a lost segment was getting back.
+            if (segment.isLost() && !scan.isIntact()) break;
             scan.load();
             Batch batch = scan.batch();
             end = batch.nextOffset();
@@ -455,12 +511,13 @@ final class Opening {
         else disk.delete(times.path);
         times.path = timeIndex;
         disk.syncDirectory(directory);
+        return end;
     }
 
     private Producers producersOf(int i) {
         Producers before = new Producers();
         long base = segments.get(i).baseOffset;
-        long asOf = snapshots.load(disk, base, hints.cleanEnd(), before);
+        long asOf = snapshots.load(disk, base, hints.cleanEnd(), before, log.losses());
         replay(log, bench, before, Math.max(asOf, segments.first().baseOffset), base);
         return before;
     }
@@ -498,7 +555,7 @@ final class Opening {
     /// Brings `producers`, empty, to the state as of `upTo`: from a snapshot and the batches behind
     /// it.
     static void loadProducers(Log log, Workbench bench, Producers producers, long upTo) {
-        long asOf = log.snapshots.load(bench.disk, upTo, log.cleanEnd(), producers);
+        long asOf = log.snapshots.load(bench.disk, upTo, log.cleanEnd(), producers, log.losses());
         replay(log, bench, producers, Math.max(asOf, log.segments.first().baseOffset), upTo);
     }
 

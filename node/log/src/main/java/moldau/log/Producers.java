@@ -20,6 +20,8 @@ import moldau.wire.batch.Sequence;
 /// take that back, each producer changed in a gather is saved at its first change; [#keep] forgets
 /// the savings, [#revert] restores them. Neither allocates once warm.
 public final class Producers {
+    /// In place of the coordinator's epoch, for a transaction of a cluster that is gone.
+    static final int FOREIGN_COORDINATOR = -2;
     private static final int SLOTS_MIN = 8;
     /// A replay does not look for expired producers among fewer than these.
     private static final int REPLAYED_FEW = 256;
@@ -96,6 +98,11 @@ public final class Producers {
     public boolean hasOpenTransaction(long producerId, short epoch) {
         Producer producer = find(producerId);
         return producer != null && producer.transactionStart >= 0 && producer.epoch == epoch;
+    }
+
+    /// Whether a transaction is open that was restored from remote storage, and that no coordinator will ever end.
+    public boolean hasForeignTransactions() {
+        return Arrays.stream(sorted()).anyMatch(each -> each.coordinatorEpoch == FOREIGN_COORDINATOR);
     }
 
     /// The ids of the producers whose open transaction has a record at or above `offset`.

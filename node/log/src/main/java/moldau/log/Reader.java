@@ -34,6 +34,7 @@ final class Reader {
         int position = position(i, offset);
         // A gap may reach to the segment's end, where compaction took its last batches.
         while (position == bytes(i) && i + 1 < segments.count()) position = position(++i, offset);
+        log.losses().requireComplete(offset, Math.max(offset + 1, segments.get(i).baseOffset));
         long segmentEnd = segments.endOf(i, log.endOffset());
         boolean isDamaged = damage != null && damage.segment() == segments.get(i).baseOffset
             && offset < damage.offset();
@@ -86,6 +87,8 @@ final class Reader {
         for (int i = Math.max(0, segments.floor(offset)); i < segments.count(); i++) {
             TxnIndex index = segments.get(i).txnIndex;
             if (index != null && index.collect(log.bench(), offset, upTo, countMax, found)) break;
+            // The marker of one of these transactions may be among the missing batches.
+            log.losses().requireComplete(offset, segments.endOf(i, log.endOffset()));
         }
         return found;
     }

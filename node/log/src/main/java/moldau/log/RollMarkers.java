@@ -31,6 +31,12 @@ final class RollMarkers {
         return names.contains(SegmentFiles.name(base, SUFFIX));
     }
 
+    /// Whether there is a marker above `after`, and not above `upTo`.
+    boolean hasAnyIn(long after, long upTo) {
+        return names.stream().mapToLong(each -> SegmentFiles.offset(each, SUFFIX))
+            .anyMatch(base -> base > after && base <= upTo);
+    }
+
     List<String> names() {
         return names.isEmpty() ? List.of() : List.copyOf(names);
     }

@@ -24,6 +24,8 @@ final class Segment {
     final TimeIndex timeIndex;
     /// Null until the first abort in it.
     TxnIndex txnIndex;
+    /// Null while it has none.
+    Seal seal;
 
     /// Bytes with what is gathered; UNKNOWN until asked.
     private int size;
@@ -256,6 +258,57 @@ final class Segment {
         changed = false;
     }
 
+    /// Notes what it holds, now that the next segment begins at `end`.
+    void seal(Workbench bench, long end) {
+        replaceSeal(bench, new Seal(baseOffset, end, size(bench), abortsChecksum()));
+    }
+
+    /// The active segment has a seal only for the sake of its transaction index.
+    void sealAsActive(Workbench bench) {
+        if (txnIndex == null) unseal(bench);
+        else replaceSeal(bench, new Seal(baseOffset, baseOffset, 0, abortsChecksum()));
+    }
+
+    void markLost(Workbench bench, long end) {
+        replaceSeal(bench, new Seal(baseOffset, end, Seal.LOST, 0));
+    }
+
+    /// Whether it lacks batches that it once had.
+    boolean isLost() {
+        return seal != null && seal.bytes() == Seal.LOST;
+    }
+
+    private void replaceSeal(Workbench bench, Seal next) {
+        if (next.equals(seal)) return;
+        Path path = directory.child(next.name());
+        try {
+            boolean hasFile = seal != null && bench.disk.exists(directory.child(seal.name()));
+            if (hasFile) bench.disk.rename(directory.child(seal.name()), path);
+            else bench.disk.open(path, Disk.Mode.CREATE).close();
+            seal = next;
+        } catch (DiskFault fault) {
+            if (fault.kind() != DiskFault.Kind.FULL || next.bytes() == Seal.LOST) throw fault;
+            // The next opening seals it.
+            unseal(bench);
+        }
+    }
+
+    /// Comes before any change of a closed segment, or a crash would make the change look like a loss.
+    void unseal(Workbench bench) {
+        if (seal != null) bench.disk.delete(directory.child(seal.name()));
+        seal = null;
+    }
+
+    /// Whether the transaction index is well-formed, and is the one that was sealed.
+    boolean hasSealedAborts() {
+        if (txnIndex != null && txnIndex.isCorrupt()) return false;
+        return seal == null || isLost() || seal.abortsChecksum() == abortsChecksum();
+    }
+
+    private long abortsChecksum() {
+        return txnIndex == null ? 0 : txnIndex.checksum();
+    }
+
     /// After [#close]: brings the indexes to the platter. Blocks.
     void syncIndexes(Workbench bench) {
         bench.writing(index.entries.handle).sync();
@@ -310,6 +363,7 @@ final class Segment {
 
     /// Renames its files to `.deleted` and adds them to `into`.
     void retire(Workbench bench, List<Path> into) {
+        unseal(bench);
         closeFiles(bench);
         for (String suffix : SegmentFiles.ALL) {
             Path path = path(suffix);

@@ -105,9 +105,19 @@ public final class SegmentIndexes {
         return epochs.byStart();
     }
 
-    /// The snapshot of a log that no producer with an id wrote to.
-    public static ByteBuffer ofNoProducers() {
-        return ProducerSnapshot.encode(new Producers());
+    /// Of another cluster's snapshot, only the open transactions, marked for [Producers#hasForeignTransactions].
+    ///
+    /// @throws Malformed if it is no snapshot
+    public static ByteBuffer foreignTransactions(ByteBuffer snapshot) {
+        var all = new Producers();
+        ProducerSnapshot.decode(snapshot, all);
+        var open = new Producers();
+        for (Producer each : all.sorted()) {
+            if (each.transactionStart < 0) continue;
+            open.known(each.id).copyFrom(each);
+            open.known(each.id).coordinatorEpoch = Producers.FOREIGN_COORDINATOR;
+        }
+        return ProducerSnapshot.encode(open);
     }
 
     /// @return `snapshot`

@@ -89,7 +89,7 @@ final class Snapshots {
     /// may be gone, and then nothing would end them again. One that has more records begins anew with those.
     ///
     /// @return its offset; -1 if there is none
-    long load(Disk disk, long offset, long cleanEnd, Producers into) {
+    long load(Disk disk, long offset, long cleanEnd, Producers into, Losses losses) {
         for (Long at = offsets.floor(offset); at != null; at = offsets.floor(offset)) {
             ByteBuffer bytes = SmallFile.bytes(disk, path(at));
             try {
@@ -101,6 +101,7 @@ final class Snapshots {
             } catch (Malformed _) {
                 into.clear();
             }
+            losses.note(path(at) + " was missing or corrupt, so the producers were read from the log");
             delete(disk, at);
         }
         return -1;
@@ -136,7 +137,7 @@ final class Snapshots {
     /// Renames the one at `offset`, if any, to be deleted later.
     void retire(Disk disk, long offset, List<Path> into) {
         if (owed != null && owed.offset == offset) owed = null;
-        if (!offsets.remove(offset)) return;
+        if (!offsets.remove(offset) || !disk.exists(path(offset))) return;
         Path retired = SegmentFiles.path(directory, offset,
             ProducerSnapshot.SUFFIX + SegmentFiles.DELETED);
         disk.rename(path(offset), retired);

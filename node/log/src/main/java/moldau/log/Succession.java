@@ -74,6 +74,7 @@ public final class Succession {
 
     /// Takes start and high watermark of the original, as far as the copy goes.
     public static void follow(Log copy, Log original) {
+        copy.purges().inherit(original.purges().endOffset());
         copy.highWatermark(original.highWatermark());
         copy.raiseStart(Math.min(original.earliestOffset(), copy.highWatermark()));
         long start = Math.min(original.startOffset(), copy.highWatermark());
@@ -87,6 +88,7 @@ public final class Succession {
         assert copy.topicId().equals(original.topicId()) : copy.topicId() + " for " + original.topicId();
         copy.epochs.become(original.epochs);
         copy.knownProducers().are(original.producers());
+        copy.purges().succeed(original.purges());
         // What was copied before a cleaning of the original is as dirty as it was.
         copy.compaction.resumeAt(Math.min(copy.cleanEnd(), original.cleanEnd()));
         follow(copy, original);

@@ -40,6 +40,9 @@ final class Swaps {
     private static void replace(Disk disk, Path directory, TreeSet<String> names, long base) {
         long end = endOf(disk, directory.child(SegmentFiles.name(base, LOG_SWAP)), base);
         for (String name : List.copyOf(names)) {
+            if (Seal.parse(name) instanceof Seal seal && seal.base() >= base && seal.base() < end) {
+                delete(disk, directory, names, name);
+            }
             long other = SegmentFiles.offset(name, SegmentFiles.LOG);
             if (other < base || other >= Math.max(end, base + 1)) continue;
             for (String suffix : SegmentFiles.ALL) {
@@ -67,7 +70,7 @@ final class Swaps {
         boolean stands = cleaning.revision == cleaning.log.health().revision() && end < segments.count();
         stands &= cleaning.log.settings().compactsLocally();
         for (int i = 0; stands && i < end; i++) stands = segments.get(i) == cleaning.sources.get(i);
-        if (!stands) {
+        if (!stands || !cleaning.log.purges().compacted(cleaning.purgedEnd())) {
             for (Segment result : cleaning.results) retire(bench.disk, result, retired);
             return false;
         }
@@ -83,6 +86,7 @@ final class Swaps {
     private static void replace(
             Log log, int first, int count, Segment result, Workbench bench, List<Path> retired) {
         assert bench.disk.exists(result.log.path) : result.log.path + " is gone, and is to replace segments";
+        for (int i = first; i < first + count; i++) log.segments.get(i).unseal(bench);
         rename(bench.disk, result, SegmentFiles.CLEANED, SegmentFiles.SWAP);
         for (int i = first; i < first + count; i++) {
             Segment source = log.segments.get(i);
@@ -93,6 +97,7 @@ final class Swaps {
         Segment segment = new Segment(log.directory(), result.baseOffset, false, result.createdMs);
         segment.openTxnIndex(bench, bench.disk.exists(segment.path(SegmentFiles.TXN_INDEX)));
         log.segments.replace(first, first + count, segment);
+        segment.seal(bench, log.segments.get(first + 1).baseOffset);
     }
 
     /// The log comes last: it decides what a restart makes of the others.

@@ -332,6 +332,7 @@ final class Tip {
             next.create(bench);
             if (log.settings().preallocates()) preallocate(next, active);
             if (written == 0) removeEmpty(active);
+            else active.seal(bench, baseOffset);
             begin(next);
             log.snapshots.prune(bench.disk, segments);
             return true;
@@ -357,6 +358,8 @@ final class Tip {
 
     private void removeEmpty(Segment active) {
         List<Path> files = new ArrayList<>(3);
+        // Its seal names the empty segment as the next one.
+        if (segments.count() > 1) segments.get(segments.count() - 2).unseal(log.bench());
         active.retire(log.bench(), files);
         segments.removeLast();
         new Removal(log.bench().disk, files, 0).run();

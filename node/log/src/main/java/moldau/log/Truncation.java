@@ -24,6 +24,9 @@ final class Truncation {
     ///
     /// @return files to be deleted later, often none
     List<Path> to(long offset, long nowMs) {
+        // The active segment can have no gap, so the cut takes all of a segment that has one.
+        Segment holder = segments.get(Math.max(0, segments.floor(offset)));
+        if (holder.isLost() && offset > holder.baseOffset) return to(holder.baseOffset, nowMs);
         log.epochs.truncateEnd(offset);
         if (offset >= log.endOffset()) return files;
         if (offset < segments.first().baseOffset) return fully(offset, nowMs);
@@ -32,6 +35,7 @@ final class Truncation {
             segments.removeLast();
             log.durable().directoryChanged();
         }
+        segments.active().unseal(bench);
         cutActive(offset);
         return files;
     }
@@ -59,7 +63,8 @@ final class Truncation {
     ///
     /// @return files to be deleted later
     List<Path> fully(long offset, long nowMs) {
-        for (int i = 0; i < segments.count(); i++) segments.get(i).retire(bench, files);
+        // A crash in between must leave the first segments: a follower fetches a missing end, but no missing start.
+        for (int i = segments.count() - 1; i >= 0; i--) segments.get(i).retire(bench, files);
         segments.removeFirst(segments.count());
         log.snapshots.retireAll(bench.disk, files);
         log.epochs.clear();

@@ -19,23 +19,63 @@ import moldau.base.fault.DiskFault;
 /// In order of the last offset. Unlike the other indexes it is not a hint: without it readers of
 /// committed data would see aborted records. So what a full disk refuses stays in memory and is
 /// tried again, and whoever needs an entry that is corrupt gets a `DiskFault` of kind ROTTEN.
+///
+/// The format has no checksum. So one is kept in memory for each page, and that of the whole file in the [Seal].
 final class TxnIndex {
     static final int ENTRY_BYTES = 34;
     private static final short VERSION = 0;
     /// So many entries are read at a time: about a page.
     private static final int PAGE_ENTRIES = 120;
+    private static final long ODD_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     final Handle handle;
     private boolean exists;
     private int stored;
     private final List<AbortedTransaction> waiting = new ArrayList<>(0);
-    /// Last offset of the newest, so that readers at the end need no look into the file; -1 if it is not known.
-    private long newest = -1;
+    private final List<Page> pages = new ArrayList<>(1);
+    private boolean isCorrupt;
 
+    /// @param lastOffset of its last entry, so that a reader finds its page without a look into the file
+    private record Page(long lastOffset, long checksum) {}
+
+    /// Reads all of a file that exists.
     TxnIndex(Workbench bench, Handle handle, boolean exists) {
         this.handle = handle;
         this.exists = exists;
-        if (exists) stored = (int) (bench.reading(handle).size() / ENTRY_BYTES);
+        long bytes = exists ? bench.reading(handle).size() : 0;
+        while (!isCorrupt && (long) stored * ENTRY_BYTES < bytes) {
+            List<AbortedTransaction> page = new ArrayList<>();
+            isCorrupt = !decode(read(bench, stored, PAGE_ENTRIES), page) || page.isEmpty();
+            page.forEach(this::count);
+        }
+    }
+
+    /// Takes note of the next entry of the file.
+    private void count(AbortedTransaction entry) {
+        long before = stored++ % PAGE_ENTRIES == 0 ? 0 : pages.removeLast().checksum;
+        pages.add(new Page(entry.lastOffset(), mix(before, entry)));
+    }
+
+    private static long mix(long checksum, AbortedTransaction entry) {
+        long first = mix(mix(checksum, entry.producerId()), entry.firstOffset());
+        return mix(mix(first, entry.lastOffset()), entry.lastStableOffset());
+    }
+
+    /// Unlike the JDK's CRC it can go on from a stored value. Each step is reversible, so one wrong field always shows.
+    private static long mix(long checksum, long value) {
+        return Long.rotateLeft((checksum + value) * ODD_MULTIPLIER, Integer.SIZE);
+    }
+
+    /// Of the entries that were written; 0 for none. That of a corrupt index matches no file.
+    long checksum() {
+        long checksum = isCorrupt ? 1 : 0;
+        for (Page each : pages) checksum = mix(checksum, each.checksum);
+        return checksum;
+    }
+
+    /// Whether the file was found to differ from what was written.
+    boolean isCorrupt() {
+        return isCorrupt;
     }
 
     boolean isEmpty() {
@@ -48,7 +88,6 @@ final class TxnIndex {
 
     void append(Workbench bench, AbortedTransaction aborted) {
         waiting.add(aborted);
-        newest = aborted.lastOffset();
         store(bench);
     }
 
@@ -65,7 +104,7 @@ final class TxnIndex {
             if (fault.kind() == DiskFault.Kind.FULL) return false;
             throw fault;
         }
-        stored += waiting.size();
+        waiting.forEach(this::count);
         waiting.clear();
         return true;
     }
@@ -76,14 +115,11 @@ final class TxnIndex {
     /// @param countMax it stops once `into` has so many
     /// @return true if it has stopped, or if later segments cannot hold more
     boolean collect(Workbench bench, long offset, long upTo, int countMax, List<AbortedTransaction> into) {
-        if (newest >= 0 && newest < offset) return false;
-        List<AbortedTransaction> page = new ArrayList<>();
-        for (int at = pageOf(bench, offset); at < stored; at += PAGE_ENTRIES) {
-            page.clear();
-            boolean isSound = decode(read(bench, at, Math.min(PAGE_ENTRIES, stored - at)), page);
-            if (at + page.size() == stored && waiting.isEmpty()) newest = page.getLast().lastOffset();
+        if (isCorrupt) throw corrupt();
+        for (int i = pageOf(offset); i < pages.size(); i++) {
+            List<AbortedTransaction> page = page(bench, i);
+            if (isCorrupt) throw corrupt();
             if (collect(page, offset, upTo, countMax, into)) return true;
-            if (!isSound) throw corrupt();
         }
         return collect(waiting, offset, upTo, countMax, into);
     }
@@ -97,28 +133,34 @@ final class TxnIndex {
         return false;
     }
 
-    /// An entry at most a page before the first whose marker is at `offset` or later.
-    private int pageOf(Workbench bench, long offset) {
+    /// The first page with a marker at `offset` or later; the number of pages if there is none.
+    private int pageOf(long offset) {
         int low = 0;
-        int high = stored;
-        while (high - low > PAGE_ENTRIES) {
+        int high = pages.size();
+        while (low < high) {
             int middle = (low + high) >>> 1;
-            if (entry(bench, middle) instanceof AbortedTransaction it && it.lastOffset() < offset) low = middle + 1;
+            if (pages.get(middle).lastOffset < offset) low = middle + 1;
             else high = middle;
         }
         return low;
     }
 
-    /// @return null if it is corrupt
-    private AbortedTransaction entry(Workbench bench, int i) {
-        List<AbortedTransaction> one = new ArrayList<>(1);
-        decode(read(bench, i, 1), one);
-        return one.isEmpty() ? null : one.getFirst();
+    /// Reads a page. Its entries count only if the index is not [#isCorrupt] afterwards.
+    private List<AbortedTransaction> page(Workbench bench, int i) {
+        List<AbortedTransaction> page = new ArrayList<>();
+        try {
+            decode(read(bench, i * PAGE_ENTRIES, Math.min(PAGE_ENTRIES, stored - i * PAGE_ENTRIES)), page);
+        } catch (DiskFault fault) {
+            if (fault.kind() != DiskFault.Kind.MISSING || !bench.disk.exists(handle.path.parent())) throw fault;
+        }
+        long checksum = 0;
+        for (AbortedTransaction each : page) checksum = mix(checksum, each);
+        isCorrupt |= checksum != pages.get(i).checksum;
+        return page;
     }
 
     private DiskFault corrupt() {
-        return new DiskFault(DiskFault.Kind.ROTTEN, handle.path + " has an invalid entry. To rebuild it, stop the"
-            + " broker, delete " + CleanMarker.PATH.name() + " from the log directory, and start it again.", null);
+        return new DiskFault(DiskFault.Kind.ROTTEN, handle.path + " does not match its checksum", null);
     }
 
     private ByteBuffer read(Workbench bench, int first, int count) {
@@ -128,9 +170,10 @@ final class TxnIndex {
     }
 
     List<AbortedTransaction> all(Workbench bench) {
-        if (isEmpty()) return List.of();
+        if (isEmpty() && !isCorrupt) return List.of();
         List<AbortedTransaction> all = new ArrayList<>(stored + waiting.size());
-        if (stored > 0 && !decode(read(bench, 0, stored), all)) throw corrupt();
+        for (int i = 0; i < pages.size(); i++) all.addAll(page(bench, i));
+        if (isCorrupt) throw corrupt();
         all.addAll(waiting);
         return all;
     }
@@ -176,15 +219,17 @@ final class TxnIndex {
             || all.getFirst().lastOffset() >= baseOffset && all.getLast().lastOffset() < endOffset;
     }
 
-    /// Drops transactions whose marker is at `offset` or later. A corrupt entry stays, unless the offset is 0, because
-    /// it may stand for an earlier marker.
+    /// Drops transactions whose marker is at `offset` or later. A corrupt index stays corrupt, unless the offset is 0.
     void truncateTo(Workbench bench, long offset) {
         waiting.removeIf(aborted -> aborted.lastOffset() >= offset);
-        newest = -1;
-        int keep = offset == 0 ? 0 : stored;
-        while (keep > 0 && entry(bench, keep - 1) instanceof AbortedTransaction it && it.lastOffset() >= offset) keep--;
-        if (keep == stored) return;
-        bench.writing(handle).truncate((long) keep * ENTRY_BYTES);
-        stored = keep;
+        int first = pageOf(offset);
+        if (first == pages.size() && !(offset == 0 && isCorrupt)) return;
+        List<AbortedTransaction> kept = offset == 0 ? List.of() : page(bench, first);
+        isCorrupt &= offset > 0;
+        if (isCorrupt) return;
+        pages.subList(first, pages.size()).clear();
+        stored = first * PAGE_ENTRIES;
+        for (AbortedTransaction each : kept) if (each.lastOffset() < offset) count(each);
+        bench.writing(handle).truncate((long) stored * ENTRY_BYTES);
     }
 }

@@ -142,6 +142,9 @@ final class CompactedPastTest {
         Disk.File first = disk.open(
             log.directory().child("00000000000000000000.log"), Disk.Mode.WRITE);
         first.truncate(batch("a").remaining());
+        assertEquals(List.of("a"), Written.values(Written.reopened(disk.copy(), COMPACTED, OpeningHints.unclean(NOW))));
+        // Apache Kafka deletes the seals before its compaction can leave such a gap.
+        for (Path each : disk.list(log.directory())) if (each.name().endsWith(".deleted")) disk.delete(each);
         SimDisk copy = disk.copy();
         Log withoutCheckpoints = Written.reopened(disk.copy(), COMPACTED, OpeningHints.unclean(NOW));
 

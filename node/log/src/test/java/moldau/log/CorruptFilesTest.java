@@ -83,11 +83,11 @@ final class CorruptFilesTest {
     void aFetchGetsAllItsAbortedTransactionsOrFails() {
         abort(300);
         closeSegment();
-        // The search for an offset looks at this entry first.
+        // The second page of the index begins with the transaction at offset 240.
         overwrite(SegmentFiles.TXN_INDEX, 145 * TxnIndex.ENTRY_BYTES, ByteBuffer.allocate(SECTOR_BYTES));
         for (long offset = 0; offset < 320; offset += 2) {
             long from = offset;
-            if (offset >= 290) {
+            if (offset >= 240) {
                 assertCorrupt(() -> log.abortedTransactions(from, from + 1));
             } else {
                 assertEquals(List.of(new AbortedTransaction(7, offset, offset + 1, offset + 2)),
@@ -123,8 +123,49 @@ final class CorruptFilesTest {
         abort(30);
         overwrite(SegmentFiles.TXN_INDEX, 0, ByteBuffer.allocate(SECTOR_BYTES));
         log.truncateTo(58, NOW);
-        assertEquals(29 * TxnIndex.ENTRY_BYTES, size(SegmentFiles.TXN_INDEX));
         assertCorrupt(() -> log.abortedTransactions(0, 58));
+        restart(COMPACTED, true);
+        assertEquals(29, log.abortedTransactions(0, 58).size());
+    }
+
+    @Test
+    void anyFlippedBitOfATransactionIndexIsRepaired() {
+        abort(2);
+        closeSegment();
+        ByteBuffer intact = SmallFile.bytes(disk, file(SegmentFiles.TXN_INDEX));
+        for (int bit = 0; bit < 8 * intact.remaining(); bit++) {
+            byte flipped = (byte) (intact.get(bit / 8) ^ 1 << bit % 8);
+            overwrite(SegmentFiles.TXN_INDEX, bit / 8, ByteBuffer.wrap(new byte[] {flipped}));
+            assertCorrupt(() -> log.abortedTransactions(0, 4));
+            restart(COMPACTED, true);
+            assertEquals(intact, SmallFile.bytes(disk, file(SegmentFiles.TXN_INDEX)));
+        }
+    }
+
+    @Test
+    void aCorruptSnapshotOfProducersIsReportedAndHoldsNoReaderBack() {
+        abort(3);
+        restart(LARGE, true);
+        disk.spoil(log.snapshots.path(6), 12, new byte[] {1});
+        assertEquals(6, log.lastStableOffset());
+        assertEquals(1, log.losses().takeNotes().size());
+    }
+
+    @Test
+    void aRecoveryKeepsWhatFollowsAFlushedSegmentThatIsMissing() {
+        for (int i = 0; i < 3; i++) {
+            Written.append(log, "" + i);
+            closeSegment();
+        }
+        ByteBuffer lost = SmallFile.bytes(disk, file(SegmentFiles.LOG));
+        disk.delete(file(SegmentFiles.LOG));
+        for (int start = 0; start < 2; start++) {
+            log = Written.reopened(disk, LARGE, OpeningHints.unclean(NOW));
+            assertCorrupt(() -> log.read(0, 100, true, 3));
+        }
+        overwrite(SegmentFiles.LOG, 0, lost);
+        restart(LARGE, true);
+        assertEquals(List.of("0", "1", "2"), Written.values(log));
     }
 
     @Test

@@ -101,14 +101,9 @@ public final class Fuzzing {
             Log again = Written.reopened(disk, Written.SMALL, hints);
             again.checkInvariants();
             again.producers();
-            try {
-                again.abortedTransactions(again.startOffset(), again.endOffset());
-            } catch (DiskFault corrupt) {
-                // A clean start does not read the indexes of closed segments. A recovery must rebuild this one.
-                assert corrupt.kind() == DiskFault.Kind.ROTTEN && hints.clean() : corrupt;
-                again = Written.reopened(disk, Written.SMALL, new OpeningHints(false, again.endOffset(), 0, 0, 0));
-                again.abortedTransactions(again.startOffset(), again.endOffset());
-            }
+            // A segment that was cut short is refused to readers until its gap is closed.
+            while (again.losses().firstGap() instanceof Gap gap) gap.close();
+            again.abortedTransactions(again.startOffset(), again.endOffset());
             Written.append(again, "on it goes");
         } catch (DiskFault refused) {
             // What was acknowledged and is gone is said, not cut off.

@@ -144,9 +144,8 @@ final class LogCrashTest {
         }
     }
 
-    /// What the manual tells an operator to do: without a clean stop and a recovery point, all is read again.
     @Test
-    void aLostIndexOfAbortedTransactionsIsMadeAnewByAWholeRecovery() {
+    void aLostIndexOfAbortedTransactionsIsMadeAnew() {
         Log log = Written.create(disk, TINY);
         append(log, Written.transactional(5, 0, 0, "aborted"));
         log.appendAsLeader(Written.marker(false, 5, 0), 0, Origin.COORDINATOR, NOW);
@@ -154,9 +153,8 @@ final class LogCrashTest {
         assertTrue(log.roll(NOW));
         Written.close(log);
         for (Path each : disk.list(log.directory())) if (each.name().endsWith(".txnindex")) disk.delete(each);
-        assertEquals(List.of(), Written.reopened(disk, TINY, OpeningHints.clean(NOW)).abortedTransactions(0, 2));
 
-        Log again = Written.reopened(disk, TINY, OpeningHints.unclean(NOW));
+        Log again = Written.reopened(disk, TINY, OpeningHints.clean(NOW));
 
         assertEquals(List.of(new AbortedTransaction(5, 0, 1, 2)), again.abortedTransactions(0, 2));
     }

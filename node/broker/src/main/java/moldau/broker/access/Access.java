@@ -30,6 +30,7 @@ public final class Access {
     private Decisions decisions;
     /// Whether a page of the console asks by itself, so that a refusal is no event.
     private boolean isQuiet;
+    private boolean isReplica;
 
     /// @param ofPlugin the decisions of the authorizer plug-in; null without one
     public Access(ClusterImage image, Policy policy, Request request, PluginDecisions ofPlugin) {
@@ -76,8 +77,17 @@ public final class Access {
         return whom.principal().equals(principal);
     }
 
+    /// Lets a broker that repairs its log read every topic in this request, as it could by fetching as a follower.
+    ///
+    /// @return false if the asker lacks `ClusterAction`
+    boolean admitAsReplica() {
+        isReplica = sees(AclOperation.CLUSTER_ACTION);
+        return isReplica;
+    }
+
     /// Which topics the asker may read, now and later.
     public Request.Readable readable() {
+        if (isReplica) return (_, _) -> true;
         if (policy.plugin() != null) {
             return (_, topic) -> judge.allows(AclOperation.READ, ResourceType.TOPIC, topic, true);
         }

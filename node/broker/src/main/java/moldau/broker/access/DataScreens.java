@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import moldau.broker.fetch.LogStates;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.message.DeleteRecordsRequest;
@@ -73,6 +74,9 @@ final class DataScreens {
             return access.may(AclOperation.CLUSTER_ACTION) ? Screened.all(question)
                     : Screened.refused(refusal(question, access.version()));
         }
+        boolean isRepair = question.replicaState() != null
+                && question.replicaState().replicaId() == LogStates.INSPECTING_REPLICA;
+        if (isRepair && access.admitAsReplica()) return Screened.all(question);
         for (FetchRequest.Topic topic : question.topics()) {
             if (access.version() >= FETCH_IDS) access.mayTopic(AclOperation.READ, topic.topicId());
             else access.mayTopic(AclOperation.READ, topic.topic());

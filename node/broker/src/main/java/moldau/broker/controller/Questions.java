@@ -38,6 +38,7 @@ final class Questions {
     private final Vettings vettings;
     private final LongSupplier wallMs;
     private final Seldom logged;
+    private final ElectionLog elections;
     private final Containment containment;
     private final Failovers failovers;
     private final Clock clock;
@@ -50,6 +51,7 @@ final class Questions {
         this.vettings = vettings;
         this.wallMs = clock::wallMs;
         this.logged = new Seldom(clock);
+        this.elections = new ElectionLog(clock);
         this.quorum = quorum;
         this.voters = voters;
         this.runtime = runtime;
@@ -114,6 +116,8 @@ final class Questions {
                     controller -> controller.updateFeatures(it, voters.level()));
             case AlterPartitionRequest it -> ask(nowMs, it, reply,
                     controller -> controller.alterPartition(it));
+            case AssignReplicasToDirsRequest it when !it.logReports().isEmpty() -> ask(nowMs, it, reply,
+                    controller -> controller.reportLogs(it, nowMs, elections));
             case AssignReplicasToDirsRequest it -> ask(nowMs, it, reply,
                     controller -> controller.assignReplicasToDirs(it));
             case ElectLeadersRequest it -> ask(nowMs, it, reply,

@@ -6,6 +6,7 @@ import moldau.base.Disk;
 import moldau.broker.partition.Throttle;
 import moldau.log.AbortedTransaction;
 import moldau.wire.Uuid;
+import moldau.wire.message.FetchResponse;
 
 /// One partition a fetch asks for, and what was found there this time. Kept by its session from one
 /// request to the next, so that a poll of many quiet partitions allocates nothing for them.
@@ -45,6 +46,8 @@ public final class Asked {
     int leaderId = -1;
     int leaderEpoch = -1;
     int preferredReplica = -1;
+    /// As [LogStates#of]. It outlives the other findings, because it explains a read that has failed.
+    FetchResponse.LogState logState;
     /// The response should not wait: a follower needs the high watermark, or the records lie in a closed segment.
     boolean isUrgent;
     /// Whether a deletion of records waits until this follower reports the new start of the log.

@@ -279,7 +279,7 @@ public final class Fetch {
     }
 
     private static int follower(FetchRequest body) {
-        return body.replicaState() != null && body.replicaState().replicaId() >= 0
+        return body.replicaState() != null && body.replicaState().replicaId() != -1
                 ? body.replicaState().replicaId()
                 : body.replicaId();
     }

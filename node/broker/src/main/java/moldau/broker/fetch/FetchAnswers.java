@@ -17,6 +17,7 @@ final class FetchAnswers {
     private static final int TOPIC_IDS = 13;
     private static final int LEADER_HINTS = 16;
     private static final int FLEXIBLE = 12;
+    private static final int LOG_STATE_TAG = 10_000;
 
     /// An answer that speaks of no partition at all (behaviour 92).
     void refuse(Responder responder, short error) {
@@ -107,7 +108,7 @@ final class FetchAnswers {
     private static void partitionTags(WireWriter out, int version, Asked asked) {
         boolean diverges = asked.divergingEpoch >= 0;
         boolean hint = version >= LEADER_HINTS && asked.leaderEpoch >= 0;
-        out.uvarint((diverges ? 1 : 0) + (hint ? 1 : 0));
+        out.uvarint((diverges ? 1 : 0) + (hint ? 1 : 0) + (asked.logState != null ? 1 : 0));
         if (diverges) {
             int tag = out.beginTag(0);
             new FetchResponse.EpochEnd(asked.divergingEpoch, asked.divergingEndOffset).write(out, version);
@@ -116,6 +117,11 @@ final class FetchAnswers {
         if (hint) {
             int tag = out.beginTag(1);
             new FetchResponse.Leader(asked.leaderId, asked.leaderEpoch).write(out, version);
+            out.endTag(tag);
+        }
+        if (asked.logState != null) {
+            int tag = out.beginTag(LOG_STATE_TAG);
+            asked.logState.write(out, version);
             out.endTag(tag);
         }
     }

@@ -1,11 +1,11 @@
 package moldau.broker.fetch;
 
-import moldau.broker.partition.Tier;
 import java.util.List;
 import moldau.base.Disk;
 import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
+import moldau.broker.partition.Tier;
 import moldau.log.EpochEnd;
 import moldau.log.Log;
 import moldau.log.tier.RemoteRun;
@@ -63,6 +63,7 @@ final class Lookup {
     private static void look(
             Shard shard, Partition partition, Asked asked, Reading.Terms terms, int bytesLeft, boolean first) {
         Log log = partition.log();
+        asked.logState = LogStates.of(log, terms.follower(), asked.fetchOffset);
         if (asked.lastFetchedEpoch >= 0 && diverges(partition, asked)) return;
         if (asked.fetchOffset < log.earliestOffset() || asked.fetchOffset > log.endOffset()) {
             outOfRange(partition, asked, terms);

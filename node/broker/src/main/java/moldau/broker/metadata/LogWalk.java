@@ -79,6 +79,7 @@ final class LogWalk implements AutoCloseable {
             })) > offset; ) {
                 offset = next;
             }
+            if (offset < log.endOffset()) throw new Malformed("metadata log: no batch at offset " + offset);
         }
         return found;
     }

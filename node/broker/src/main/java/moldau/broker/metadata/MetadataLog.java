@@ -15,6 +15,7 @@ import moldau.base.metrics.Readings;
 import moldau.log.Flush;
 import moldau.log.Log;
 import moldau.log.Logs;
+import moldau.log.OpeningHints;
 import moldau.log.Removal;
 import moldau.log.TopicPartition;
 import moldau.log.Workbench;
@@ -48,6 +49,7 @@ import moldau.wire.record.MetadataRecord;
 ///   __cluster_metadata-0/  segments, leader-epoch-checkpoint, partition.metadata    Log
 ///                          quorum-state                                             QuorumStateFile
 ///                          <end>-<epoch>.checkpoint                                 SnapshotFile
+///                          moldau-committed                                         CommitMark
 /// ```
 public final class MetadataLog implements RecordLog<MetadataRecord> {
     public static final TopicPartition PARTITION = new TopicPartition("__cluster_metadata", 0);
@@ -65,6 +67,7 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
     private final Workbench bench;
     private final Log log;
     private final SnapshotShelf shelf;
+    private final CommitMark mark;
     private final Quorum quorum;
     private final QuorumDriver driver;
     private final SnapshotWriting snapshots;
@@ -82,15 +85,20 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
     /// What runs when everything is closed; null: nobody closes.
     private Task closed;
 
-    private MetadataLog(MetadataLogSettings settings, World world, Disk disk, Log log) {
+    private MetadataLog(MetadataLogSettings settings, World world, Disk disk, Workbench bench, OpeningHints hints) {
         this.settings = settings;
         this.world = world;
-        this.log = log;
+        this.bench = bench;
         loop = world.loops().controller();
         meters = new MetadataMeters(world.clock());
-        bench = new Workbench(disk, FILES_OPEN_MAX);
-        log.use(bench);
         shelf = new SnapshotShelf(disk, DIRECTORY);
+        if (disk.exists(DIRECTORY)) {
+            log = new MetadataRecovery(disk, DIRECTORY, settings, shelf.newest()).open(hints, bench);
+        } else {
+            log = Log.create(disk, PARTITION, TOPIC_ID, settings.logSettings(), hints.nowMs());
+            log.use(bench);
+        }
+        mark = new CommitMark(world, disk, log, this, this::broken);
         checkBeginning(disk);
         var stateFile = new QuorumStateFile(disk, DIRECTORY);
         var found = new ArrayList<Fetched.Control>();
@@ -105,14 +113,29 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
     /// after it, and a sync of all that a crash may have left in the page cache only.
     ///
     /// @param inventory of `disk`; says whether the last stop was clean
-    /// @throws DirectoryRefused if `quorum-state` is damaged, or the snapshot that the log goes on from
+    /// @throws DirectoryRefused if `quorum-state` is damaged, or the snapshot that the log goes on from, or what a
+    ///     controller has committed
     public static MetadataLog open(World world, Disk disk, Logs.Inventory inventory,
             MetadataLogSettings settings) {
-        long wallMs = world.clock().wallMs();
-        Log log = inventory.live().contains(PARTITION)
-                ? new Logs(disk).open(inventory, PARTITION, settings.logSettings(), wallMs)
-                : Log.create(disk, PARTITION, TOPIC_ID, settings.logSettings(), wallMs);
-        return new MetadataLog(settings, world, disk, log);
+        OpeningHints hints = inventory.hints(PARTITION, world.clock().wallMs());
+        try {
+            return open(world, disk, hints, settings);
+        } catch (Malformed | DiskFault failure) {
+            boolean isDamage = !(failure instanceof DiskFault fault) || fault.kind() == DiskFault.Kind.ROTTEN;
+            // Without a mark, the recovery of a controller's log would take the damage for a torn write.
+            if (!isDamage || settings.mayVote() && CommitMark.read(disk, DIRECTORY) == 0) throw failure;
+            return open(world, disk, OpeningHints.unclean(hints.nowMs()), settings);
+        }
+    }
+
+    private static MetadataLog open(World world, Disk disk, OpeningHints hints, MetadataLogSettings settings) {
+        var bench = new Workbench(disk, FILES_OPEN_MAX);
+        try {
+            return new MetadataLog(settings, world, disk, bench, hints);
+        } catch (RuntimeException failure) {
+            bench.close();
+            throw failure;
+        }
     }
 
     /// @param found takes the control records that the log and its snapshot hold
@@ -148,7 +171,6 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
     /// Without its snapshot, the rest of a log would pass for all metadata: a cluster without its topics and ACLs.
     private void checkBeginning(Disk disk) {
         if (log.startOffset() <= (shelf.newest() == null ? 0 : shelf.newest().offset())) return;
-        bench.close();
         throw new DirectoryRefused("The metadata log in " + disk.dir() + "/" + DIRECTORY + " begins at offset "
                 + log.startOffset() + ", and no intact snapshot has the records before it.\n  to do: on a broker, move"
                 + " that directory away, and the broker fetches the metadata again. On a\n    controller, replace the"
@@ -220,7 +242,7 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
     /// Tells `listener` all that is committed, from the beginning, and all that will be.
     public void add(MetadataListener listener) {
         Telling telling = new Telling(listener,
-                new Telling.Source(log, shelf, recent), loop, this::broken);
+                new Telling.Source(log, shelf, recent, mark), loop, this::broken);
         tellings.add(telling);
         telling.committed(quorum.highWatermark());
     }
@@ -398,6 +420,7 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
         if (driver.isBusy()) return;
         isGone = true;
         driver.stop();
+        mark.stop();
         for (Telling telling : tellings) telling.stop();
         Flush flush = log.close();
         Runnable sync = flush == null ? () -> { } : flush::run;
@@ -424,6 +447,7 @@ public final class MetadataLog implements RecordLog<MetadataRecord> {
         isGone = true;
         isBroken = true;
         driver.stop();
+        mark.stop();
         for (Telling telling : tellings) telling.stop();
         onBroken.accept(failure);
         if (closed != null) runClosed();

@@ -56,6 +56,10 @@ public record MetadataLogSettings(int nodeId, Uuid directoryId, VoterSet staticV
                 snapshots, batchBytesMax);
     }
 
+    boolean mayVote() {
+        return own != null;
+    }
+
     /// Retention is by snapshots, so the log itself never removes anything above its start.
     LogSettings logSettings() {
         return LogSettings.DEFAULT.withSegmentBytes(segmentBytes).withSegmentMs(segmentMs, 0)

@@ -47,12 +47,13 @@ final class Telling {
     }
 
     /// Where committed records come from.
-    record Source(Log log, SnapshotShelf shelf, Recent recent) {}
+    record Source(Log log, SnapshotShelf shelf, Recent recent, CommitMark mark) {}
 
     private final MetadataListener listener;
     private final Log log;
     private final SnapshotShelf shelf;
     private final Recent recent;
+    private final CommitMark mark;
     private final Loop loop;
     private final Consumer<RuntimeException> broken;
     private final LogWalk walk;
@@ -71,6 +72,7 @@ final class Telling {
         log = source.log();
         shelf = source.shelf();
         recent = source.recent();
+        mark = source.mark();
         this.loop = loop;
         this.broken = broken;
         walk = new LogWalk(log);
@@ -117,7 +119,7 @@ final class Telling {
             if (batch != null) {
                 if (batch.baseOffset() + batch.records().size() > committedEnd) break;
                 nextOffset += batch.records().size();
-                listener.committed(batch.baseOffset(), batch.records());
+                tell(batch.baseOffset(), batch.records());
             } else if (hasRead) {
                 goOnLater();
                 return;
@@ -171,6 +173,11 @@ final class Telling {
     }
 
     private void tell(Batch batch) {
-        if (!batch.isControl()) listener.committed(batch.baseOffset(), walk.records(batch));
+        if (!batch.isControl()) tell(batch.baseOffset(), walk.records(batch));
+    }
+
+    private void tell(long baseOffset, List<MetadataRecord> records) {
+        mark.committed(baseOffset, records);
+        listener.committed(baseOffset, records);
     }
 }

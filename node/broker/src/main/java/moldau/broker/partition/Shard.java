@@ -60,6 +60,9 @@ public final class Shard {
         /// @param partition is fenced already
         void drop(Partition partition, Throwable bug);
 
+        /// As [Shard#reopen].
+        boolean reopen(Partition partition, String why);
+
         /// Whether the replica is dropped, and not open again yet.
         boolean has(Uuid topicId, int index);
     }
@@ -380,8 +383,20 @@ public final class Shard {
     /// no fault of others. Anything but a `DiskFault` is a bug, and drops the partition.
     public void broken(Partition partition, Throwable failure) {
         if (!(failure instanceof DiskFault fault)) drop(partition, Containment.Part.PARTITION, failure);
-        else if (fault.kind() == DiskFault.Kind.ROTTEN) scrubbing.noticed(partition, fault);
+        else if (isOfOneLog(partition, fault.kind())) scrubbing.noticed(partition, fault);
         else broken(partition.directory(), fault);
+    }
+
+    private static boolean isOfOneLog(Partition partition, DiskFault.Kind kind) {
+        boolean mayBeOneFile = kind == DiskFault.Kind.ROTTEN || kind == DiskFault.Kind.MISSING;
+        return mayBeOneFile && partition.log().losses().checkFiles(kind) || kind == DiskFault.Kind.ROTTEN;
+    }
+
+    /// Takes a replica out of the ISR, and then recovers its log as after a crash.
+    ///
+    /// @return false if that is not possible at the moment
+    public boolean reopen(Partition partition, String why) {
+        return drops.reopen(partition, why);
     }
 
     /// The guard of code that changes a partition. What fails under it goes to [#broken(Partition, Throwable)].

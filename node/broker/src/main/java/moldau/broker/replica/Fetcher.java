@@ -190,16 +190,27 @@ final class Fetcher {
             case Cut.None _ -> {
                 return;
             }
+            // Nothing on this disk tells which transactions are open there. From the log's start on, the leader's
+            // batches tell, or it sends this replica to the tier, which does.
+            case Cut.To(long offset) when partition.isRemote(offset) ->
+                all.assigned().later(partition.truncateFully(of.startOffset()));
             case Cut.To(long offset) -> all.assigned().later(partition.truncateTo(offset));
             case Cut.Anew(long offset) ->
                 all.assigned().later(partition.truncateFully(offset));
         }
         all.assigned().wasCut(partition);
-        long first = Math.max(start, of.endOffset());
+        long first = Math.max(start, cut instanceof Cut.To(long offset) ? offset : of.endOffset());
         if (first >= end) return;
         all.shard().traffic().truncated(end - first);
         LOG.warn("Truncated offsets {} to {} of {}, which its leader, broker {}, does not have. Records among them"
                 + " that were written with acks=0 or acks=1 are lost", first, end - 1, partition, leader);
+    }
+
+    /// Empties a log so that it is copied again from `startOffset`.
+    void discard(Followed of, long startOffset) {
+        of.following.begunAnew();
+        all.assigned().later(of.partition.truncateFully(startOffset));
+        all.assigned().wasCut(of.partition);
     }
 
     /// Adds the lag of each partition for which the leader has responded.

@@ -21,6 +21,7 @@ final class Followed extends FetchSession.Member implements Copy {
     long roundTripMs;
     /// When that response arrived.
     long servedMs = Long.MIN_VALUE;
+    final FreshCopy freshCopy;
     final Hindrance hindrance = new Hindrance();
     final AnnouncedStart announced;
     /// As the leader last reported it; -1 before its first response.
@@ -37,6 +38,7 @@ final class Followed extends FetchSession.Member implements Copy {
     Followed(Partition partition) {
         super(partition.name().topic(), partition.topicId(), partition.name().partition());
         this.partition = partition;
+        this.freshCopy = new FreshCopy(partition);
         this.following = partition.following();
         this.announced = new AnnouncedStart(following.isLeaderMoldau());
         this.caughtUpMs = partition.shard().clock().nowMs();
@@ -65,11 +67,12 @@ final class Followed extends FetchSession.Member implements Copy {
         int bytesMax = !isThrottled ? unthrottledMax
                 : Math.min(unthrottledMax, partition.shard().throttles().following().pacedBytes(roundTripMs));
         Log log = partition.log();
-        int epoch = following.lastFetchedEpoch(this, log.latestEpoch());
+        int epoch = freshCopy.isProbing() ? -1 : following.lastFetchedEpoch(this, log.latestEpoch());
+        long offset = freshCopy.isProbing() ? FreshCopy.PROBE_OFFSET : log.endOffset();
         isAsked = true;
-        boolean same = fetchOffset == log.endOffset() && startOffset == partition.confirmedStart()
+        boolean same = fetchOffset == offset && startOffset == partition.confirmedStart()
                 && latestEpoch == epoch && bytes == bytesMax;
-        fetchOffset = log.endOffset();
+        fetchOffset = offset;
         startOffset = partition.confirmedStart();
         latestEpoch = epoch;
         bytes = bytesMax;

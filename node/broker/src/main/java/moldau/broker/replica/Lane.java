@@ -135,11 +135,15 @@ final class Lane {
 
     private void taken(Followed of, FetchResponse.Partition row) {
         if (row.highWatermark() >= 0) of.leaderHighWatermark = row.highWatermark();
-        if (of.endOffset() != of.fetchOffset || !of.following.mayFetch(Long.MAX_VALUE)) return;
+        boolean isProbe = of.freshCopy.isProbing();
+        if (!isProbe && of.endOffset() != of.fetchOffset || !of.following.mayFetch(Long.MAX_VALUE)) return;
         try {
             switch (row.errorCode()) {
                 case Errors.NONE -> good(of, row);
-                case Errors.OFFSET_OUT_OF_RANGE -> askBounds(of);
+                case Errors.OFFSET_OUT_OF_RANGE -> {
+                    if (isProbe) goesOn(of, of.freshCopy.probed(row, all.self().id()));
+                    else askBounds(of);
+                }
                 case Errors.OFFSET_MOVED_TO_TIERED_STORAGE -> enterTier(of, row.logStartOffset());
                 case Errors.FENCED_LEADER_EPOCH -> of.following.fenced();
                 case Errors.UNKNOWN_LEADER_EPOCH -> cameEarly(of);
@@ -158,6 +162,7 @@ final class Lane {
             LOG.info("{} diverged from its leader's log: truncated from offset {} to {}", of, end, of.endOffset());
             return;
         }
+        if (!goesOn(of, of.freshCopy.fetched(row, all.self().id()))) return;
         ByteBuffer records = row.records();
         if (records == null || !records.hasRemaining()) {
             fetched(of);
@@ -181,6 +186,16 @@ final class Lane {
                 failed(of, "its records at offset " + of.fetchOffset + " cannot be appended: " + wrong);
             }
         }
+    }
+
+    /// @return whether the log takes the records of the response
+    private boolean goesOn(Followed of, FreshCopy.Verdict verdict) {
+        switch (verdict) {
+            case FreshCopy.Verdict.GoOn _ -> { }
+            case FreshCopy.Verdict.Wait(String why) -> failed(of, why);
+            case FreshCopy.Verdict.Discard(long startOffset) -> fetcher.discard(of, startOffset);
+        }
+        return verdict instanceof FreshCopy.Verdict.GoOn;
     }
 
     private void fetched(Followed of) {

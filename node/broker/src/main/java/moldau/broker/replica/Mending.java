@@ -1,29 +1,17 @@
 package moldau.broker.replica;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import moldau.base.Containment;
-import moldau.base.Endpoint;
 import moldau.base.Guard;
 import moldau.base.fault.DiskFault;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
-import moldau.broker.remote.Peers;
-import moldau.broker.remote.Portion;
 import moldau.broker.upkeep.Scrubber;
 import moldau.log.Damage;
 import moldau.log.Log;
 import moldau.log.Mend;
-import moldau.state.cluster.PartitionImage;
-import moldau.wire.Errors;
-import moldau.wire.conversation.Link;
-import moldau.wire.conversation.Silence;
-import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
-import moldau.wire.message.Response;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,24 +23,16 @@ public final class Mending implements Scrubber.Remedy {
     private static final Logger LOG = LoggerFactory.getLogger(Mending.class);
     /// What is damaged in one piece is a sector, a page, perhaps an extent.
     private static final int BYTES_MAX = 16 << 20;
-    private static final int PORTION_BYTES = 1 << 20;
-    private static final int WAIT_MS = 500;
     private static final int ROUNDS = 3;
     private static final long PAUSE_NANOS = 1_000_000_000L;
 
-    private final Fetchers all;
     private final Shard shard;
-    private final Peers peers;
-    private final Portion portion = new Portion(PORTION_BYTES);
-    private boolean stopped;
+    private final ReplicaReader reader;
 
     /// @param fetchers who know the way to others
     public Mending(Fetchers fetchers) {
-        this.all = fetchers;
         this.shard = fetchers.shard();
-        this.peers = new Peers(new Link.Way(fetchers.self().network(), shard.loop(), shard.clock(),
-                "broker-" + fetchers.self().id() + "-mender-" + shard.loop().index(), fetchers.rules().requestMs(),
-                shard.containment().ofLinks()));
+        this.reader = new ReplicaReader(fetchers, "mender");
     }
 
     @Override
@@ -64,8 +44,7 @@ public final class Mending implements Scrubber.Remedy {
 
     @Override
     public void stop() {
-        stopped = true;
-        peers.close();
+        reader.close();
     }
 
     private final class Attempt implements Guard {
@@ -97,7 +76,7 @@ public final class Mending implements Scrubber.Remedy {
         }
 
         void round() {
-            others = others(partition);
+            others = reader.others(partition);
             asked = -1;
             next();
         }
@@ -121,36 +100,19 @@ public final class Mending implements Scrubber.Remedy {
         }
 
         private boolean isOver() {
-            return stopped || partition.isGone() || partition.log() != log || log.health().damage() != damage;
+            return reader.isClosed() || partition.isGone() || partition.log() != log || log.health().damage() != damage;
         }
 
         private void ask() {
-            Endpoint at = all.endpoint(others.get(asked));
-            if (at == null) {
-                next();
-                return;
-            }
-            peers.at(at).ask(request(partition, from, portion.bytes()), new Link.Reply() {
-                @Override
-                public void answered(Response response, int version) {
-                    portion.arrived();
-                    run(() -> take((FetchResponse) response));
-                }
-
-                @Override
-                public void unanswered(Silence why) {
-                    portion.missed();
-                    run(Attempt.this::next);
-                }
-            });
+            reader.read(others.get(asked), partition, from, row -> run(() -> take(row)));
         }
 
-        private void take(FetchResponse answer) {
-            ByteBuffer records = records(answer);
-            if (records == null || isOver()) {
+        private void take(FetchResponse.Partition row) {
+            if (!ReplicaReader.hasRecords(row) || isOver()) {
                 next();
                 return;
             }
+            ByteBuffer records = row.records();
             var grown = ByteBuffer.allocate(got.limit() + records.remaining());
             got = grown.put(got.rewind()).put(records.duplicate()).flip();
             see(log.health().mending(damage, got));
@@ -201,39 +163,5 @@ public final class Mending implements Scrubber.Remedy {
                 ended.ended(failure == null);
             });
         }
-    }
-
-    /// The leader first, then those in sync, then the rest.
-    private List<Integer> others(Partition partition) {
-        PartitionImage image = shard.image().partition(partition.topicId(), partition.name().partition());
-        if (image == null) return List.of();
-        Set<Integer> ids = new LinkedHashSet<>();
-        if (image.hasLeader()) ids.add(image.leader());
-        for (int i = 0; i < image.isr().size(); i++) ids.add(image.isr().get(i));
-        for (int i = 0; i < image.replicas().size(); i++) ids.add(image.replicas().get(i));
-        ids.remove(all.self().id());
-        return new ArrayList<>(ids);
-    }
-
-    private static FetchRequest request(Partition partition, long from, int bytesMax) {
-        var row = FetchRequest.Partition.DEFAULT
-                .withPartition(partition.name().partition())
-                .withFetchOffset(from)
-                .withPartitionMaxBytes(bytesMax);
-        return FetchRequest.DEFAULT
-                .withMaxWaitMs(WAIT_MS).withMinBytes(1).withMaxBytes(bytesMax)
-                .withTopics(List.of(FetchRequest.Topic.DEFAULT
-                        .withTopic(partition.name().topic()).withTopicId(partition.topicId())
-                        .withPartitions(List.of(row))));
-    }
-
-    /// @return null if there are none
-    private static ByteBuffer records(FetchResponse answer) {
-        boolean told = answer.errorCode() == Errors.NONE && answer.responses().size() == 1
-                && answer.responses().getFirst().partitions().size() == 1;
-        if (!told) return null;
-        FetchResponse.Partition row = answer.responses().getFirst().partitions().getFirst();
-        boolean has = row.errorCode() == Errors.NONE && row.records() != null && row.records().hasRemaining();
-        return has ? row.records() : null;
     }
 }

@@ -232,6 +232,7 @@ public final class AssignedPartitions {
         }
         shard.add(partition);
         if (stopped) return;
+        shard.guard(partition).run(() -> FoundLosses.settle(partition, now, nodeId));
         take(partition, now, image);
         if (!partition.isGone()) moves.opened(partition);
     }
@@ -342,6 +343,7 @@ public final class AssignedPartitions {
         boolean again = partition.isLeader();
         if (again) listener.leadsNoMore(partition);
         var log = partition.log();
+        log.purges().limitToLogEnd();
         var start = new Leading.Start(
                 now.leaderEpoch(), log.endOffset(), Math.min(log.recoveryPoint(), log.endOffset()),
                 log.highWatermark());

@@ -129,7 +129,7 @@ public final class CheckpointNotes {
         forget(name, List.of(Logs.Checkpoint.RECOVERY_POINT, Logs.Checkpoint.CLEANER));
     }
 
-    /// A log was opened again while the node ran. It may have been dropped in the middle of a cut.
+    /// A log was opened that may have lost its end, or have been dropped in the middle of a cut.
     ///
     /// @param recoveryPoint the latest that can have been noted
     synchronized void forgetIfBeyond(TopicPartition name, long recoveryPoint, long endOffset) {

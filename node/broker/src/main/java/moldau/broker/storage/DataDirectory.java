@@ -92,6 +92,12 @@ public record DataDirectory(
         unopened.add(name);
     }
 
+    /// The end offset of a log that was here at the clean shutdown, and was gone at the start; else 0.
+    long endOfVanished(TopicPartition name) {
+        long end = inventory.recoveryPoints().getOrDefault(name, 0L);
+        return end > 0 && inventory.isClean() && !noted.isForgotten(name) && !inventory.live().contains(name) ? end : 0;
+    }
+
     /// What to open a found log with.
     OpeningHints hints(TopicPartition name, long nowMs) {
         OpeningHints ofUndelete = revived.get(name);

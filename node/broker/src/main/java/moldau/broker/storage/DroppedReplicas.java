@@ -24,8 +24,8 @@ import moldau.wire.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The replicas of one shard whose state in memory was dropped after a bug. Each goes through what a crash of the
-/// broker would do to it, while the others serve. On the shard's loop.
+/// The replicas of one shard whose state in memory was dropped after a bug, or after a loss of files. Each goes through
+/// what a crash of the broker would do to it, while the others serve. On the shard's loop.
 ///
 /// ```text
 ///   bug ──► takes and answers nothing ──► the controller lists it as lost ──► recovered from its files ──► follows
@@ -82,8 +82,22 @@ final class DroppedReplicas implements Shard.Drops {
 
     @Override
     public void drop(Partition partition, Throwable bug) {
+        if (whyNotDroppable(partition) instanceof String why) throw new Uncontainable(why, bug);
+        drop(partition);
+    }
+
+    @Override
+    public boolean reopen(Partition partition, String why) {
+        shard.writeGathered();
+        if (partition.isGone() || whyNotDroppable(partition) != null) return false;
+        LOG.warn("{} leaves the in-sync replicas to be repaired: {}", partition, why);
+        partition.fence(Errors.NOT_LEADER_OR_FOLLOWER);
+        drop(partition);
+        return true;
+    }
+
+    private void drop(Partition partition) {
         Log log = partition.log();
-        checkContainable(partition, bug);
         DataDirectory directory = opener.directory(partition.directory());
         // These are the offsets that the checkpoints would have, had they been written just before a crash.
         directory.revive(partition.name(), new OpeningHints(false, log.recoveryPoint(), log.tier().deletedBefore(),
@@ -102,19 +116,21 @@ final class DroppedReplicas implements Shard.Drops {
         });
     }
 
-    private void checkContainable(Partition partition, Throwable bug) {
+    /// @return null if it can be dropped
+    private String whyNotDroppable(Partition partition) {
         boolean isChangingPlaces = LogMove.of(partition) instanceof LogMove move && move.phase == LogMove.Phase.LEAVING
                 || !partition.log().directory().equals(LogName.live(partition.name()));
         if (isChangingPlaces) {
-            throw new Uncontainable(partition + " is between two log directories, and only a start can tell", bug);
+            return partition + " is between two log directories, and only a start can tell";
         }
-        if (canResign() || partition.leading() == null) return;
+        if (canResign() || partition.leading() == null) return null;
         // It would lead on in the same epoch, without knowing of a follower that the controller counts as in sync.
         PartitionImage known = shard.image().partition(partition.topicId(), partition.name().partition());
         if (partition.leading().proposed() != null || known == null
                 || known.partitionEpoch() < partition.leading().replicas().partitionEpoch()) {
-            throw new Uncontainable("the in-sync replicas of " + partition + " are changing", bug);
+            return "the in-sync replicas of " + partition + " are changing";
         }
+        return null;
     }
 
     /// Whether the controller can be told of one lost replica. If not, the replica keeps its role.
@@ -150,7 +166,7 @@ final class DroppedReplicas implements Shard.Drops {
                 return;
             }
             replica.phase = Phase.OPENING;
-            LOG.info("Opening {} again after an internal error", replica.name);
+            LOG.info("Opening {} again", replica.name);
             reopen.accept(replica.name, replica.topicId);
         });
     }

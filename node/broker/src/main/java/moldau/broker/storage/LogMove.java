@@ -55,6 +55,8 @@ final class LogMove implements FutureReplica {
     boolean failed;
     /// Where to after this, wished when it was too late for another end; or null.
     DataDirectory next;
+    /// The log's count of purges when the copy got its last piece; -1 before.
+    private int purges = -1;
 
     LogMove(LogMoves moves, Partition partition, DataDirectory target, Path directory) {
         this.moves = moves;
@@ -123,6 +125,8 @@ final class LogMove implements FutureReplica {
     Disk.Slice piece(int bytesMax) {
         Log log = partition.log();
         cut = false;
+        if (purges != log.purges().count() && copy.purges().mayHaveMissed(log.purges().endOffset())) restartEmpty();
+        purges = log.purges().count();
         long from = Math.max(copy.endOffset(), log.startOffset());
         return from >= log.endOffset() ? null : log.read(from, bytesMax, true, log.endOffset());
     }

@@ -249,7 +249,7 @@ public final class LogOpener {
             OpeningHints hints = directory.hints(wanted.name(), nowMs);
             Log log = directory.logs().open(bench, hints, wanted.name(), settings);
             tellLoss(log, directory);
-            if (directory.revived().containsKey(wanted.name())) {
+            if (directory.revived().containsKey(wanted.name()) || log.endOffset() < hints.recoveryPoint()) {
                 directory.noted().forgetIfBeyond(wanted.name(), hints.recoveryPoint(), log.endOffset());
             }
             boolean isNew = log.topicId() == null && log.endOffset() == 0;
@@ -265,8 +265,11 @@ public final class LogOpener {
             strays.added();
         }
         if (isOccupied(directory, wanted)) return null;
+        long lostEnd = directory.endOfVanished(wanted.name());
         directory.noted().forget(wanted.name());
-        return Log.create(directory.disk(), wanted.name(), wanted.topicId(), settings, nowMs);
+        Log log = Log.create(directory.disk(), wanted.name(), wanted.topicId(), settings, nowMs);
+        log.losses().expectEnd(lostEnd);
+        return log;
     }
 
     /// The topic of that name before has not left yet: another loop has it.

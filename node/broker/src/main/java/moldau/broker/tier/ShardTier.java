@@ -115,6 +115,7 @@ public final class ShardTier implements Component {
     @Override
     public void leads(Partition partition) {
         changed(partition);
+        if (of(partition) instanceof TieredPartition tiered) tiered.abortRestoredTransactions();
     }
 
     @Override

@@ -5,12 +5,14 @@ import java.util.function.Consumer;
 import moldau.base.Loop;
 import moldau.base.Saturating;
 import moldau.broker.config.TieringSettings;
+import moldau.broker.partition.ForeignProducers;
 import moldau.broker.partition.GuardedJob;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Tier;
 import moldau.log.Found;
 import moldau.log.Log;
 import moldau.log.LogTier;
+import moldau.log.Producers;
 import moldau.log.Tiering;
 import moldau.log.tier.RemoteRun;
 import moldau.log.tier.RemoteSegment;
@@ -98,6 +100,20 @@ final class TieredPartition implements Tier {
                 && leader.hasSurveyed();
         isHeldBack = isDoubtful && !isCleared;
         return !isHeldBack;
+    }
+
+    /// A restore from another cluster's remote storage can end before a transaction's marker. Nobody knows its outcome,
+    /// so a new leader aborts it before it takes any record.
+    void abortRestoredTransactions() {
+        if (all.tier.forebears(id).isEmpty() || !partition.log().producers().hasForeignTransactions()) return;
+        List<Producers.State> aborted = ForeignProducers.forget(partition);
+        if (aborted == null) {
+            all.shard.reopen(partition, "its disk is too full to abort the restored transactions");
+            return;
+        }
+        LOG.warn("{} was restored without the markers of the transactions that begin at offsets {}. They are aborted,"
+                + " so only read_uncommitted consumers get their records", partition,
+                aborted.stream().map(Producers.State::transactionStart).toList());
     }
 
     /// Its role or its settings are others.

@@ -40,6 +40,7 @@ public final class Compactor {
     private final AssignedPartitions assigned;
     private final LogUpkeep.Notes notes;
     private final CleanerSlots cleaners;
+    private final CopyingFollowers followers;
     private final Supplier<CleanerSlots.Rules> rules;
     private final Set<Partition> unreadable = new HashSet<>();
     /// Of the logs whose compaction has had a bug. Each waits by itself, so that the others are still compacted.
@@ -65,6 +66,7 @@ public final class Compactor {
         this.assigned = assigned;
         this.notes = notes;
         this.cleaners = cleaners;
+        this.followers = new CopyingFollowers(shard);
         this.rules = rules;
         this.guard = bug -> shard.containment().report(Containment.Part.JOB, "compaction", bug);
         this.checkedMs = shard.clock().nowMs();
@@ -101,8 +103,8 @@ public final class Compactor {
             if (dirtiest != null) cleaning = dirtiest.log().cleaning(limits, shard.wallMs());
         } catch (DiskFault fault) {
             // It would be the dirtiest log at every look, and no other would be compacted.
-            if (fault.kind() == DiskFault.Kind.ROTTEN) giveUp(dirtiest, fault.getMessage());
             shard.broken(dirtiest, fault);
+            if (fault.kind() == DiskFault.Kind.ROTTEN) giveUp(dirtiest, fault.getMessage());
         } catch (RuntimeException | Error bug) {
             failed(dirtiest, bug);
         }
@@ -110,6 +112,7 @@ public final class Compactor {
             end();
             return;
         }
+        cleaning.keepDeletionsFrom(followers.neededFrom(dirtiest));
         shard.compacting(dirtiest);
         goOn(dirtiest, dirtiest.log(), cleaning);
     }
@@ -200,6 +203,7 @@ public final class Compactor {
 
     private void giveUp(Partition partition, String why) {
         unreadable.add(partition);
+        if (partition.log().losses().needsReopening()) return;
         LOG.error("{} is not compacted again until this broker restarts, so it keeps growing: {}", partition, why);
     }
 

@@ -253,6 +253,7 @@ public final class Scrubber implements Component, Shard.Suspicions {
             } else if (!piece.getFirst().isOf(log)) {
                 then.goOn(piece.getFirst().segmentStart());
             } else {
+                if (piece.stream().anyMatch(Inspection::isMissing)) log.losses().checkFiles(DiskFault.Kind.MISSING);
                 var firstCorrupt = piece.stream().filter(each -> each.damage() != null).findFirst();
                 found(partition, log, firstCorrupt.orElse(piece.getLast()), then);
             }

@@ -128,7 +128,10 @@ public final class TierReader {
 
     /// Epochs and producers as of the end of `segment`.
     public Past past(RemoteSegment segment) {
-        if (segment.notes().isAdopted()) return new Past(new TreeMap<>(Map.of(0L, 0)), SegmentIndexes.ofNoProducers());
+        if (segment.notes().isAdopted()) {
+            return new Past(new TreeMap<>(Map.of(0L, 0)),
+                    SegmentIndexes.foreignTransactions(objects.index(segment, Index.PRODUCERS)));
+        }
         return new Past(SegmentIndexes.history(objects.index(segment, Index.EPOCHS)),
                 SegmentIndexes.producers(objects.index(segment, Index.PRODUCERS)));
     }

@@ -92,6 +92,7 @@ public final class Controller implements Machine<MetadataRecord> {
     private final Leases leases;
     private final Suspects suspects;
     private final DeletionProgress deletions;
+    private final LogComparison comparison;
     private final Sorted<String, BrokerImage.FeatureRange> supported;
     /// Offsets of the registrations seen in the log; for others the epoch is close enough.
     private final Map<Integer, Long> registeredAt = new HashMap<>();
@@ -121,6 +122,7 @@ public final class Controller implements Machine<MetadataRecord> {
         this.leases = new Leases(limits.leaseMs(), limits.nodeId());
         this.suspects = new Suspects(leases);
         this.deletions = new DeletionProgress(leases);
+        this.comparison = new LogComparison(leases);
         this.supported = Features.supported(limits.unstable());
     }
 
@@ -216,6 +218,7 @@ public final class Controller implements Machine<MetadataRecord> {
     public Decision<MetadataRecord, ?> tick(long nowMs) {
         if (!isActive || nowMs < pausedUntilMs) return Decision.none();
         leases.forgetLapsed(nowMs);
+        comparison.prune(fold.image(), nowMs);
         List<MetadataRecord> records = due(nowMs);
         pausedUntilMs = nowMs + (records.isEmpty() ? 1 : TICK_PAUSE_MS);
         return records.isEmpty() ? Decision.none() : Batches.cut(Decision.later(records));
@@ -432,14 +435,20 @@ public final class Controller implements Machine<MetadataRecord> {
         return Batches.cut(new PartitionRequests(scene()).assign(request));
     }
 
+    /// For an AssignReplicasToDirs that reports the logs of partitions without a leader.
+    public Decision<MetadataRecord, AssignReplicasToDirsResponse> reportLogs(
+            AssignReplicasToDirsRequest request, long nowMs, LogComparison.Listener listener) {
+        return Batches.cut(comparison.report(scene(), request, nowMs, listener));
+    }
+
     public Decision<MetadataRecord, ElectLeadersResponse> electLeaders(
             ElectLeadersRequest request) {
-        return Batches.cut(new Reassignments(scene()).elect(request, suspects::mayLeadAgain));
+        return Batches.cut(new Reassignments(scene(), comparison).elect(request, suspects::mayLeadAgain));
     }
 
     public Decision<MetadataRecord, AlterPartitionReassignmentsResponse>
             alterPartitionReassignments(AlterPartitionReassignmentsRequest request) {
-        return Batches.cut(new Reassignments(scene()).alter(request));
+        return Batches.cut(new Reassignments(scene(), comparison).alter(request));
     }
 
     public Decision<MetadataRecord, ListPartitionReassignmentsResponse>

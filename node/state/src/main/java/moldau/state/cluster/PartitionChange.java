@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 import moldau.wire.Uuid;
 import moldau.wire.record.PartitionChangeRecord;
 
@@ -14,7 +15,7 @@ import moldau.wire.record.PartitionChangeRecord;
 /// Leaders come from, in this order: the ISR, the eligible leader replicas (KIP-966), the last
 /// known leader if nobody else is left and it is the only one known, and, where unclean election is
 /// allowed, any replica. The last two lose what the others had acknowledged, and mark the leader as
-/// recovering.
+/// recovering. Where the replicas report their logs, [LogComparison] chooses in place of these two.
 ///
 /// Eligible replicas are those that left the ISR while it was smaller than `min.insync.replicas`:
 /// the high watermark did not move without them, so they have all there is.
@@ -105,6 +106,7 @@ public final class PartitionChange {
     private final PartitionImage was;
     private final Wanted wanted;
     private final Around around;
+    private final IntUnaryOperator lastResort;
 
     private Ids replicas;
     private Ids isr;
@@ -116,7 +118,8 @@ public final class PartitionChange {
     private byte leaderRecoveryState;
     private boolean isUnclean;
 
-    private PartitionChange(PartitionImage was, Wanted wanted, Around around) {
+    private PartitionChange(PartitionImage was, Wanted wanted, Around around, IntUnaryOperator lastResort) {
+        this.lastResort = lastResort;
         this.was = was;
         this.wanted = wanted;
         this.around = around;
@@ -133,7 +136,13 @@ public final class PartitionChange {
     /// @return the change; null if there is none
     public static PartitionChangeRecord of(
             Uuid topic, int index, PartitionImage was, Wanted wanted, Around around) {
-        var change = new PartitionChange(was, wanted, around);
+        return of(topic, index, was, wanted, around, IntUnaryOperator.identity());
+    }
+
+    /// @param lastResort gives the leader if no complete replica can lead, from the one that Apache Kafka would elect
+    static PartitionChangeRecord of(
+            Uuid topic, int index, PartitionImage was, Wanted wanted, Around around, IntUnaryOperator lastResort) {
+        var change = new PartitionChange(was, wanted, around, lastResort);
         change.completeReassignment();
         change.chooseElr();
         change.elect();
@@ -208,6 +217,7 @@ public final class PartitionChange {
             if (!whole.isEmpty()) found = whole.get(0);
             else if (!alive.isEmpty() && wanted.election() == Election.FORCED) found = alive.get(0);
         }
+        found = lastResort.applyAsInt(found);
         isUnclean = found != PartitionImage.NO_LEADER && found != was.leader();
         return found;
     }

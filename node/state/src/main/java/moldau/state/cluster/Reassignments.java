@@ -27,11 +27,13 @@ final class Reassignments {
     private static final byte UNCLEAN = 1;
 
     private final Scene scene;
+    private final LogComparison comparison;
     private final List<MetadataRecord> records = new ArrayList<>();
 
     private record Named(String topic, int index) {}
 
-    Reassignments(Scene scene) {
+    Reassignments(Scene scene, LogComparison comparison) {
+        this.comparison = comparison;
         this.scene = scene;
     }
 
@@ -251,6 +253,9 @@ final class Reassignments {
         if (type == PREFERRED && !isTrusted.test(partition.preferredLeader())) {
             return new Problem(Errors.PREFERRED_LEADER_NOT_AVAILABLE, "Broker " + partition.preferredLeader()
                     + " failed a short time ago, and may lead again when it has been healthy for a while.");
+        }
+        if (type == UNCLEAN && LogComparison.appliesTo(scene.image(), partition)) {
+            return comparison.force(scene, topic, index, records);
         }
         PartitionChangeRecord change = change(topic, index,
                 PartitionChange.Wanted.unchanged(partition).withElection(type == PREFERRED

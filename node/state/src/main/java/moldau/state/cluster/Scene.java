@@ -93,9 +93,23 @@ record Scene(ClusterImage image, ConfigRules rules, Random random, int nodeId) {
         PartitionImage partition = topic.partition(index);
         PartitionChangeRecord change = PartitionChange.of(topic.id(), index, partition, wanted,
                 around(topic.name(), broker -> isAlive.test(broker)
-                        && (isOnline(partition, broker) || isBack(partition, wanted.moved(), broker))));
+                        && (isOnline(partition, broker) || isBack(partition, wanted.moved(), broker))),
+                kafkas -> waitsForLogs(partition, wanted) ? PartitionImage.NO_LEADER : kafkas);
         if (change != null) records.add(change);
         return change;
+    }
+
+    /// A cancelled reassignment that takes all in-sync replicas away needs its new leader in the same record.
+    private boolean waitsForLogs(PartitionImage partition, PartitionChange.Wanted wanted) {
+        boolean losesIsr = !partition.isr().isEmpty() && partition.isr().where(wanted.replicas()::has).isEmpty();
+        return !losesIsr && wanted.replicas().size() > 1 && LogComparison.appliesTo(image, partition);
+    }
+
+    /// Gives a partition without a leader the one that [LogComparison] has chosen.
+    void elect(TopicImage topic, int index, int leader, List<MetadataRecord> records) {
+        PartitionImage partition = topic.partition(index);
+        records.add(PartitionChange.of(topic.id(), index, partition, PartitionChange.Wanted.unchanged(partition),
+                around(topic.name(), partition, image::isActive), _ -> leader));
     }
 
     /// A broker with a new disk may be let in before it has said where its replicas lie, and nothing would elect them

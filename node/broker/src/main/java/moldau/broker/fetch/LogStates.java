@@ -1,0 +1,24 @@
+package moldau.broker.fetch;
+
+import moldau.log.Gap;
+import moldau.log.Log;
+import moldau.wire.message.FetchResponse;
+
+/// What a fetch tells another replica about a log, beyond what Apache Kafka tells. Consumers get none of it, because
+/// not every client skips tagged fields that it does not know.
+public final class LogStates {
+    /// The replica id of a reader that is served as a consumer, and gets the state too.
+    public static final int INSPECTING_REPLICA = -2;
+
+    private LogStates() {}
+
+    /// @return null if there is nothing to tell
+    static FetchResponse.LogState of(Log log, int replica, long fetchOffset) {
+        if (replica < 0 && replica != INSPECTING_REPLICA) return null;
+        long resumesAt = fetchOffset >= 0 && fetchOffset < log.earliestOffset() ? log.earliestOffset() : 0;
+        if (log.losses().gapAt(fetchOffset) instanceof Gap gap) resumesAt = gap.endOffset();
+        boolean hasGap = log.losses().firstGap() != null;
+        if (log.purges().endOffset() == 0 && !hasGap && resumesAt == 0) return null;
+        return new FetchResponse.LogState(log.purges().endOffset(), log.purges().count(), hasGap, resumesAt);
+    }
+}

@@ -1,0 +1,90 @@
+package moldau.broker.metadata;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Consumer;
+import moldau.base.Disk;
+import moldau.base.Path;
+import moldau.base.World;
+import moldau.base.fault.DiskFault;
+import moldau.log.Log;
+import moldau.log.SmallFile;
+import moldau.wire.record.MetadataRecord;
+import moldau.wire.record.NoOpRecord;
+
+/// An offset below which the metadata log is committed and flushed. No crash tears those batches and no leader has them
+/// truncated, so a log that ends earlier is damaged. That stays true if Apache Kafka uses the directory for a while.
+///
+/// The file `moldau-committed` has the offset and its complement, eight bytes each. Nobody waits for it to be written.
+/// On the controller's loop.
+final class CommitMark {
+    static final String FILE = "moldau-committed";
+    private static final int BYTES = 2 * Long.BYTES;
+    /// An idle cluster commits a record that changes nothing twice a second. The mark follows those in steps.
+    private static final int IDLE_STEP = 32;
+
+    private final World world;
+    private final Disk disk;
+    private final Log log;
+    private final Object lane;
+    private final Consumer<RuntimeException> broken;
+    private long wanted;
+    private long stored;
+    private State state = State.IDLE;
+
+    private enum State { IDLE, WRITING, STOPPED }
+
+    /// @param lane of the job that closes the log, which thereby comes after the last write
+    CommitMark(World world, Disk disk, Log log, Object lane, Consumer<RuntimeException> broken) {
+        this.world = world;
+        this.disk = disk;
+        this.log = log;
+        this.lane = lane;
+        this.broken = broken;
+        this.stored = read(disk, log.directory());
+    }
+
+    /// Blocks. Returns 0 if the file is missing or torn.
+    static long read(Disk disk, Path directory) {
+        ByteBuffer bytes = SmallFile.bytes(disk, directory.child(FILE));
+        boolean isIntact = bytes != null && bytes.remaining() == BYTES
+                && bytes.getLong(0) == ~bytes.getLong(Long.BYTES);
+        return isIntact ? bytes.getLong(0) : 0;
+    }
+
+    void committed(long baseOffset, List<MetadataRecord> records) {
+        long end = baseOffset + records.size();
+        boolean isIdle = records.stream().allMatch(NoOpRecord.class::isInstance);
+        wanted = Math.max(wanted, isIdle ? (end / IDLE_STEP - 1) * IDLE_STEP : end);
+        store();
+    }
+
+    void stop() {
+        state = State.STOPPED;
+    }
+
+    private void store() {
+        long offset = Math.min(wanted, log.recoveryPoint());
+        if (state != State.IDLE || offset <= stored) return;
+        state = State.WRITING;
+        boolean isNew = stored == 0;
+        world.work().run(lane, () -> write(offset, isNew), world.loops().controller(), failure -> {
+            if (state == State.STOPPED) return;
+            state = State.IDLE;
+            if (failure == null) {
+                stored = offset;
+                store();
+            } else if (!(failure instanceof DiskFault fault) || fault.kind() != DiskFault.Kind.FULL) {
+                broken.accept(failure);
+            }
+        });
+    }
+
+    private void write(long offset, boolean isNew) {
+        try (Disk.File file = disk.open(log.directory().child(FILE), isNew ? Disk.Mode.CREATE : Disk.Mode.WRITE)) {
+            file.write(0, ByteBuffer.allocate(BYTES).putLong(offset).putLong(~offset).flip());
+            file.sync();
+        }
+        if (isNew) disk.syncDirectory(log.directory());
+    }
+}

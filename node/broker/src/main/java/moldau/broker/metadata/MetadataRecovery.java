@@ -1,0 +1,81 @@
+package moldau.broker.metadata;
+
+import moldau.base.Disk;
+import moldau.base.Path;
+import moldau.base.fault.DiskFault;
+import moldau.log.Gap;
+import moldau.log.Log;
+import moldau.log.Logs;
+import moldau.log.OpeningHints;
+import moldau.log.Removal;
+import moldau.log.Workbench;
+import moldau.replication.raft.OffsetAndEpoch;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Opens the metadata log, and tells a torn write from damage by the [CommitMark]. Blocks.
+///
+/// A broker truncates a damaged log, and fetches the rest from the quorum. A controller refuses to start and cuts
+/// nothing: it may have the only copy, and its vote could elect a leader that lacks committed records.
+final class MetadataRecovery {
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataRecovery.class);
+
+    private final Disk disk;
+    private final Path directory;
+    private final MetadataLogSettings settings;
+    private final long snapshotEnd;
+    private final long committedEnd;
+
+    /// @param snapshot the newest; null if there is none
+    MetadataRecovery(Disk disk, Path directory, MetadataLogSettings settings, OffsetAndEpoch snapshot) {
+        this.disk = disk;
+        this.directory = directory;
+        this.settings = settings;
+        this.snapshotEnd = snapshot == null ? 0 : snapshot.offset();
+        long mark = CommitMark.read(disk, directory);
+        this.committedEnd = mark > snapshotEnd ? mark : 0;
+    }
+
+    /// @param bench becomes the log's
+    /// @throws DirectoryRefused if this is a controller, and committed records are damaged or missing
+    Log open(OpeningHints hints, Workbench bench) {
+        Log log = recover(hints);
+        log.use(bench);
+        // The snapshot makes up for missing segments at the beginning.
+        while (log.losses().firstGap() instanceof Gap gap && gap.offset() == log.startOffset()
+                && gap.endOffset() <= snapshotEnd) {
+            gap.close();
+        }
+        if (log.losses().firstGap() instanceof Gap gap) {
+            if (gap.offset() < requiredEnd()) throw refusal(gap + " are missing");
+            if (log.truncateTo(gap.offset(), hints.nowMs()) instanceof Removal cut) cut.run();
+        }
+        if (log.endOffset() < requiredEnd()) throw refusal("it ends at offset " + log.endOffset());
+        if (log.endOffset() < committedEnd) {
+            LOG.warn("The metadata log in {} is damaged from offset {} on. This broker fetches the rest from the"
+                    + " controllers again", disk.dir(), log.endOffset());
+        }
+        return log;
+    }
+
+    private Log recover(OpeningHints hints) {
+        try {
+            return new Logs(disk).openFlushed(hints, MetadataLog.PARTITION, settings.logSettings(), requiredEnd());
+        } catch (DiskFault fault) {
+            if (fault.kind() != DiskFault.Kind.ROTTEN) throw fault;
+            throw refusal(fault.getMessage());
+        }
+    }
+
+    private long requiredEnd() {
+        return settings.mayVote() ? committedEnd : 0;
+    }
+
+    private DirectoryRefused refusal(String damage) {
+        return new DirectoryRefused("The metadata log in " + disk.dir() + " is damaged: " + damage + ". It was"
+                + " committed and flushed up to offset " + committedEnd + ", so no crash explains this.\n  to do: if"
+                + " the other controllers have a leader, delete " + disk.dir() + "/" + directory.child(CommitMark.FILE)
+                + ",\n    and this node fetches the records again. If it is the only controller, restore the damaged"
+                + " file: without\n    the records, it would forget the topics, settings and ACLs that they describe");
+    }
+}

@@ -1,0 +1,31 @@
+package moldau.broker.storage;
+
+import moldau.broker.partition.Partition;
+import moldau.log.Gap;
+import moldau.log.Losses;
+import moldau.state.cluster.PartitionImage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What must be done about a log's [Losses] before its replica leads or follows. On the shard's loop.
+final class FoundLosses {
+    private static final Logger LOG = LoggerFactory.getLogger(FoundLosses.class);
+
+    private FoundLosses() {}
+
+    static void settle(Partition partition, PartitionImage image, int nodeId) {
+        Losses losses = partition.log().losses();
+        for (String each : losses.takeNotes()) LOG.warn("{}: {}", partition, each);
+        if (image.replicas().size() == 1) {
+            for (Gap gap = losses.firstGap(); gap != null; gap = losses.firstGap()) {
+                LOG.error("{} has lost the records at {}, and has no other replica", partition, gap);
+                gap.close();
+            }
+        } else if (losses.hasLostEnd() && image.complete().has(nodeId)) {
+            // As the leader it would make the other replicas truncate the records that it has lost.
+            partition.shard().reopen(partition, "its newest records are missing");
+        } else if (losses.firstGap() instanceof Gap gap) {
+            LOG.warn("{}: {} are missing, and will be fetched from another replica", partition, gap);
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package moldau.log;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import moldau.base.Path;
+import moldau.base.fault.Malformed;
+import moldau.wire.batch.Batch;
+import moldau.wire.batch.Batches;
+
+/// The offsets that a closed segment has lost, because its file was deleted or cut short. Readers get an error for
+/// them until the gap is closed. On the log's loop.
+///
+/// It is filled from the front with the batches of other replicas: [#append] or [#skipTo] until it [#isFilled], then
+/// [#flush], then [#close]. A crash in between leaves a smaller gap.
+public final class Gap {
+    private final Log log;
+    private final Segment segment;
+    private final long endOffset;
+    private long nextOffset;
+    /// As of `nextOffset`, to find the aborted transactions. Null before the first batch.
+    private Producers producers;
+
+    Gap(Log log, Segment segment, long offset, long endOffset) {
+        this.log = log;
+        this.segment = segment;
+        this.nextOffset = offset;
+        this.endOffset = endOffset;
+    }
+
+    /// The first offset that is still missing.
+    public long offset() {
+        return Math.clamp(log.startOffset(), nextOffset, endOffset);
+    }
+
+    public long endOffset() {
+        return endOffset;
+    }
+
+    /// False once it is closed, or retention or a truncation has removed its offsets.
+    public boolean isOpen() {
+        return segment.isLost() && endOffset > log.startOffset();
+    }
+
+    public boolean isFilled() {
+        return offset() == endOffset;
+    }
+
+    boolean holds(long offset) {
+        return offset >= nextOffset && offset < endOffset;
+    }
+
+    /// The file without which the next opening takes the segment as it is.
+    public Path marker() {
+        return log.directory().child(segment.seal.name());
+    }
+
+    /// Appends the batches that continue the segment, as far as they are intact and have this log's epochs.
+    ///
+    /// @return whether the gap has become smaller
+    /// @throws DiskFault of kind FULL if there is no room; the gap can be filled later
+    public boolean append(ByteBuffer offered) {
+        assert isOpen() : this;
+        long before = offset();
+        var expected = new Expected(log, nextOffset, log.endOffset());
+        try {
+            for (Batches batches = new Batches().over(offered); !isFilled() && batches.next(); ) {
+                Batch batch = batches.batch();
+                if (batch.lastOffset() < nextOffset) continue;
+                if (!expected.isPossible(batch) || !batch.isIntact()) break;
+                if (batch.baseOffset() >= endOffset) skipTo(endOffset);
+                else if (batch.nextOffset() <= endOffset) write(batch);
+                else break;
+                expected.saw(batch);
+            }
+        } catch (Malformed _) {
+            // The other replica is corrupt from here on, and the caller asks the next one.
+        }
+        return offset() > before;
+    }
+
+    private void write(Batch batch) {
+        Workbench bench = log.bench();
+        if (producers == null) {
+            var loaded = new Producers();
+            Opening.loadProducers(log, bench, loaded, nextOffset);
+            producers = loaded;
+        }
+        bench.writing(segment.log).write(segment.size(bench), BatchCleaner.whole(batch));
+        segment.note(bench, batch, log.settings().indexIntervalBytes());
+        AbortedTransaction aborted = producers.take(batch, log.knownProducers().passedBefore());
+        producers.replayed(batch, log.knownProducers().expiredMs());
+        if (aborted != null) segment.noteAborted(bench, aborted);
+        nextOffset = batch.nextOffset();
+    }
+
+    /// Gives up the records before `offset`, because no replica has them.
+    public void skipTo(long offset) {
+        nextOffset = Math.clamp(offset, nextOffset, endOffset);
+    }
+
+    /// Writes the indexes, and returns what makes the segment durable. It is not given to [Log#flushed].
+    public Flush flush() {
+        assert isOpen() && isFilled() : this;
+        Workbench bench = log.bench();
+        // A full disk may have taken part of a batch.
+        bench.writing(segment.log).truncate(segment.size(bench));
+        segment.close(bench);
+        var flush = new Flush(log.durable().lease(), log.directory(), endOffset, 0);
+        for (String suffix : SegmentFiles.ALL) flush.files.add(segment.path(suffix));
+        flush.syncsDirectory = true;
+        return flush;
+    }
+
+    /// Lets readers pass. Whatever is still missing is given up, and whatever was appended has been flushed.
+    public void close() {
+        assert isOpen() : this;
+        if (segment.size(log.bench()) > 0) segment.seal(log.bench(), endOffset);
+        else removeSegment();
+        log.durable().directoryChanged();
+        log.health().revised();
+    }
+
+    /// An empty segment has no timestamp, and would hold up retention.
+    private void removeSegment() {
+        Workbench bench = log.bench();
+        int i = log.segments.floor(segment.baseOffset);
+        List<Path> files = new ArrayList<>();
+        segment.retire(bench, files);
+        log.snapshots.retire(bench.disk, segment.baseOffset, files);
+        if (i == 0) {
+            log.segments.removeFirst(1);
+            log.startHereAt(endOffset);
+        } else {
+            Segment before = log.segments.get(i - 1);
+            log.segments.replace(i - 1, i + 1, before);
+            before.seal(bench, endOffset);
+        }
+        new Removal(bench.disk, files, 0).run();
+    }
+
+    @Override
+    public String toString() {
+        return "offsets " + offset() + " to " + (endOffset - 1) + " of " + segment.log.path;
+    }
+}

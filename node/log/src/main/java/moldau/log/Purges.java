@@ -1,0 +1,78 @@
+package moldau.log;
+
+import java.util.Collection;
+
+/// How far compaction has removed tombstones and transaction markers from a log. On the log's loop.
+///
+/// A copy that ends below [#endOffset] may hold a value whose tombstone it will never get, or a transaction whose
+/// marker it will never get. It may go on only if it began empty, and the [#count] has not changed since.
+public final class Purges {
+    private static final OffsetInName FILE = new OffsetInName("moldau-purged-");
+
+    private final Log log;
+    private long endOffset;
+    private long stored = OffsetInName.NONE;
+    private int count;
+
+    Purges(Log log) {
+        this.log = log;
+    }
+
+    /// A log without the file was compacted by Apache Kafka or an earlier release, if at all. Anything below its
+    /// `cleanEnd` may then be gone.
+    void opened(Collection<String> names, long cleanEnd) {
+        stored = FILE.read(names);
+        endOffset = Math.min(stored == OffsetInName.NONE ? cleanEnd : stored, log.endOffset());
+    }
+
+    /// The offset after the last tombstone or marker that was removed here, or from a log that this one has copied.
+    public long endOffset() {
+        return endOffset;
+    }
+
+    /// The number of compactions that have removed any since the log was opened.
+    public int count() {
+        return count;
+    }
+
+    /// Whether this log holds anything whose tombstone or marker may be gone from a log with that [#endOffset].
+    public boolean mayHaveMissed(long sourceEndOffset) {
+        return log.endOffset() < sourceEndOffset && (log.sizeBytes() > 0 || log.producers().transactions.count() > 0);
+    }
+
+    /// This log is about to get batches from one with that [#endOffset].
+    ///
+    /// @return false if the disk has no room for the note
+    public boolean inherit(long sourceEndOffset) {
+        return sourceEndOffset <= endOffset || store(sourceEndOffset);
+    }
+
+    /// This log takes the place of `original`, whose followers go on comparing the count.
+    void succeed(Purges original) {
+        count = original.count + 1;
+    }
+
+    /// Other records take the offsets beyond the end after a truncation, or if an unfinished copy is elected.
+    public void limitToLogEnd() {
+        if (endOffset > log.endOffset() && !store(log.endOffset())) endOffset = log.endOffset();
+    }
+
+    /// Called before the results of a compaction replace their segments, so that no crash leaves the offset too low.
+    ///
+    /// @param purgedEnd 0 if it has removed no tombstone and no marker
+    /// @return false if the disk has no room for the note
+    boolean compacted(long purgedEnd) {
+        if (purgedEnd > 0) count++;
+        return store(Math.max(endOffset, purgedEnd));
+    }
+
+    private boolean store(long offset) {
+        if (offset != stored) {
+            if (!FILE.write(log.bench().disk, log.directory(), offset)) return false;
+            log.durable().directoryChanged();
+        }
+        stored = offset;
+        endOffset = offset;
+        return true;
+    }
+}

@@ -1,0 +1,80 @@
+package moldau.log;
+
+import java.util.List;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// Compares the segments that an [Opening] has found with their [Seal]s, and marks those that have lost batches.
+///
+/// A missing segment is replaced by an empty one, so that the log keeps its start offset and a [Gap] has a file to
+/// fill. What was not flushed yet is left to the recovery, because a crash may take it.
+final class SealCheck {
+    private final Log log;
+    private final Workbench bench;
+    private final OpeningHints hints;
+    private final TreeMap<Long, Seal> seals = new TreeMap<>();
+
+    SealCheck(Log log, Workbench bench, OpeningHints hints) {
+        this.log = log;
+        this.bench = bench;
+        this.hints = hints;
+    }
+
+    /// Takes note of a file in the log's directory.
+    ///
+    /// @return whether it is a seal that counts
+    boolean found(String name) {
+        return Seal.parse(name) instanceof Seal seal && seals.putIfAbsent(seal.base(), seal) == null;
+    }
+
+    /// Creates an empty `.log` file for each segment that is missing before the last one, and follows flushed ones.
+    ///
+    /// @param bases of the segments that are there; the missing ones are added
+    void addMissing(TreeSet<Long> bases) {
+        var expected = new TreeSet<>(bases);
+        for (Seal each : seals.values()) {
+            // The end names the next segment, which may have been deleted together with its own seal.
+            if (each.isOfClosedSegment()) expected.addAll(List.of(each.base(), each.end()));
+        }
+        for (long base : expected) {
+            if (bases.contains(base) || bases.higher(base) == null) continue;
+            long end = expected.higher(base);
+            if (end <= hints.startOffset() || !wasFlushedBefore(base)) continue;
+            var empty = new Segment(log.directory(), base, true, hints.nowMs());
+            empty.seal = seals.get(base);
+            empty.markLost(bench, end);
+            empty.create(bench);
+            empty.closeFiles(bench);
+            seals.put(base, empty.seal);
+            bases.add(base);
+        }
+    }
+
+    private boolean wasFlushedBefore(long offset) {
+        return hints.clean() || !log.durable().rollMarkers().hasAnyIn(hints.recoveryPoint(), offset);
+    }
+
+    /// Gives the log's segments their seals, marks those that have become shorter, and deletes all other seals.
+    void attach() {
+        Segments segments = log.segments;
+        for (int i = 0; i < segments.count(); i++) {
+            Segment segment = segments.get(i);
+            segment.seal = seals.remove(segment.baseOffset);
+            if (segment.seal == null || segment == segments.active()) continue;
+            long end = segments.get(i + 1).baseOffset;
+            boolean isFlushed = hints.clean() || end < hints.recoveryPoint();
+            if (isFlushed && segment.size(bench) < segment.seal.bytes()) segment.markLost(bench, end);
+        }
+        if (segments.active().isLost()) segments.active().unseal(bench);
+        for (Seal orphan : seals.values()) bench.disk.delete(log.directory().child(orphan.name()));
+    }
+
+    /// Seals the segments as the opening leaves them.
+    void sealAll() {
+        Segments segments = log.segments;
+        for (int i = 0; i < segments.count() - 1; i++) {
+            if (!segments.get(i).isLost()) segments.get(i).seal(bench, segments.get(i + 1).baseOffset);
+        }
+        segments.active().sealAsActive(bench);
+    }
+}

@@ -1,0 +1,216 @@
+package moldau.state.cluster;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import moldau.state.Decision;
+import moldau.wire.Errors;
+import moldau.wire.Uuid;
+import moldau.wire.message.AssignReplicasToDirsRequest;
+import moldau.wire.message.AssignReplicasToDirsResponse;
+import moldau.wire.record.MetadataRecord;
+
+/// Elects the replica with the most complete log where none is known to be complete (the idea of KIP-966).
+///
+/// Brokers report their logs of partitions without a leader once a second. So the controller needs neither a timer
+/// nor a record for this, and a new one merely begins to wait again.
+///
+/// It elects only where Apache Kafka would elect too, with one addition: if the last leader has lost its disk, and
+/// `min.insync.replicas` promises a second copy, it elects as soon as all replicas have reported.
+public final class LogComparison {
+    /// A broker lists this among its features if it reports its logs.
+    public static final String FEATURE = "moldau.log.comparison";
+    public static final String WAIT_SETTING = "moldau.election.wait.ms";
+    public static final int WAIT_MS_DEFAULT = 60_000;
+
+    /// A broker that runs and has not reported is still recovering its log, which is worth a longer wait.
+    private static final int RECOVERY_WAIT_TIMES = 10;
+    /// A topic with unclean elections prefers to be available, so it hardly waits for a broker that is down.
+    private static final long UNCLEAN_WAIT_MS_MAX = 5_000;
+    /// Shorter waits are part of every restart, and are not worth a warning.
+    private static final long QUIET_MS = 3_000;
+    private static final long PRUNE_MS = 10_000;
+    private static final int NOBODY = PartitionImage.NO_LEADER;
+
+    private final Leases leases;
+    private final Map<Key, Round> rounds = new HashMap<>();
+    /// The time of the latest report or tick.
+    private long nowMs;
+    private long prunedMs;
+
+    /// Hears what operators should know.
+    public interface Listener {
+        /// @param remainingMs -1 if only those brokers or an unclean election can end the wait
+        default void waits(String partition, Ids brokers, long remainingMs) {}
+
+        /// @param missing the brokers that may have had more
+        default void elects(String partition, int leader, Ids missing, String logs) {}
+    }
+
+    private record Key(Uuid topicId, int index) {}
+
+    private record Report(long brokerEpoch, AssignReplicasToDirsRequest.LogReport log) {}
+
+    /// What is known of one partition in one leader epoch.
+    private static final class Round {
+        final Map<Integer, Report> reports = new TreeMap<>();
+        final int leaderEpoch;
+        final long begunMs;
+        /// The last moment at which nobody could have been elected. The wait counts from here.
+        long blockedMs;
+
+        Round(int leaderEpoch, long nowMs) {
+            this.leaderEpoch = leaderEpoch;
+            this.begunMs = nowMs;
+            this.blockedMs = nowMs;
+        }
+    }
+
+    LogComparison(Leases leases) {
+        this.leases = leases;
+    }
+
+    /// Whether the partition has logs to compare, and none on Apache Kafka or on an earlier release.
+    public static boolean appliesTo(ClusterImage image, PartitionImage partition) {
+        Ids replicas = partition.replicas();
+        return replicas.size() > 1 && replicas.where(id -> image.broker(id) instanceof BrokerImage broker
+                && !(broker.isMoldau() && broker.features().has(FEATURE))).isEmpty();
+    }
+
+    Decision<MetadataRecord, AssignReplicasToDirsResponse> report(
+            Scene scene, AssignReplicasToDirsRequest request, long nowMs, Listener listener) {
+        this.nowMs = nowMs;
+        Problem stale = scene.checkEpoch(request.brokerId(), request.brokerEpoch());
+        var response = AssignReplicasToDirsResponse.DEFAULT.withComparesLogs(true).withErrorCode(stale.code());
+        if (!stale.isNone()) return Decision.answer(response);
+        var records = new ArrayList<MetadataRecord>();
+        var seen = new HashSet<Key>();
+        for (var log : request.logReports()) {
+            var key = new Key(log.topicId(), log.partitionIndex());
+            if (!isLeaderless(scene.image(), key, log.leaderEpoch()) || !seen.add(key)) continue;
+            var election = new Election(scene, scene.image().topic(key.topicId), key.index);
+            election.round.reports.put(request.brokerId(), new Report(request.brokerEpoch(), log));
+            int leader = election.choose(listener);
+            if (leader != NOBODY) scene.elect(election.topic, key.index, leader, records);
+        }
+        return records.isEmpty() ? Decision.answer(response) : Decision.of(records, response);
+    }
+
+    /// An operator's unclean election. It waits only for the reports of brokers that could be elected now.
+    Problem force(Scene scene, TopicImage topic, int index, List<MetadataRecord> records) {
+        var election = new Election(scene, topic, index);
+        ReplicaLogs logs = election.logs();
+        Ids candidates = election.candidates(logs).isEmpty() ? election.electable : election.candidates(logs);
+        short refusal = Errors.ELIGIBLE_LEADERS_NOT_AVAILABLE;
+        if (candidates.isEmpty()) return new Problem(refusal, Errors.message(refusal));
+        Ids silent = candidates.where(each -> !logs.has(each));
+        if (candidates.size() > 1 && !silent.isEmpty() && nowMs - election.round.begunMs < election.waitMs) {
+            return new Problem(refusal, "Brokers " + silent + " have not reported their logs yet. Try again.");
+        }
+        scene.elect(topic, index, silent.equals(candidates) ? candidates.get(0) : logs.best(candidates), records);
+        return Problem.NONE;
+    }
+
+    /// Forgets the partitions that have got a leader, or were deleted.
+    void prune(ClusterImage image, long nowMs) {
+        this.nowMs = nowMs;
+        if (nowMs - prunedMs < PRUNE_MS) return;
+        prunedMs = nowMs;
+        rounds.entrySet().removeIf(each -> !isLeaderless(image, each.getKey(), each.getValue().leaderEpoch));
+    }
+
+    private static boolean isLeaderless(ClusterImage image, Key key, int leaderEpoch) {
+        return image.partition(key.topicId, key.index) instanceof PartitionImage partition && !partition.hasLeader()
+                && partition.leaderEpoch() == leaderEpoch && appliesTo(image, partition);
+    }
+
+    /// One look at a partition without a leader.
+    private final class Election {
+        final Scene scene;
+        final TopicImage topic;
+        final String name;
+        final PartitionImage partition;
+        final Round round;
+        final Ids electable;
+        final int lastLeader;
+        final boolean isUnclean;
+        final long waitMs;
+        Election(Scene scene, TopicImage topic, int index) {
+            this.scene = scene;
+            this.topic = topic;
+            name = topic.name() + "-" + index;
+            partition = topic.partition(index);
+            round = rounds.merge(new Key(topic.id(), index), new Round(partition.leaderEpoch(), nowMs),
+                    (known, fresh) -> known.leaderEpoch == fresh.leaderEpoch ? known : fresh);
+            electable = partition.replicas().where(id -> scene.image().isActive(id) && scene.isOnline(partition, id));
+            lastLeader = partition.lastKnownElr().size() == 1 ? partition.lastKnownElr().get(0) : NOBODY;
+            isUnclean = scene.isUncleanElectionEnabled(topic.name());
+            waitMs = scene.brokerConfig(WAIT_SETTING) instanceof String it ? Long.parseLong(it) : WAIT_MS_DEFAULT;
+        }
+
+        /// A broker that has restarted since its report may have lost more.
+        ReplicaLogs logs() {
+            var current = new TreeMap<Integer, AssignReplicasToDirsRequest.LogReport>();
+            round.reports.forEach((broker, report) -> {
+                boolean counts = partition.replicas().has(broker)
+                        && scene.checkEpoch(broker, report.brokerEpoch).isNone();
+                if (counts) current.put(broker, report.log);
+            });
+            return new ReplicaLogs(current, lastLeader);
+        }
+
+        /// The election of a replica that is being added can end its reassignment, and delete a log that nobody saw.
+        Ids candidates(ReplicaLogs logs) {
+            return haveAllReported(logs) ? electable : electable.without(partition.adding().without(lastLeader));
+        }
+
+        private boolean haveAllReported(ReplicaLogs logs) {
+            return logs.byBroker().size() == partition.replicas().size();
+        }
+
+        /// @return -1 if the partition has to wait
+        int choose(Listener listener) {
+            ReplicaLogs logs = logs();
+            int best = logs.best(candidates(logs));
+            Ids required = required(logs);
+            if (best == NOBODY || !required.isEmpty()) {
+                round.blockedMs = nowMs;
+                if (!required.isEmpty() && nowMs - round.begunMs >= QUIET_MS) listener.waits(name, required, -1);
+                return NOBODY;
+            }
+            Ids missing = partition.replicas().where(each -> !logs.has(each) || logs.compare(each, best) > 0);
+            long waitedMs = nowMs - round.blockedMs;
+            long remainingMs = Arrays.stream(missing.toArray()).mapToLong(this::patienceMs).max().orElse(0) - waitedMs;
+            if (remainingMs > 0) {
+                if (waitedMs >= QUIET_MS) listener.waits(name, missing, remainingMs);
+                return NOBODY;
+            }
+            listener.elects(name, best, missing, logs.describe(partition.replicas()));
+            return best;
+        }
+
+        /// The brokers without which an election would be an unclean one that the topic does not allow.
+        private Ids required(ReplicaLogs logs) {
+            if (isUnclean) return Ids.NONE;
+            if (!partition.complete().isEmpty()) return partition.complete();
+            if (lastLeader == NOBODY) return partition.replicas();
+            boolean isLastLeaderBack = electable.has(lastLeader) && logs.has(lastLeader);
+            boolean isSecondCopyHere = haveAllReported(logs) && scene.minIsr(topic.name()) > 1;
+            return isLastLeaderBack || isSecondCopyHere ? Ids.NONE : Ids.of(lastLeader);
+        }
+
+        private long patienceMs(int id) {
+            BrokerImage broker = scene.image().broker(id);
+            if (broker == null) return 0;
+            if (!isUnclean) return electable.has(id) ? RECOVERY_WAIT_TIMES * waitMs : waitMs;
+            // It is the failure of these that has left the partition without a leader.
+            if (partition.complete().has(id)) return 0;
+            boolean runs = scene.isOnline(partition, id) && leases.isAlive(id, broker.epoch(), nowMs);
+            return runs ? waitMs : Math.min(waitMs, UNCLEAN_WAIT_MS_MAX);
+        }
+    }
+}

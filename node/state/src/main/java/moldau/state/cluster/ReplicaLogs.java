@@ -1,0 +1,82 @@
+package moldau.state.cluster;
+
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import moldau.wire.message.AssignReplicasToDirsRequest;
+
+/// The logs of one partition's replicas as their brokers have reported them, and which of them is the most complete.
+///
+/// The log whose last batch has the highest leader epoch wins, and among those the longest. There is one exception. A
+/// leader commits the records of earlier epochs without writing any of its own, so a replica that led in between can
+/// end with a higher epoch and yet lack them. Such a log is recognized by where it diverges from the others.
+///
+/// @param lastLeader -1 if it is not known
+record ReplicaLogs(Map<Integer, AssignReplicasToDirsRequest.LogReport> byBroker, int lastLeader) {
+    boolean has(int broker) {
+        return byBroker.containsKey(broker);
+    }
+
+    /// Among equal logs one without a gap wins, then the last leader's, and then the first.
+    ///
+    /// @return -1 if none of the brokers has reported
+    int best(Ids brokers) {
+        int best = PartitionImage.NO_LEADER;
+        for (int each : brokers.where(this::has).toArray()) {
+            int order = best == PartitionImage.NO_LEADER ? 1 : compare(each, best);
+            if (order == 0) order = Boolean.compare(byBroker.get(best).hasGap(), byBroker.get(each).hasGap());
+            if (order > 0 || order == 0 && each == lastLeader) best = each;
+        }
+        return best;
+    }
+
+    /// Positive if the log of `broker` is more complete than that of `other`.
+    int compare(int broker, int other) {
+        int order = Boolean.compare(hasAbandonedEnd(other), hasAbandonedEnd(broker));
+        // A log has no epoch if retention has emptied it, or if its format is older than Kafka 0.11.
+        if (order == 0 && lastEpoch(broker) >= 0 && lastEpoch(other) >= 0) {
+            order = Integer.compare(lastEpoch(broker), lastEpoch(other));
+        }
+        return order != 0 ? order : Long.compare(endOffset(broker), endOffset(other));
+    }
+
+    /// Whether the log ends with uncommitted records, in whose place the last leader or a committed log has others.
+    private boolean hasAbandonedEnd(int broker) {
+        if (broker == lastLeader) return false;
+        for (int other : byBroker.keySet()) {
+            long fork = fork(broker, other);
+            if (fork < 0 || byBroker.get(broker).highWatermark() > fork) continue;
+            if (other == lastLeader || byBroker.get(other).highWatermark() > fork) return true;
+        }
+        return false;
+    }
+
+    /// The first offset at which both logs have a record, and of different epochs; -1 if none is known.
+    private long fork(int one, int other) {
+        return Stream.of(one, other).flatMap(each -> byBroker.get(each).epochs().stream())
+                .mapToLong(AssignReplicasToDirsRequest.EpochStart::startOffset)
+                .filter(at -> epochAt(one, at) >= 0 && epochAt(other, at) >= 0)
+                .filter(at -> epochAt(one, at) != epochAt(other, at)).min().orElse(-1);
+    }
+
+    private int epochAt(int broker, long offset) {
+        int epoch = -1;
+        for (var each : byBroker.get(broker).epochs()) if (each.startOffset() <= offset) epoch = each.epoch();
+        return offset < endOffset(broker) ? epoch : -1;
+    }
+
+    private int lastEpoch(int broker) {
+        return epochAt(broker, endOffset(broker) - 1);
+    }
+
+    private long endOffset(int broker) {
+        return byBroker.get(broker).endOffset();
+    }
+
+    /// Says where the log of each of these brokers ends.
+    String describe(Ids brokers) {
+        return brokers.toList().stream().map(each -> "broker " + each + (has(each)
+                        ? " ends at offset " + endOffset(each) + " in epoch " + lastEpoch(each) : " did not report"))
+                .collect(Collectors.joining(", "));
+    }
+}

@@ -1,0 +1,132 @@
+package moldau.trials.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import moldau.log.SmallFile;
+import moldau.state.cluster.ConfigResource;
+import moldau.wire.message.IncrementalAlterConfigsRequest;
+import org.junit.jupiter.api.Test;
+
+/// I8, I36: a replica that has missed a tombstone, a marker or the beginning of a transaction copies its log again.
+class FreshCopyTest extends ReplicasFixture {
+    private static final String[] COMPACTED =
+            {"cleanup.policy=compact", "delete.retention.ms=1000", "min.cleanable.dirty.ratio=0"};
+
+    private List<String> writeSlowly(int from, int to) {
+        var written = new ArrayList<String>();
+        for (int i = from; i < to; i += 20) {
+            written.addAll(write(i, i + 20));
+            universe.run(3 * SECOND);
+        }
+        return written;
+    }
+
+    @Test
+    void aBrokerThatWasAwayHoldsUpNoErasureAndRevivesNothing() {
+        create(COMPACTED);
+        write("erased", "personal");
+        write("balance", "100");
+        beginTransaction("balance", "aborted");
+        stop(3);
+        abortTransaction();
+        write("erased", null);
+        var all = new ArrayList<>(List.of("balance=100"));
+        all.addAll(writeSlowly(0, 80));
+        assertEquals(all, read(1));
+        kill(1, 2);
+        start(1, 2, 3);
+        assertAllServe(all);
+    }
+
+    @Test
+    void aBrokerThatHasMissedNoTombstoneKeepsItsLog() {
+        create(COMPACTED);
+        write("erased", null);
+        stop(3);
+        writeSlowly(0, 60);
+        settings.put("log.cleaner.backoff.ms", "600000");
+        start(3);
+        await(() -> partition().isr().size() == 3);
+        assertFalse(read(1).contains("erased="));
+        assertEquals("erased=", read(3).getFirst());
+    }
+
+    @Test
+    void aSlowCopyEndsAlthoughTheLeaderKeepsCompacting() {
+        create(Stream.concat(Stream.of(COMPACTED), Stream.of("follower.replication.throttled.replicas=*"))
+                .toArray(String[]::new));
+        var rate = new IncrementalAlterConfigsRequest.Config("follower.replication.throttled.rate", (byte) 0, "2000");
+        askController(IncrementalAlterConfigsRequest.DEFAULT.withResources(
+                List.of(new IncrementalAlterConfigsRequest.Resource(ConfigResource.BROKER, "3", List.of(rate)))));
+        stop(3);
+        write(0, 700);
+        for (int round = 0; partition().isr().size() < 3; round++) {
+            assertTrue(round < 50);
+            if (round == 3) start(3);
+            write("erased-" + round, null);
+            writeSlowly(0, 20);
+        }
+    }
+
+    @Test
+    void aTieredReplicaThatIsTruncatedBelowItsDiskStillKnowsTheOpenTransactions() {
+        createTiered();
+        beginTransaction("balance", "aborted");
+        List<String> all = new ArrayList<>(write(0, 5));
+        stop(2);
+        abortTransaction();
+        write(100, 140);
+        await(() -> Copy.segmentBases(disk(1), LOG).getFirst() > 10);
+        stop(3, 1);
+        start(2);
+        await(() -> partition().leader() == 2);
+        start(1, 3);
+        await(() -> partition().isr().size() == 3);
+        abortTransaction();
+        all.addAll(writeSlowly(5, 45));
+        for (int id = 1; id <= 3; id++) assertFalse(files(id, ".txnindex").isEmpty(), "broker " + id);
+        assertAllServe(all);
+    }
+
+    @Test
+    void aTieredReplicaGetsALostSnapshotOfProducersBack() {
+        createTiered();
+        List<String> all = write(0, 40);
+        await(() -> Copy.segmentBases(disk(3), LOG).equals(List.of(40L)));
+        stop(3);
+        files(3, ".snapshot").forEach(each -> halve(3, each));
+        start(3);
+        assertAllServe(all);
+        assertEquals(SmallFile.bytes(disk(1), files(1, ".snapshot").getFirst()),
+                SmallFile.bytes(disk(3), files(3, ".snapshot").getFirst()));
+    }
+
+    @Test
+    void aRestoreFromRemoteStorageAbortsTheTransactionWhoseMarkerWasNeverUploaded() {
+        createTiered();
+        beginTransaction("balance", "aborted");
+        List<String> all = write(0, 20);
+        abortTransaction();
+        universe.run(10 * SECOND);
+        int uploaded = Copy.segmentBases(disk(1), LOG).getLast().intValue();
+        settings.put("moldau.remote.restore", TOPIC + "-" + topicId());
+        kill(CONTROLLER, 1, 2, 3);
+        List.of(CONTROLLER, 1, 2, 3).forEach(this::replaceDisk);
+        createTiered();
+        universe.run(10 * SECOND);
+        assertAllServe(all.subList(0, uploaded - 1));
+    }
+
+    private void createTiered() {
+        settings.putAll(Map.of("remote.log.storage.system.enable", "true", "rsm.config.storage.s3.region", "nowhere",
+                "rsm.config.storage.s3.bucket.name", "simulated", "remote.log.manager.task.interval.ms", "1000",
+                "rlmm.config.remote.log.metadata.topic.num.partitions", "1"));
+        create("remote.storage.enable=true", "local.retention.ms=30000", "unclean.leader.election.enable=true");
+    }
+}

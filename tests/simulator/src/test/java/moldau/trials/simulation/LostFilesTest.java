@@ -1,0 +1,141 @@
+package moldau.trials.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import moldau.base.Path;
+import moldau.broker.metadata.DirectoryRefused;
+import moldau.log.SmallFile;
+import moldau.wire.Errors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// I11, I19: a file that one disk has lost or damaged costs no record.
+@Tag("long")
+class LostFilesTest extends ReplicasFixture {
+    private static final Path METADATA = new Path("__cluster_metadata-0/00000000000000000000.log");
+
+    @Test
+    void replicasThatHaveEachLostAnotherSegmentCompleteEachOther() {
+        create();
+        beginTransaction("balance", "aborted");
+        List<String> all = new ArrayList<>(write(0, 20));
+        abortTransaction();
+        all.addAll(write(20, 60));
+        stop(3, 2, 1);
+        disk(1).delete(files(1, ".log").get(1));
+        disk(2).delete(files(2, ".log").getFirst());
+        halve(3, files(3, ".log").get(2));
+        start(1);
+        universe.run(20 * SECOND);
+        assertEquals(Errors.KAFKA_STORAGE_ERROR, fetch(1, 20).errorCode());
+        assertEquals(Errors.KAFKA_STORAGE_ERROR, fetch(1, 0).errorCode(), "its abort marker is missing");
+        start(2, 3);
+        assertAllServe(all);
+    }
+
+    @Test
+    void onlyWhatNoReplicaHasIsGivenUp() {
+        create();
+        List<String> left = new ArrayList<>(write(0, 60));
+        stop(3, 2, 1);
+        List<Long> bases = Copy.segmentBases(disk(1), LOG);
+        left.subList(bases.get(1).intValue(), bases.get(2).intValue()).clear();
+        for (int id = 1; id <= 3; id++) disk(id).delete(files(id, ".log").get(1));
+        disk(1).delete(files(1, ".log").get(1));
+        start(1, 2, 3);
+        assertAllServe(left);
+        kill(1, 2, 3);
+        for (int id = 1; id <= 3; id++) disk(id).delete(new Path("recovery-point-offset-checkpoint"));
+        start(1, 2, 3);
+        assertAllServe(left);
+    }
+
+    @Test
+    void aCompactedLeaderWithoutASegmentHandsOverAndCopiesAgain() {
+        create("cleanup.policy=compact");
+        List<String> all = write(0, 60);
+        stop(3, 2, 1);
+        disk(1).delete(files(1, ".log").get(1));
+        start(1, 2, 3);
+        await(() -> partition().leader() != 1);
+        assertAllServe(all);
+    }
+
+    @Test
+    void scrubbingNoticesASegmentThatIsDeletedUnderARunningBroker() {
+        settings.put("moldau.scrub.interval.ms", "2000");
+        create();
+        List<String> all = write(0, 60);
+        universe.run(SECOND);
+        Path lost = files(1, ".log").get(1);
+        disk(1).delete(lost);
+        await(() -> disk(1).exists(lost));
+        assertAllServe(all);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLastLeaderDoesNotLeadAgainWithoutItsNewestRecords(boolean losesDirectory) {
+        create();
+        List<String> all = write(0, 60);
+        stop(3, 2, 1);
+        if (losesDirectory) disk(1).list(LOG).forEach(disk(1)::delete);
+        disk(1).delete(losesDirectory ? LOG : files(1, ".log").getLast());
+        start(1, 2, 3);
+        assertAllServe(all);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 40})
+    void aTransactionIndexIsRebuilt(int laterRecords) {
+        create();
+        beginTransaction("balance", "aborted");
+        abortTransaction();
+        List<String> all = write(0, laterRecords);
+        stop(3, 2);
+        disk(3).delete(files(3, ".txnindex").getFirst());
+        halve(2, files(2, ".txnindex").getFirst());
+        start(2, 3);
+        await(() -> partition().isr().size() == 3);
+        flip(1, files(1, ".txnindex").getFirst(), 9);
+        assertEquals(Errors.KAFKA_STORAGE_ERROR, fetch(1, 0).errorCode());
+        await(() -> partition().leader() != 1);
+        assertAllServe(all);
+        assertEquals(fetch(2, 0).abortedTransactions(), fetch(1, 0).abortedTransactions());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDamagedMetadataLogIsFetchedAgainOrRefused(boolean isClean) {
+        create();
+        List<String> all = write(0, 3);
+        if (isClean) stop(3, CONTROLLER);
+        else kill(3, CONTROLLER);
+        int position = StandardCharsets.ISO_8859_1.decode(SmallFile.bytes(disk(3), METADATA)).toString().indexOf(TOPIC);
+        flip(3, METADATA, position);
+        flip(CONTROLLER, METADATA, position);
+        for (int attempt = 0; attempt < 2; attempt++) {
+            String why = assertThrows(DirectoryRefused.class, () -> start(CONTROLLER)).getMessage();
+            assertTrue(why.contains(METADATA + " is corrupt"), why);
+            kill(CONTROLLER);
+        }
+        flip(CONTROLLER, METADATA, position);
+        start(CONTROLLER, 3);
+        assertAllServe(all);
+    }
+
+    @Test
+    void aControllerRefusesAMetadataLogThatHasVanished() {
+        create();
+        kill(CONTROLLER);
+        disk(CONTROLLER).delete(METADATA);
+        assertThrows(DirectoryRefused.class, () -> start(CONTROLLER));
+    }
+}
