@@ -13,6 +13,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import moldau.base.sim.SeedSample;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import moldau.base.fault.Malformed;
@@ -26,10 +28,11 @@ import moldau.wire.message.ProduceResponse;
 import moldau.wire.message.ProduceResponseRows;
 
 /// Rows read and write the same bytes as records, without objects.
+@Tag("sampled")
 class RowsTest {
     private static final com.sun.management.ThreadMXBean METER =
             (com.sun.management.ThreadMXBean) ManagementFactory.getThreadMXBean();
-    private static final int SEEDS = 60;
+    private static final int SEEDS = SeedSample.of(60);
 
     private static int[] versions(int first, int last) {
         return IntStream.rangeClosed(first, last).toArray();

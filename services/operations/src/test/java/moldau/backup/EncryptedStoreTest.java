@@ -20,6 +20,7 @@ import moldau.log.tier.KeyRing;
 import moldau.log.tier.RekeyOutcome;
 import moldau.log.tier.StoreFault;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// What an encrypted backup withstands, file by file and byte by byte.
@@ -79,6 +80,8 @@ class EncryptedStoreTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("services")
     void filesThatEndAtAndBesideChunksAndReadsComeBack() {
         for (int size : List.of(1, CHUNK - 1, CHUNK, CHUNK + 1, 64 * CHUNK, 64 * CHUNK + 1)) {
             Manifest written = backUp(store, ID, size);
@@ -91,6 +94,8 @@ class EncryptedStoreTest {
     }
 
     @Test
+    @Tag("long")
+    @Tag("services")
     void everyChangedMissingOrAddedByteIsRefused() {
         backUp(store, ID, 40);
         for (var file : Map.copyOf(files.objects).entrySet()) {

@@ -19,10 +19,13 @@ import moldau.balance.ModelCluster.Part;
 import moldau.balance.plan.BalancePolicy;
 import moldau.balance.plan.MoveReason;
 import moldau.balance.plan.PlannedMove;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Random clusters whose brokers come, go and fill up, while orders are lost, the balancer crashes and an operator
 /// reassigns. `-Dbalance.seeds=1000` runs more seeds, and `-Dbalance.from=N` begins with seed N.
+@Tag("long")
+@Tag("services")
 class BalancerSeedsTest {
     private static final long IMBALANCE_MS = 10 * MINUTE_MS;
     private static final long DISK_BYTES = 200 * GB;

@@ -11,10 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
 import moldau.base.fault.Malformed;
+import moldau.base.sim.SeedSample;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("sampled")
 class RecordsTest {
     private final BatchBuilder builder = new BatchBuilder();
     private final Records records = new Records();
@@ -22,7 +25,7 @@ class RecordsTest {
     @ParameterizedTest
     @EnumSource(Codec.class)
     void whatWasBuiltIsReadBackFromHeapAndDirectBuffers(Codec codec) {
-        for (int seed = 0; seed < 60; seed++) {
+        for (int seed = 0; seed < SeedSample.of(60); seed++) {
             List<Record> written = RandomBatch.records(new Random(seed));
             ByteBuffer heap = RandomBatch.build(
                 builder, written, Head.DEFAULT.withCompression(Compression.of(codec)));

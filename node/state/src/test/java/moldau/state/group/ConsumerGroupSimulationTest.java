@@ -6,21 +6,24 @@ import java.util.Set;
 import java.util.TreeSet;
 import moldau.base.sim.Choices;
 import moldau.base.sim.Generated;
+import moldau.base.sim.SeedSample;
 import moldau.state.Refusal;
 import moldau.state.group.common.GroupLimits;
 import moldau.state.group.consumer.ConsumerLimits;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Members of a consumer group come, go, crash, lose answers and change their minds, topics come, grow and
 /// go, coordinators fail over and lose what was not committed, the log refuses records; and then all is
 /// well again and the group must come to rest.
+@Tag("sampled")
 final class ConsumerGroupSimulationTest {
     private static final int STEPS = 200;
     private static final int CONSUMERS_MAX = 5;
 
     @Test
     void aPartitionHasOneReaderWhateverHappensAndInTheEndEveryPartitionHasOne() {
-        Generated.check(300, this::run);
+        Generated.check(SeedSample.of(300), this::run);
     }
 
     private void run(Choices choices) {

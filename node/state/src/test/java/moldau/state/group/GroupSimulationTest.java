@@ -4,19 +4,22 @@ import java.util.ArrayList;
 import java.util.List;
 import moldau.base.sim.Choices;
 import moldau.base.sim.Generated;
+import moldau.base.sim.SeedSample;
 import moldau.state.Refusal;
 import moldau.state.group.common.GroupLimits;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Members come, go, crash and restart, coordinators fail over and lose what was not committed, the
 /// log refuses records; and then all is well again and the group must come to rest (I54-I59, I63).
+@Tag("sampled")
 final class GroupSimulationTest {
     private static final int STEPS = 150;
     private static final int MEMBERS_MAX = 5;
 
     @Test
     void aGroupKeepsItsPromisesWhateverHappensAndComesToRest() {
-        Generated.check(400, this::run);
+        Generated.check(SeedSample.of(400), this::run);
     }
 
     private void run(Choices choices) {

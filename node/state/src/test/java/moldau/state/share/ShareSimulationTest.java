@@ -22,6 +22,7 @@ final class ShareSimulationTest {
     private static final int STEP_MS = 20;
 
     @Test
+    @Tag("long")
     void everyJobIsDoneOrDeadAndNoneComesAfterItsEnd() {
         for (int seed = 0; seed < SEEDS; seed++) {
             try {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import moldau.state.share.Acknowledgement.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -165,6 +166,7 @@ final class WaitingJobsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {32_000_000, 100_000})
+    @Tag("long")
     void keysKeepTheirOrderWithRandomTimes(int memoryBytes) {
         memory = new QueueMemory(memoryBytes);
         var random = new SplittableRandom(4);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import java.nio.file.Path;
 import java.util.List;
 import moldau.state.Mutant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests of the test: what other coordinators of transactions got wrong is put into ours, one fault at a time,
 /// and the simulation must find each.
+@Tag("long")
 final class TransactionMutantsTest {
     private static final int SEEDS = 2_000;
 

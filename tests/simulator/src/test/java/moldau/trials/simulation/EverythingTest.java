@@ -11,9 +11,10 @@ import moldau.broker.logging.LogLevels;
 import moldau.broker.logging.LogProvider;
 import moldau.wire.message.Api;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/// A few seeds of the shape `everything` in each build. More run with `./moldau simulate swarm --shape everything`.
+/// A few seeds of the shape `everything`. More run with `./moldau simulate swarm --shape everything`.
 class EverythingTest {
     /// One broker; two brokers that keep one replica; four brokers that keep three.
     private static final List<Long> SEEDS = List.of(0x0L, 0x4L, 0x3L);
@@ -41,6 +42,7 @@ class EverythingTest {
     }
 
     @Test
+    @Tag("long")
     void everyPromiseIsKeptWithEveryFeatureInUse() {
         var unused = new TreeSet<>(EXERCISED);
         REPLAYED.forEach(each -> unused.add("a replay of " + each + " was compared"));
@@ -61,7 +63,7 @@ class EverythingTest {
     /// In the next two seeds, a power failure takes the topic id of a replica. In the last, a classic group becomes a
     /// consumer group while its topic is deleted.
     @Test
-    @org.junit.jupiter.api.Tag("long")
+    @Tag("long")
     void topicsThatAreDeletedByMistakeComeBackWhole() {
         for (long seed : List.of(0x0L, 0xaL, 0x36f354L, 0x36f356L, 0xd303db1245b904L)) {
             Report report = Simulation.run(Plan.of(seed, Profile.drawn(seed, Profile.Shape.undeleting(seed))));
@@ -72,7 +74,7 @@ class EverythingTest {
     }
 
     @Test
-    @org.junit.jupiter.api.Tag("long")
+    @Tag("long")
     void theSamePlanIsTheSameRun() {
         assertEquals(run(SEEDS.getLast()).fingerprint(), run(SEEDS.getLast()).fingerprint());
     }

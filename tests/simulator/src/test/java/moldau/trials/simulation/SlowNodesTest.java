@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /// What partition leaders do about slow followers, and when they are slow or cut off themselves. One controller and
 /// three brokers have their default timeouts, and the time is virtual.
+@Tag("long")
 class SlowNodesTest {
     private static final long MILLISECOND = 1_000_000L;
     private static final long SECOND = 1000 * MILLISECOND;
@@ -243,7 +244,6 @@ class SlowNodesTest {
     }
 
     @Test
-    @Tag("long")
     void aPinEndsTenMinutesAfterItsLastWrite() {
         start();
         pin();
@@ -355,7 +355,6 @@ class SlowNodesTest {
 
     /// Each write goes to another partition, so no partition could notice the slow broker by itself.
     @Test
-    @Tag("long")
     void writesToThousandsOfPartitionsAreQuickAgainWithinFiveSeconds() {
         int partitions = 3_000;
         start(partitions, 3, Disguise.NONE);

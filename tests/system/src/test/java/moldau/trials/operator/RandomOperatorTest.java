@@ -14,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Runs `-Doperator.seeds` seeds of the random operator, beginning with `-Doperator.from`. A seed that fails prints all
 /// its commands with their output.
+@Tag("long")
+@Tag("services")
 class RandomOperatorTest {
     private static final int FAILURES_MAX = 5;
     private static final int SEEDS = 12;
@@ -33,8 +35,6 @@ class RandomOperatorTest {
 
     /// With these, each mutant is found by several seeds, so that none survives when a change shifts the seeds.
     @Test
-    @Tag("long")
-    @Tag("services")
     void furtherSeedsHold() {
         run(SEEDS, 3 * SEEDS);
     }
