@@ -55,20 +55,22 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
+    <!-- Build steps start this program. A bare name is looked up in the toolchain. -->
+    <java.program>java</java.program>
 
     <!-- What we stand on: docs/internals/decisions names each choice. -->
-    <zstd.version>1.5.7-28</zstd.version>
-    <lz4.version>1.13.0</lz4.version>
+    <zstd.version>1.5.7-29</zstd.version>
+    <lz4.version>1.17.1</lz4.version>
     <snappy.version>1.1.10.12</snappy.version>
     <maxmind-db.version>4.2.0</maxmind-db.version>
     <re2j.version>1.8</re2j.version>
     <hash4j.version>0.22.0</hash4j.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <jackson.version>3.3.0</jackson.version>
-    <jetty.version>12.1.10</jetty.version>
-    <nimbus-jose.version>10.9.1</nimbus-jose.version>
-    <nimbus-oidc.version>11.39</nimbus-oidc.version>
+    <jetty.version>12.1.16</jetty.version>
+    <nimbus-jose.version>10.11.1</nimbus-jose.version>
+    <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
     <avro.version>1.12.2</avro.version>
     <json-schema.version>2.0.8</json-schema.version>
     <squareup-wire.version>7.2.2</squareup-wire.version>
@@ -116,6 +118,8 @@
 
     <!-- Tests with JUnit's tag `long` are left to -Plong, and to whoever names them by -Dtest. -->
     <excludedGroups>long</excludedGroups>
+    <!-- Tests with the tag `sampled` try only some of their seeds, except with -Plong or -Dtest. -->
+    <moldau.sample>true</moldau.sample>
     <!-- A test that hangs fails, and the build goes on. -->
     <test.minutes>8</test.minutes>
     <surefire.args>-ea -Dmoldau.checks=all -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</surefire.args>
@@ -310,8 +314,8 @@
             <configuration>
               <version>[25,)</version>
               <discoverToolchains>true</discoverToolchains>
-              <!-- Else plugins that start `java` take the one on the PATH, which may be older. -->
-              <useJdk>Never</useJdk>
+              <!-- A toolchain makes Maven start a compiler for each module, so it is used only if Maven's own JDK is older. -->
+              <useJdk>IfMatch</useJdk>
             </configuration>
           </execution>
         </executions>
@@ -327,7 +331,7 @@
             <goals><goal>exec</goal></goals>
             <configuration>
               <skip>${backport.skip}</skip>
-              <executable>java</executable>
+              <executable>${java.program}</executable>
               <classpathScope>compile</classpathScope>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
@@ -375,9 +379,9 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.1</version>
           <configuration>
-            <fork>true</fork>
             <compilerArgs>
-              <!-- A run of javac is over before the second compiler's work would pay. -->
+              <!-- For a toolchain's javac, which is over before the optimizing compiler would pay, and starts with 8 MB. -->
+              <arg>-J-Xms512m</arg>
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
               <arg>-Xlint:all,-serial,-processing,-options,-this-escape,-cast,-restricted,-overloads</arg>
@@ -398,7 +402,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${surefire.args}</argLine>
+            <argLine>${surefire.args} -Dmoldau.sample=${moldau.sample}</argLine>
             <!-- No test, and no node that a test starts, may ask a cloud's real metadata service. -->
             <environmentVariables><AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED></environmentVariables>
             <properties>
@@ -414,6 +418,14 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- There is no toolchain then, and the `java` on the PATH may be older. -->
+      <id>maven-runs-on-jdk-25</id>
+      <activation><jdk>[25,)</jdk></activation>
+      <properties>
+        <java.program>${java.home}/bin/java</java.program>
+      </properties>
+    </profile>
     <profile>
       <!-- With its counterpart in node/plugins, this spares ./moldau a build of its own. -->
       <id>launcher</id>
@@ -494,7 +506,8 @@
       <!-- mvn -Plong verify: what mvn verify leaves out, and nothing else. -->
       <id>long</id>
       <properties>
-        <groups>long</groups>
+        <groups>long | sampled</groups>
+        <moldau.sample>false</moldau.sample>
         <excludedGroups/>
       </properties>
     </profile>
@@ -515,7 +528,7 @@
                 <goals><goal>exec</goal></goals>
                 <configuration>
                   <skip>${older.java.skip}</skip>
-                  <executable>java</executable>
+                  <executable>${java.program}</executable>
                   <classpathScope>test</classpathScope>
                   <arguments>
                     <argument>-XX:TieredStopAtLevel=1</argument>
@@ -566,6 +579,7 @@
       <activation><property><name>test</name></property></activation>
       <properties>
         <excludedGroups/>
+        <moldau.sample>false</moldau.sample>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <test.minutes>600</test.minutes>
       </properties>
@@ -650,7 +664,7 @@
                 <goals><goal>exec</goal></goals>
                 <configuration>
                   <skip>${fuzz.skip}</skip>
-                  <executable>java</executable>
+                  <executable>${java.program}</executable>
                   <classpathScope>test</classpathScope>
                   <workingDirectory>${project.build.directory}</workingDirectory>
                   <arguments>

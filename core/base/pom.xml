@@ -72,7 +72,7 @@
                 <phase>pre-integration-test</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.program}</executable>
                   <classpathScope>compile</classpathScope>
                   <arguments>
                     <argument>-XX:TieredStopAtLevel=1</argument>

@@ -41,7 +41,7 @@
               <id>rename</id>
               <goals><goal>exec</goal></goals>
               <configuration>
-                <executable>java</executable>
+                <executable>${java.program}</executable>
                 <classpathScope>compile</classpathScope>
                 <arguments>
                   <argument>-XX:TieredStopAtLevel=1</argument>
@@ -84,7 +84,7 @@
                 <goals><goal>exec</goal></goals>
                 <configuration>
                   <skip>${maven.source.skip}</skip>
-                  <executable>java</executable>
+                  <executable>${java.program}</executable>
                   <classpathScope>compile</classpathScope>
                   <arguments>
                     <argument>-XX:TieredStopAtLevel=1</argument>
