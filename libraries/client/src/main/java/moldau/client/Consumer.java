@@ -404,6 +404,16 @@ public final class Consumer implements AutoCloseable {
         return isKnown ? Math.max(0, reading.endOffset - reading.position()) : -1;
     }
 
+    /// Makes a later [#poll] find out the [#lag] if that is unknown, even if the partition is paused.
+    public void requestLag(TopicPartition partition) {
+        fetching.wantEnd(partition);
+    }
+
+    /// Makes [#lag] count up to these end offsets, until a fetch brings newer ones.
+    public void updateLag(Map<TopicPartition, Long> endOffsets) {
+        endOffsets.forEach(fetching::learnEnd);
+    }
+
     /// Fetches the first offset of each partition.
     public Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> partitions) {
         return offsets(partitions, Admin.EARLIEST);

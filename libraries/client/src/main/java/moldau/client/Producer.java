@@ -48,10 +48,11 @@ public final class Producer implements AutoCloseable {
         return new Producer(ProducerEngine.open(ProducerEngine.Face.PLAIN, lent, checked, SendObserver.NOBODY));
     }
 
-    /// Opens a producer in the caller's [World] that records metrics. Streams uses this.
+    /// Opens a producer in the caller's [World] that records metrics, and waits up to `max.block.ms` for brokers that
+    /// refuse connections. Streams uses this.
     public static Producer open(World lent, Map<String, String> settings, ProducerMetrics metrics) {
         Settings checked = Settings.parse(ProducerSettings.TABLE, settings).orThrow();
-        ProducerEngine engine = ProducerEngine.open(ProducerEngine.Face.PLAIN, lent, checked, metrics);
+        ProducerEngine engine = ProducerEngine.open(ProducerEngine.Face.STREAMS, lent, checked, metrics);
         metrics.watch(engine, checked.get(ProducerSettings.BUFFER_MEMORY));
         return new Producer(engine);
     }

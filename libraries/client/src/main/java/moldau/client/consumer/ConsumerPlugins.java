@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import moldau.client.common.ClusterResource;
 import moldau.client.common.ClusterResourceListener;
+import moldau.client.common.Configurable;
 import moldau.client.common.KafkaException;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.config.ConnectionSettings;
@@ -62,6 +63,7 @@ final class ConsumerPlugins<K, V> implements AutoCloseable {
     private <T> Deserializer<T> deserializer(Given given, Deserializer<T> made, String setting, boolean isKey) {
         Deserializer<T> deserializer = made != null ? made : given.one(setting, Deserializer.class);
         opened.add(deserializer);
+        if (made == null && deserializer instanceof Configurable also) also.configure(given.values());
         if (made == null) deserializer.configure(given.values(), isKey);
         return registry.monitor(deserializer, setting);
     }

@@ -56,7 +56,7 @@ public class ConsumerRecords<K, V> implements Iterable<ConsumerRecord<K, V>> {
     }
 
     public Set<TopicPartition> partitions() {
-        return Set.copyOf(records.keySet());
+        return Collections.unmodifiableSet(records.keySet());
     }
 
     @Override

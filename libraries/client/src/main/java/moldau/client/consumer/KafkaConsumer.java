@@ -39,6 +39,8 @@ import moldau.client.engine.metrics.TelemetryPush;
 ///     while (true) for (var each : consumer.poll(Duration.ofSeconds(1))) ...
 /// }
 /// ```
+///
+/// No public method calls another, so a subclass that overrides several overloads sees each call once.
 public class KafkaConsumer<K, V> implements Consumer<K, V> {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(30);
 
@@ -47,6 +49,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     private final ConsumerMetrics metrics;
     private final TelemetryPush telemetry;
     private final String groupId;
+    private final boolean isClassic;
     private final Duration timeout;
     private final Patience patience = new Patience();
     private final SoleUser user = new SoleUser();
@@ -83,6 +86,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
             throw new InvalidConfigurationException(
                     "enable.auto.commit=true needs a group to commit for: set group.id, or leave it out.");
         }
+        this.isClassic = given.get(ConsumerSettings.GROUP_PROTOCOL).equalsIgnoreCase("classic");
         this.timeout = Duration.ofMillis(given.get(ConsumerSettings.DEFAULT_API_TIMEOUT_MS));
         this.plugins = new ConsumerPlugins<>(given, keyDeserializer, valueDeserializer);
         try {
@@ -157,7 +161,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     /// Subscribes to the topics that match a regular expression. The broker does the matching.
     ///
-    /// @throws IllegalArgumentException unless `group.protocol` is `consumer`
+    /// @throws UnsupportedOperationException unless `group.protocol` is `consumer`
     @Override
     public void subscribe(SubscriptionPattern pattern) {
         subscribe(pattern, (RebalanceListener) null);
@@ -170,6 +174,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     }
 
     private void subscribe(SubscriptionPattern pattern, RebalanceListener listener) {
+        if (isClassic) throw new UnsupportedOperationException("A SubscriptionPattern needs group.protocol=consumer.");
         Selection.checkPattern(pattern == null ? null : pattern.pattern());
         user.run(() -> selection.matching(pattern.pattern(), listener));
     }
@@ -227,11 +232,15 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void commitSync() {
-        commitSync(timeout);
+        commitPositions(timeout);
     }
 
     @Override
     public void commitSync(Duration timeout) {
+        commitPositions(timeout);
+    }
+
+    private void commitPositions(Duration timeout) {
         user.run(() -> {
             selection.needGroup();
             committing.now(engine.positions(), timeout);
@@ -240,7 +249,7 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets) {
-        commitSync(offsets, timeout);
+        commitOffsets(offsets, timeout);
     }
 
     /// Commits offsets, and waits for the result. Each offset is that of the next record to read.
@@ -248,6 +257,10 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
     /// @throws CommitFailedException if this consumer is no longer a member of its group
     @Override
     public void commitSync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
+        commitOffsets(offsets, timeout);
+    }
+
+    private void commitOffsets(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
         user.run(() -> {
             selection.needGroup();
             committing.now(Map.copyOf(offsets), timeout);
@@ -256,11 +269,15 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void commitAsync() {
-        commitAsync(null);
+        commitPositionsLater(null);
     }
 
     @Override
     public void commitAsync(OffsetCommitCallback callback) {
+        commitPositionsLater(callback);
+    }
+
+    private void commitPositionsLater(OffsetCommitCallback callback) {
         user.run(() -> {
             selection.needGroup();
             committing.later(engine.positions(), callback);
@@ -312,22 +329,30 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public long position(TopicPartition partition) {
-        return position(partition, timeout);
+        return awaitPosition(partition, timeout);
     }
 
     @Override
     public long position(TopicPartition partition, Duration timeout) {
+        return awaitPosition(partition, timeout);
+    }
+
+    private long awaitPosition(TopicPartition partition, Duration timeout) {
         return user.use(() -> engine.position(partition, Patience.limited(timeout)));
     }
 
     @Override
     public Map<TopicPartition, OffsetAndMetadata> committed(Set<TopicPartition> partitions) {
-        return committed(partitions, timeout);
+        return fetchCommitted(partitions, timeout);
     }
 
     /// Fetches the group's committed offsets. A partition without one maps to null.
     @Override
     public Map<TopicPartition, OffsetAndMetadata> committed(Set<TopicPartition> partitions, Duration timeout) {
+        return fetchCommitted(partitions, timeout);
+    }
+
+    private Map<TopicPartition, OffsetAndMetadata> fetchCommitted(Set<TopicPartition> partitions, Duration timeout) {
         return user.use(() -> {
             selection.needGroup();
             long begunNanos = System.nanoTime();
@@ -366,21 +391,29 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public List<PartitionInfo> partitionsFor(String topic) {
-        return partitionsFor(topic, timeout);
+        return fetchPartitions(topic, timeout);
     }
 
     @Override
     public List<PartitionInfo> partitionsFor(String topic, Duration timeout) {
+        return fetchPartitions(topic, timeout);
+    }
+
+    private List<PartitionInfo> fetchPartitions(String topic, Duration timeout) {
         return user.use(() -> questions.partitions(topic, timeout));
     }
 
     @Override
     public Map<String, List<PartitionInfo>> listTopics() {
-        return listTopics(timeout);
+        return fetchTopics(timeout);
     }
 
     @Override
     public Map<String, List<PartitionInfo>> listTopics(Duration timeout) {
+        return fetchTopics(timeout);
+    }
+
+    private Map<String, List<PartitionInfo>> fetchTopics(Duration timeout) {
         Cluster cluster = user.use(() -> questions.topics(timeout));
         var all = new TreeMap<String, List<PartitionInfo>>();
         for (String each : cluster.topics()) all.put(each, cluster.partitionsForTopic(each));
@@ -404,13 +437,18 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(Map<TopicPartition, Long> timestampsToSearch) {
-        return offsetsForTimes(timestampsToSearch, timeout);
+        return fetchOffsets(timestampsToSearch, timeout);
     }
 
     /// Finds the first record at or after the given time in each partition. A partition without such a record maps to
     /// null.
     @Override
     public Map<TopicPartition, OffsetAndTimestamp> offsetsForTimes(
+            Map<TopicPartition, Long> timestampsToSearch, Duration timeout) {
+        return fetchOffsets(timestampsToSearch, timeout);
+    }
+
+    private Map<TopicPartition, OffsetAndTimestamp> fetchOffsets(
             Map<TopicPartition, Long> timestampsToSearch, Duration timeout) {
         timestampsToSearch.forEach((partition, timestamp) -> {
             if (timestamp < 0) {
@@ -423,27 +461,42 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> partitions) {
-        return beginningOffsets(partitions, timeout);
+        return fetchStarts(partitions, timeout);
     }
 
     @Override
     public Map<TopicPartition, Long> beginningOffsets(Collection<TopicPartition> partitions, Duration timeout) {
+        return fetchStarts(partitions, timeout);
+    }
+
+    private Map<TopicPartition, Long> fetchStarts(Collection<TopicPartition> partitions, Duration timeout) {
         return user.use(() -> questions.edges(partitions, Admin.EARLIEST, timeout));
     }
 
     @Override
     public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions) {
-        return endOffsets(partitions, timeout);
+        return fetchEnds(partitions, timeout);
     }
 
     @Override
     public Map<TopicPartition, Long> endOffsets(Collection<TopicPartition> partitions, Duration timeout) {
-        return user.use(() -> questions.edges(partitions, Admin.LATEST, timeout));
+        return fetchEnds(partitions, timeout);
+    }
+
+    private Map<TopicPartition, Long> fetchEnds(Collection<TopicPartition> partitions, Duration timeout) {
+        return user.use(() -> {
+            Map<TopicPartition, Long> ends = questions.edges(partitions, Admin.LATEST, timeout);
+            engine.updateLag(ends);
+            return ends;
+        });
     }
 
     @Override
     public OptionalLong currentLag(TopicPartition topicPartition) {
-        long lag = user.use(() -> engine.lag(topicPartition));
+        long lag = user.use(() -> {
+            engine.requestLag(topicPartition);
+            return engine.lag(topicPartition);
+        });
         return lag < 0 ? OptionalLong.empty() : OptionalLong.of(lag);
     }
 
@@ -457,17 +510,22 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void enforceRebalance() {
-        enforceRebalance(null);
+        rejoin();
     }
 
     /// Triggers a rebalance at the next [#poll].
     @Override
     public void enforceRebalance(String reason) {
+        rejoin();
+    }
+
+    private void rejoin() {
+        if (!isClassic && user.isClosed()) return;
         user.run(() -> {
-            if (!selection.isByGroup()) {
-                throw new IllegalStateException("Only a member of a group can ask for a rebalance: subscribe first.");
+            if (isClassic && groupId.isEmpty()) {
+                throw new IllegalStateException("Only a member of a group can ask for a rebalance: set group.id.");
             }
-            engine.rejoin();
+            if (selection.isByGroup()) engine.rejoin();
         });
     }
 
@@ -481,18 +539,22 @@ public class KafkaConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void close() {
-        close(CLOSE_TIMEOUT);
+        shutDown(CloseOptions.timeout(CLOSE_TIMEOUT));
     }
 
     @Override
     public void close(Duration timeout) {
-        close(CloseOptions.timeout(timeout));
+        shutDown(CloseOptions.timeout(timeout));
     }
 
     /// Closes the consumer. It makes the automatic commit if that is on, calls the listener, and leaves the group
     /// unless the options say otherwise. [#wakeup] does not affect this method or the code that it calls.
     @Override
     public void close(CloseOptions option) {
+        shutDown(option);
+    }
+
+    private void shutDown(CloseOptions option) {
         if (user.isClosed()) return;
         Duration limited = Patience.limited(option.timeout().orElse(CLOSE_TIMEOUT));
         user.run(() -> {

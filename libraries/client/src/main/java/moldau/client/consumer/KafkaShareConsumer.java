@@ -146,7 +146,8 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public void acknowledge(ConsumerRecord<K, V> record) {
-        acknowledge(record, AcknowledgeType.ACCEPT);
+        acknowledge(new TopicPartition(record.topic(), record.partition()), record.offset(), true,
+                AcknowledgeType.ACCEPT);
     }
 
     @Override
@@ -175,11 +176,15 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public Map<TopicIdPartition, Optional<KafkaException>> commitSync() {
-        return commitSync(timeout);
+        return commitWithin(timeout);
     }
 
     @Override
     public Map<TopicIdPartition, Optional<KafkaException>> commitSync(Duration timeout) {
+        return commitWithin(timeout);
+    }
+
+    private Map<TopicIdPartition, Optional<KafkaException>> commitWithin(Duration timeout) {
         Duration limited = Patience.limited(timeout);
         return use(() -> {
             callBack();
@@ -252,11 +257,15 @@ public class KafkaShareConsumer<K, V> implements ShareConsumer<K, V> {
 
     @Override
     public void close() {
-        close(CLOSE_TIMEOUT);
+        shutDown(CLOSE_TIMEOUT);
     }
 
     @Override
     public void close(Duration timeout) {
+        shutDown(timeout);
+    }
+
+    private void shutDown(Duration timeout) {
         Duration limited = Patience.limited(timeout);
         // A callback is refused also when it is closing that calls it.
         if (user.isClosed() && !isCallingBack) return;

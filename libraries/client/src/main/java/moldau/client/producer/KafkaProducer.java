@@ -20,6 +20,7 @@ import moldau.client.Unreachable;
 import moldau.client.common.Cluster;
 import moldau.client.common.ClusterResource;
 import moldau.client.common.ClusterResourceListener;
+import moldau.client.common.Configurable;
 import moldau.client.common.KafkaException;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
@@ -165,6 +166,7 @@ public class KafkaProducer<K, V> implements Producer<K, V> {
         @SuppressWarnings("unchecked")
         Serializer<T> serializer = ready != null ? ready : (Serializer<T>) given.one(setting, Serializer.class);
         parts.push(serializer);
+        if (ready == null && serializer instanceof Configurable also) also.configure(given.values());
         if (ready == null) serializer.configure(given.values(), setting.equals(KEY_SERIALIZER));
         return plug(serializer, setting);
     }

@@ -2,6 +2,7 @@ package moldau.client.consumer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import moldau.base.sim.Universe;
@@ -27,5 +28,15 @@ class TakenTest {
 
         assertEquals(2, records.count());
         assertEquals(Map.of(kept, new OffsetAndMetadata(5)), records.nextOffsets());
+    }
+
+    @Test
+    void partitionsComeInTheOrderOfTheRecords() {
+        var polled = new LinkedHashMap<TopicPartition, List<ConsumerRecord<String, String>>>();
+        for (int i = 20; i > 0; i--) {
+            polled.put(new TopicPartition("t", i), List.of(new ConsumerRecord<>("t", i, 0, "k", "v")));
+        }
+
+        assertEquals(List.copyOf(polled.keySet()), List.copyOf(new ConsumerRecords<>(polled, Map.of()).partitions()));
     }
 }

@@ -66,6 +66,7 @@ public final class RecordFetcher {
     private final String reset;
     private final TruncationCheck truncation;
     private final StartLookup starts;
+    private final EndLookup ends;
     private final SearchPace pace;
     private final TreeMap<TopicPartition, ReadPosition> readings = new TreeMap<>();
     /// A copy for other threads.
@@ -96,6 +97,7 @@ public final class RecordFetcher {
         this.reset = settings.get(ConsumerSettings.AUTO_OFFSET_RESET);
         this.truncation = new TruncationCheck(context, this, !reset.equals("none"));
         this.starts = new StartLookup(context, this);
+        this.ends = new EndLookup(context, this);
         this.pace = new SearchPace(links);
         this.bounded = handedOut instanceof HandedOut.AsRecords<?>(BoundedShape<?> shape)
                 ? new BoundedFetching(shape, readings.values(), links.random()) : null;
@@ -297,6 +299,16 @@ public final class RecordFetcher {
         return true;
     }
 
+    /// Has the next [#ask] look up where a partition ends, unless that is known.
+    public void wantEnd(TopicPartition partition) {
+        ends.want(reading(partition));
+    }
+
+    /// Takes the end offset of a partition, which need not be assigned.
+    public void learnEnd(TopicPartition partition, long offset) {
+        if (readings.get(partition) instanceof ReadPosition reading) reading.endOffset = offset;
+    }
+
     /// Asks for what is missing: positions, leaders, records.
     public void ask() {
         long nowMs = links.nowMs();
@@ -332,6 +344,7 @@ public final class RecordFetcher {
         }
         if (!unknown.isEmpty()) askPicture(unknown);
         lookUps.forEach(starts::ask);
+        ends.ask();
         doubts.forEach(truncation::ask);
         if (bounded == null || bounded.drain()) fetches.forEach(this::fetch);
     }

@@ -28,10 +28,12 @@ import org.slf4j.LoggerFactory;
 public final class ProducerEngine {
     private static final Logger LOG = LoggerFactory.getLogger(ProducerEngine.class);
 
-    /// Whose ways are kept where the two differ.
+    /// Whose ways are kept where they differ.
     public enum Face {
         /// A transaction begins with its first record. What is not there is told at once.
         PLAIN,
+        /// A transaction begins with its first record. Brokers and partitions are waited for.
+        STREAMS,
         /// A transaction is begun by a call. Brokers and partitions are waited for.
         KAFKA
     }
@@ -57,11 +59,11 @@ public final class ProducerEngine {
         this.observer = observer;
         this.leaders = new Leaders(links, true);
         this.inUse = new TopicsInUse(links, leaders, settings);
-        this.topics = new TopicLookup(links, leaders, inUse, limits.blockMs(), face == Face.KAFKA, observer);
+        this.topics = new TopicLookup(links, leaders, inUse, limits.blockMs(), face != Face.PLAIN, observer);
         this.gathered = new Accumulator(limits,
                 new Partitioning(settings, leaders::rack, links.random(), links::nowNanos), links::nowNanos);
         this.machine = limits.transactionalId() == null ? null
-                : new TransactionMachine(limits.transactionalId(), face == Face.PLAIN);
+                : new TransactionMachine(limits.transactionalId(), face != Face.KAFKA);
         this.sender = new BatchSender(links, leaders, limits, gathered, machine, observer);
         links.failure().onFailure(this::abandon);
         // A broker that refuses a write with acks=0 can only close the connection, when nothing waits for an answer.
@@ -122,7 +124,7 @@ public final class ProducerEngine {
     /// @throws IllegalStateException if it is not the time for records
     public long admit() {
         checkOpen();
-        return machine == null ? 0 : sender.transactions.admit(face == Face.PLAIN);
+        return machine == null ? 0 : sender.transactions.admit(face != Face.KAFKA);
     }
 
     /// A record is not appended, and the program will hear of that by its future or callback only.
