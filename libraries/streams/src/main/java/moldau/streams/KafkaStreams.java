@@ -201,8 +201,8 @@ public class KafkaStreams implements AutoCloseable {
     /// @deprecated Use [#close(moldau.streams.CloseOptions)].
     @Deprecated
     public boolean close(CloseOptions options) {
-        return engine.close(checked(options.timeout),
-                options.leavesGroup ? GroupMembershipOperation.LEAVE_GROUP : GroupMembershipOperation.DEFAULT);
+        return close(moldau.streams.CloseOptions.timeout(checked(options.timeout)).withGroupMembershipOperation(
+                options.leavesGroup ? GroupMembershipOperation.LEAVE_GROUP : GroupMembershipOperation.DEFAULT));
     }
 
     private static Duration checked(Duration timeout) {
@@ -285,6 +285,8 @@ public class KafkaStreams implements AutoCloseable {
     }
 
     /// Finds the instance that has a key of a store. Only instances with an `application.server` can be found.
+    ///
+    /// @return this instance for a global store, and null if the topology has no such store
     public <K> KeyQueryMetadata queryMetadataForKey(String storeName, K key, Serializer<K> keySerializer) {
         return queryMetadataForKey(storeName, key, new RecordHeaders(), keySerializer);
     }

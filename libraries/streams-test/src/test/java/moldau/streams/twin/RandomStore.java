@@ -6,6 +6,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Properties;
 import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.Serde;
@@ -46,17 +48,24 @@ public final class RandomStore implements Function<Long, List<String>> {
 
     private List<String> said;
     private boolean duplicates;
+    /// Whether open iterators must show writes to other entries alike. See "a store is written" in `differences.md`.
+    private boolean writesAhead;
     private Random random;
     private long now;
+    private int requeued;
 
     @Override
     public List<String> apply(Long seed) {
-        random = new Random(seed);
+        random = new Random(new SplittableRandom(seed).nextLong());
         said = new ArrayList<>();
         now = 100_000;
+        requeued = 10_000;
         Kind kind = Kind.values()[(int) (seed % Kind.values().length)];
-        StoreBuilder<?> store = store(kind, random.nextBoolean());
-        if (kind.canWait() && random.nextBoolean()) store.withCachingEnabled();
+        boolean disk = random.nextBoolean();
+        boolean cached = kind.canWait() && random.nextBoolean();
+        StoreBuilder<?> store = store(kind, disk);
+        if (cached) store.withCachingEnabled();
+        writesAhead = !cached && kind.canWait() && (disk || kind == Kind.VALUES || kind == Kind.TIMESTAMPED);
         Topology topology = new Topology();
         topology.addSource("source", new StringDeserializer(), new StringDeserializer(), "in");
         topology.addProcessor("play", () -> new Player(kind), "source");
@@ -66,7 +75,7 @@ public final class RandomStore implements Function<Long, List<String>> {
         config.put(StreamsConfig.STATE_DIR_CONFIG, System.getProperty("java.io.tmpdir")
                 + "/random-store-" + ProcessHandle.current().pid() + "-"
                 + Topology.class.getName().hashCode());
-        said.add(kind.toString());
+        said.add(kind + (disk ? " on disk" : "") + (cached ? " with a cache" : ""));
         duplicates = kind == Kind.DUPLICATES;
         try (TopologyTestDriver driver = new TopologyTestDriver(topology, config)) {
             TestInputTopic<String, String> in = driver.createInputTopic(
@@ -186,8 +195,11 @@ public final class RandomStore implements Function<Long, List<String>> {
     }
 
     private <V> void values(KeyValueStore<String, V> store, V value) {
-        switch (random.nextInt(9)) {
+        switch (random.nextInt(12)) {
             case 0, 1, 2 -> store.put(key(), value);
+            case 9 -> walk("writing", store.all(), at -> store.put(writesAhead ? key() : at, value));
+            case 10 -> walk("writing back", store.reverseAll(), at -> store.put(writesAhead ? key() : at, value));
+            case 11 -> walk("requeueing", store.all(), at -> store.putIfAbsent("z" + ++requeued, store.delete(at)));
             case 3 -> said.add("delete " + store.delete(key()));
             case 4 -> said.add("ifAbsent " + store.putIfAbsent(key(), value));
             case 5 -> said.add("get " + store.get(key()));
@@ -198,20 +210,31 @@ public final class RandomStore implements Function<Long, List<String>> {
     }
 
     private void all(String what, KeyValueIterator<?, ?> found) {
+        walk(what, found, _ -> { });
+    }
+
+    /// @param write changes the store after each entry, while the iterator is open
+    private <K> void walk(String what, KeyValueIterator<K, ?> found, Consumer<K> write) {
         StringBuilder text = new StringBuilder(what);
         try (found) {
-            while (found.hasNext()) {
-                KeyValue<?, ?> next = found.next();
+            for (int count = 0; found.hasNext(); count++) {
+                if (count > 100 * STEPS) throw new AssertionError(what + " does not end");
+                KeyValue<K, ?> next = found.next();
                 // Apache's caches show deleted entries backwards.
-                if (next.value != null) text.append(' ').append(next);
+                if (next.value == null) continue;
+                text.append(' ').append(next);
+                write.accept(next.key);
             }
         }
         said.add(text.toString());
     }
 
     private <V> void windows(WindowStore<String, V> store, V value) {
-        switch (random.nextInt(9)) {
+        switch (random.nextInt(10)) {
             case 0, 1, 2, 3 -> store.put(key(), value, time());
+            case 9 -> walk("writing", store.fetchAll(time(), now), at -> {
+                if (!duplicates) store.put(writesAhead ? key() : at.key(), value, at.window().start());
+            });
             // Of several values at one time, none is the one.
             case 4 -> said.add("fetch " + (duplicates ? "" : store.fetch(key(), time())));
             case 5 -> all("one", store.fetch(key(), time(), now));
@@ -223,7 +246,9 @@ public final class RandomStore implements Function<Long, List<String>> {
 
     private void sessions(SessionStore<String, String> store, String value) {
         long start = time();
-        switch (random.nextInt(8)) {
+        switch (random.nextInt(9)) {
+            case 8 -> walk("writing", store.findSessions("a", "c", start, now),
+                    at -> store.put(writesAhead ? new Windowed<>(key(), at.window()) : at, value));
             case 0, 1, 2, 3 -> store.put(new Windowed<>(key(),
                     new SessionWindow(start, start + random.nextInt(3) * 5_000L)), value);
             case 4 -> all("find", store.findSessions(key(), start, now));

@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 
 /// Stores answer as those of Apache Kafka Streams do, and log the same bytes.
 class RandomStoreTest {
-    /// One of each kind; more with `-Dstores.to=...`.
-    private static final long SEEDS = 9;
+    /// Two of each kind; more with `-Dstores.to=...`.
+    private static final long SEEDS = 18;
 
     @Test
     void storesAnswerAlike() throws Exception {

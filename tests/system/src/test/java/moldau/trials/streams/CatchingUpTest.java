@@ -80,7 +80,7 @@ class CatchingUpTest {
 
             @Override
             public void init(ProcessorContext<String, String> context) {
-                assertTrue(context.recordMetadata().isEmpty());
+                assertEquals(-1, context.recordMetadata().orElseThrow().offset());
                 context.schedule(Duration.ofMinutes(1), PunctuationType.STREAM_TIME, now -> {
                     long offset = context.recordMetadata().orElseThrow().offset();
                     if (now > 0) context.forward(new Record<>("offset " + offset, "" + readings, now));

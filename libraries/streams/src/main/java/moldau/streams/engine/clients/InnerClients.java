@@ -122,6 +122,11 @@ public final class InnerClients {
         return isPlain(its) ? plain(its) : new SuppliedTaskConsumer(supplier.getRestoreConsumer(copy(its)), null);
     }
 
+    /// Looks at the last records of changelogs. It sees them as the restore consumer would.
+    public TaskConsumer tailConsumer(String thread) {
+        return restoreConsumer(thread + "-tail");
+    }
+
     public TaskConsumer globalConsumer(String instance) {
         Given its = reader(config.getGlobalConsumerConfigs(instance), StreamsConfig.GLOBAL_CONSUMER_PREFIX);
         return isPlain(its) ? plain(its) : new SuppliedTaskConsumer(supplier.getGlobalConsumer(copy(its)), null);

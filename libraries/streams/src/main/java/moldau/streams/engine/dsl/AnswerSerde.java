@@ -2,6 +2,7 @@ package moldau.streams.engine.dsl;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
@@ -19,8 +20,8 @@ final class AnswerSerde<V> implements Serde<Reference.Answer<V>>, TakesDefaults 
 
     @Override
     @SuppressWarnings("unchecked")
-    public void defaults(Serde<?> defaultKeySerde, Serde<?> defaultValueSerde) {
-        serde = serde == null ? (Serde<V>) defaultValueSerde : serde;
+    public void defaults(Supplier<Serde<?>> defaultKeySerde, Supplier<Serde<?>> defaultValueSerde) {
+        serde = serde == null ? (Serde<V>) defaultValueSerde.get() : serde;
     }
 
     @Override

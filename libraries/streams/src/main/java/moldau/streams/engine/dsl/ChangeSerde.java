@@ -2,6 +2,7 @@ package moldau.streams.engine.dsl;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import moldau.client.common.errors.SerializationException;
 import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Deserializer;
@@ -28,8 +29,8 @@ final class ChangeSerde<V> implements Serde<Change<V>>, TakesDefaults {
 
     @Override
     @SuppressWarnings("unchecked")
-    public void defaults(Serde<?> keySerde, Serde<?> valueSerde) {
-        serde = serde == null ? (Serde<V>) valueSerde : serde;
+    public void defaults(Supplier<Serde<?>> keySerde, Supplier<Serde<?>> valueSerde) {
+        serde = serde == null ? (Serde<V>) valueSerde.get() : serde;
     }
 
     @Override

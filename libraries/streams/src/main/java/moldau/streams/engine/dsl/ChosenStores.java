@@ -4,6 +4,7 @@ import java.time.Duration;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.DslStoreFormat;
+import moldau.streams.engine.store.StoreBuild;
 import moldau.streams.kstream.EmitStrategy;
 import moldau.streams.kstream.Materialized;
 import moldau.streams.processor.StateStore;
@@ -75,10 +76,10 @@ final class ChosenStores {
                         Duration.ofMillis(retentionMs), Duration.ofMillis(windowing.sizeMs), false,
                         windowing.emitStrategy, windowing.isSliding, settings.format()));
             }
-            return hasHeaders(supplier, settings)
+            return StoreBuild.searchableByTime(hasHeaders(supplier, settings)
                     ? Stores.timestampedWindowStoreWithHeadersBuilder(
                             supplier, keySerde, valueSerde)
-                    : Stores.timestampedWindowStoreBuilder(supplier, keySerde, valueSerde);
+                    : Stores.timestampedWindowStoreBuilder(supplier, keySerde, valueSerde), supplier);
         }).withSpareMs(spareMs(asked, retentionMs, windowing));
     }
 

@@ -2,6 +2,7 @@ package moldau.streams.engine.dsl;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import moldau.client.common.errors.SerializationException;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
@@ -33,8 +34,8 @@ final class ReferenceSerde<K> implements Serde<Reference<K>>, TakesDefaults {
 
     @Override
     @SuppressWarnings("unchecked")
-    public void defaults(Serde<?> defaultKeySerde, Serde<?> defaultValueSerde) {
-        keySerde = keySerde == null ? (Serde<K>) defaultKeySerde : keySerde;
+    public void defaults(Supplier<Serde<?>> defaultKeySerde, Supplier<Serde<?>> defaultValueSerde) {
+        keySerde = keySerde == null ? (Serde<K>) defaultKeySerde.get() : keySerde;
     }
 
     @Override

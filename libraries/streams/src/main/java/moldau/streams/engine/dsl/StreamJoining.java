@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import moldau.client.common.serialization.Serde;
 import moldau.streams.DslStoreFormat;
+import moldau.streams.engine.store.StoreBuild;
 import moldau.streams.engine.store.Times;
 import moldau.streams.errors.StreamsException;
 import moldau.streams.kstream.EmitStrategy;
@@ -116,12 +117,13 @@ record StreamJoining<K, V1, V2, VOut>(
             check(given);
         }
         Duration retention = Duration.ofMillis(retentionMs());
-        return new ChosenStore(given != null ? given.name() : name, logging(), false, settings ->
-                Stores.windowStoreBuilder(given != null ? given
-                        : suppliers(settings).windowStore(new DslWindowParams(name, retention,
-                                Duration.ofMillis(windows.size()), true,
-                                EmitStrategy.onWindowUpdate(), false, DslStoreFormat.PLAIN)),
-                        keySerde, valueSerde));
+        return new ChosenStore(given != null ? given.name() : name, logging(), false, settings -> {
+            WindowBytesStoreSupplier supplier = given != null ? given
+                    : suppliers(settings).windowStore(new DslWindowParams(name, retention,
+                            Duration.ofMillis(windows.size()), true,
+                            EmitStrategy.onWindowUpdate(), false, DslStoreFormat.PLAIN));
+            return StoreBuild.searchableByTime(Stores.windowStoreBuilder(supplier, keySerde, valueSerde), supplier);
+        });
     }
 
     private long retentionMs() {

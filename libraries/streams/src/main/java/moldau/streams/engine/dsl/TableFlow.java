@@ -22,16 +22,48 @@ import moldau.streams.kstream.TableJoined;
 import moldau.streams.kstream.ValueJoiner;
 import moldau.streams.kstream.ValueMapperWithKey;
 import moldau.streams.kstream.ValueTransformerWithKeySupplier;
+import moldau.streams.kstream.internals.KTableImpl;
 import moldau.streams.kstream.internals.Suppression;
 import moldau.streams.processor.ConnectedStoreProvider;
 import moldau.streams.state.KeyValueStore;
 
 /// A table as programs handle it.
-///
-/// @param queryableStoreName null if the table cannot be queried
-/// @param rows what it is made of
-record TableFlow<K, V>(GraphPlace<K, V> at, String queryableStoreName, Rows<K, V> rows)
-        implements KTable<K, V> {
+final class TableFlow<K, V> extends KTableImpl<K, Object, V> {
+    private final GraphPlace<K, V> at;
+    private final String queryableStoreName;
+    private final Rows<K, V> rows;
+
+    /// @param queryableStoreName null if the table cannot be queried
+    /// @param rows what it is made of
+    TableFlow(GraphPlace<K, V> at, String queryableStoreName, Rows<K, V> rows) {
+        this.at = at;
+        this.queryableStoreName = queryableStoreName;
+        this.rows = rows;
+    }
+
+    GraphPlace<K, V> at() {
+        return at;
+    }
+
+    Rows<K, V> rows() {
+        return rows;
+    }
+
+    @Override
+    public String queryableStoreName() {
+        return queryableStoreName;
+    }
+
+    @Override
+    public Serde<K> keySerde() {
+        return at.keySerde();
+    }
+
+    @Override
+    public Serde<V> valueSerde() {
+        return at.valueSerde();
+    }
+
 
     String name() {
         return at.name();

@@ -2,6 +2,7 @@ package moldau.streams.engine.dsl;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.Supplier;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
 import moldau.client.common.serialization.Serializer;
@@ -20,8 +21,8 @@ final class UnmatchedKeySerde<K> implements Serde<Unmatched.Key<K>>, TakesDefaul
 
     @Override
     @SuppressWarnings("unchecked")
-    public void defaults(Serde<?> defaultKeySerde, Serde<?> defaultValueSerde) {
-        keySerde = keySerde == null ? (Serde<K>) defaultKeySerde : keySerde;
+    public void defaults(Supplier<Serde<?>> defaultKeySerde, Supplier<Serde<?>> defaultValueSerde) {
+        keySerde = keySerde == null ? (Serde<K>) defaultKeySerde.get() : keySerde;
     }
 
     @Override

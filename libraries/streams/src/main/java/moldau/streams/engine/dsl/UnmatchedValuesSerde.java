@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
@@ -29,9 +30,9 @@ final class UnmatchedValuesSerde<V1, V2>
 
     @Override
     @SuppressWarnings("unchecked")
-    public void defaults(Serde<?> defaultKeySerde, Serde<?> defaultValueSerde) {
-        leftSerde = leftSerde == null ? (Serde<V1>) defaultValueSerde : leftSerde;
-        rightSerde = rightSerde == null ? (Serde<V2>) defaultValueSerde : rightSerde;
+    public void defaults(Supplier<Serde<?>> defaultKeySerde, Supplier<Serde<?>> defaultValueSerde) {
+        leftSerde = leftSerde == null ? (Serde<V1>) defaultValueSerde.get() : leftSerde;
+        rightSerde = rightSerde == null ? (Serde<V2>) defaultValueSerde.get() : rightSerde;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package moldau.streams.engine.dsl;
 
+import java.util.function.Supplier;
 import moldau.client.common.header.Headers;
 import moldau.client.common.serialization.Deserializer;
 import moldau.client.common.serialization.Serde;
@@ -38,7 +39,7 @@ final class Wrapped {
         }
 
         @Override
-        public void defaults(Serde<?> keySerde, Serde<?> valueSerde) {
+        public void defaults(Supplier<Serde<?>> keySerde, Supplier<Serde<?>> valueSerde) {
             serde.defaults(keySerde, valueSerde);
         }
 
@@ -62,7 +63,7 @@ final class Wrapped {
         }
 
         @Override
-        public void defaults(Serde<?> keySerde, Serde<?> valueSerde) {
+        public void defaults(Supplier<Serde<?>> keySerde, Supplier<Serde<?>> valueSerde) {
             serde.defaults(keySerde, valueSerde);
         }
 

@@ -3,6 +3,7 @@ package moldau.streams.engine.group;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import moldau.streams.engine.group.SubTopologySpread.Tie;
 import moldau.streams.processor.TaskId;
 
 /// Which instance runs which task, and which keeps a copy of its state.
@@ -24,6 +26,7 @@ import moldau.streams.processor.TaskId;
 final class TaskPlacement {
     private final List<AssignableTask> stateful = new ArrayList<>();
     private final List<AssignableTask> stateless = new ArrayList<>();
+    private final Map<TaskId, AssignableTask> byId = new HashMap<>();
     private final List<Instance> all;
     /// Those that stay.
     private final List<Instance> instances;
@@ -35,6 +38,7 @@ final class TaskPlacement {
 
     TaskPlacement(Collection<AssignableTask> tasks, Collection<ThreadMember> members, AssignmentRules rules) {
         for (AssignableTask each : tasks) (each.isStateful() ? stateful : stateless).add(each);
+        for (AssignableTask each : tasks) byId.put(each.id(), each);
         stateful.sort(Comparator.comparing(AssignableTask::id));
         stateless.sort(Comparator.comparing(AssignableTask::id));
         Map<UUID, Instance> byProcess = new TreeMap<>();
@@ -114,16 +118,11 @@ final class TaskPlacement {
         Map<TaskId, Instance> wanted = new TreeMap<>();
         int[] counts = new int[shares.length];
         giveBack(wanted, counts, shares);
-        // Who has too many keeps some of each sub-topology, for their work differs.
-        Comparator<AssignableTask> byPartition = Comparator.comparingInt(each -> each.id().partition());
-        Comparator<AssignableTask> movingLast = Comparator.comparing(each -> destination(each) >= 0);
-        for (AssignableTask task : stateful.stream().sorted(movingLast.thenComparing(byPartition)).toList()) {
-            int holder = wanted.containsKey(task.id()) ? -1 : holder(task, counts, shares);
-            if (holder < 0) continue;
-            wanted.put(task.id(), instances.get(holder));
-            counts[holder]++;
-        }
-        keepDestinations(wanted, counts, shares);
+        keepHolders(task -> destination(task) < 0, wanted, counts, shares);
+        // These are between two threads, perhaps of one instance, so their move cannot be called off.
+        keepDestinations(task -> all.stream().noneMatch(each -> each.runs(task)), wanted, counts, shares);
+        keepHolders(task -> destination(task) >= 0, wanted, counts, shares);
+        keepDestinations(_ -> true, wanted, counts, shares);
         for (AssignableTask task : stateful) {
             if (wanted.containsKey(task.id())) continue;
             int least = -1;
@@ -134,7 +133,17 @@ final class TaskPlacement {
             wanted.put(task.id(), instances.get(least));
             counts[least]++;
         }
+        new SubTopologySpread<>(wanted, Instance::threads, this::tie).withoutMoreMoves();
         return wanted;
+    }
+
+    private Tie tie(Instance instance, TaskId id) {
+        AssignableTask task = byId.get(id);
+        if (instance.runs(task)) return Tie.RUNS;
+        if (!task.isStateful()) return Tie.NONE;
+        if (instance.expects(task) || instance.claims(task)) return Tie.FIXED;
+        if (!instance.hasState(task)) return Tie.NONE;
+        return lag(instance, task) <= rules.lagAcceptable() ? Tie.CAUGHT_UP : Tie.BEHIND;
     }
 
     /// Where tasks cannot be shared evenly, those get one more that have most; before all, one that had one more.
@@ -158,11 +167,24 @@ final class TaskPlacement {
                 .filter(index -> instances.get(index).expects(task)).findFirst().orElse(-1));
     }
 
+    /// Who has too many keeps some of each sub-topology, for their work differs.
+    private void keepHolders(Predicate<AssignableTask> which, Map<TaskId, Instance> wanted, int[] counts,
+            int[] shares) {
+        Comparator<AssignableTask> byPartition = Comparator.comparingInt(each -> each.id().partition());
+        for (AssignableTask task : stateful.stream().filter(which).sorted(byPartition).toList()) {
+            int holder = wanted.containsKey(task.id()) ? -1 : holder(task, counts, shares);
+            if (holder < 0) continue;
+            wanted.put(task.id(), instances.get(holder));
+            counts[holder]++;
+        }
+    }
+
     /// Another destination would have to copy the task's state from the beginning.
-    private void keepDestinations(Map<TaskId, Instance> wanted, int[] counts, int[] shares) {
+    private void keepDestinations(Predicate<AssignableTask> which, Map<TaskId, Instance> wanted, int[] counts,
+            int[] shares) {
         for (AssignableTask task : stateful) {
             int index = wanted.containsKey(task.id()) ? -1 : destination(task);
-            if (index < 0 || counts[index] >= shares[index]) continue;
+            if (index < 0 || counts[index] >= shares[index] || !which.test(task)) continue;
             wanted.put(task.id(), instances.get(index));
             counts[index]++;
         }
@@ -303,5 +325,16 @@ final class TaskPlacement {
             }
             least.active.add(task.id());
         }
+        spreadStateless();
+    }
+
+    private void spreadStateless() {
+        Map<TaskId, Instance> placed = new TreeMap<>();
+        for (Instance each : instances) {
+            for (TaskId id : each.active) if (!byId.get(id).isStateful()) placed.put(id, each);
+            each.active.removeIf(placed::containsKey);
+        }
+        new SubTopologySpread<>(placed, Instance::threads, this::tie).fully();
+        placed.forEach((id, instance) -> instance.active.add(id));
     }
 }

@@ -7,11 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import moldau.client.TopicPartition;
+import moldau.streams.engine.group.SubTopologySpread.Tie;
 import moldau.streams.processor.TaskId;
 
 /// Shares the tasks of each instance out among its threads, and keeps those back that another thread
@@ -64,6 +67,23 @@ final class ThreadPlacement {
         all.removeAll(stateful);
         spread(instance, all, its -> its.active);
         spread(instance, List.copyOf(instance.standby), its -> its.standby);
+        if (instance.leave != Directions.Leave.UNHEARD) return;
+        spreadSubTopologies(instance, stateful, SubTopologySpread::withoutMoreMoves);
+        spreadSubTopologies(instance, all, SubTopologySpread::fully);
+    }
+
+    private void spreadSubTopologies(Instance instance, List<TaskId> ids, Consumer<SubTopologySpread<?>> how) {
+        Map<TaskId, ThreadMember> placed = new TreeMap<>();
+        for (ThreadMember each : instance.members) {
+            for (TaskId id : ids) if (byMember.get(each.memberId()).active.remove(id)) placed.put(id, each);
+        }
+        how.accept(new SubTopologySpread<>(placed, _ -> 1, this::tie));
+        placed.forEach((id, member) -> byMember.get(member.memberId()).active.add(id));
+    }
+
+    private Tie tie(ThreadMember member, TaskId id) {
+        if (member.runs(tasks.get(id))) return Tie.RUNS;
+        return member.isReadyFor(tasks.get(id)) ? Tie.CAUGHT_UP : Tie.NONE;
     }
 
     private void spread(Instance instance, List<TaskId> ids, Function<MemberTasks, Set<TaskId>> kind) {

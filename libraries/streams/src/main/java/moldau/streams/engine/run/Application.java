@@ -48,7 +48,7 @@ final class Application implements AutoCloseable {
     private final HelperThreads helpers;
     private final Admin admin;
     private final InternalTopicSetup topics;
-    private final Hosts hosts = new Hosts();
+    private final Hosts hosts;
     private final OwnTasks ownTasks = new OwnTasks();
     private final GlobalStores globals;
     private final IdleState idleState;
@@ -72,6 +72,7 @@ final class Application implements AutoCloseable {
         this.id = config.getString(StreamsConfig.APPLICATION_ID_CONFIG);
         this.clientId = clientId;
         this.endpoint = endpoint;
+        this.hosts = new Hosts(endpoint);
         this.config = config;
         this.draft = draft;
         this.directory = directory;

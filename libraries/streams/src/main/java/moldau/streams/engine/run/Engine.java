@@ -46,6 +46,7 @@ import moldau.streams.engine.store.InstanceMemory;
 import moldau.streams.engine.task.Cleanup;
 import moldau.streams.engine.topology.SubTopology;
 import moldau.streams.engine.topology.TopologyPlan;
+import moldau.streams.errors.StreamsException;
 import moldau.streams.errors.StreamsNotStartedException;
 import moldau.streams.errors.StreamsStoppedException;
 import moldau.streams.errors.StreamsUncaughtExceptionHandler;
@@ -97,7 +98,8 @@ public final class Engine {
     private volatile InstanceQueries queries;
     private volatile Overview overview;
     private QueryEndpoint served;
-    private Thread cleaner;
+    /// Null until the stream threads have been started.
+    private volatile Thread cleaner;
     private volatile boolean isPaused;
     private volatile boolean isHandingOver;
     private volatile StreamsUncaughtExceptionHandler handler = _ -> StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
@@ -290,6 +292,8 @@ public final class Engine {
         try {
             while (!lifecycle.isOver()) {
                 Thread.sleep(Math.max(1_000, delayMs));
+                directory.noteUse();
+                if (!hasAllItsTasks()) continue;
                 directory.deleteUnused(delayMs, System.currentTimeMillis()).forEach(application.idleState()::taken);
                 application.snapshots().deleteUnwanted();
             }
@@ -298,6 +302,12 @@ public final class Engine {
         } catch (RuntimeException failure) {
             LOG.warn("The cleanup of unused state directories failed", failure);
         }
+    }
+
+    /// Only then does a task that is not open here belong to another instance. While the cluster is silent or the group
+    /// rebalances, any task may come back.
+    private synchronized boolean hasAllItsTasks() {
+        return lifecycle.state() == State.RUNNING && threads.values().stream().allMatch(TaskLoop::hasOpenedItsTasks);
     }
 
     /// What threads tell.
@@ -516,8 +526,8 @@ public final class Engine {
     }
 
     public Set<ThreadMetadata> threads() {
-        if (overview != null) return overview.threads(states());
-        return lifecycle.state() == State.CREATED ? Overview.unstarted(clientId, threadCount) : Set.of();
+        if (cleaner != null || !states.isEmpty()) return overview.threads(states());
+        return lifecycle.isOver() ? Set.of() : Overview.unstarted(clientId, threadCount);
     }
 
     public Map<MetricName, ? extends Metric> metrics() {
@@ -529,8 +539,14 @@ public final class Engine {
 
     /// By store and partition.
     public Map<String, Map<Integer, LagInfo>> lags() {
-        if (!lifecycle.isAlive()) return Map.of();
-        return overview.lags(states().keySet());
+        if (overview == null) return Map.of();
+        try {
+            return overview.lags(states().keySet());
+        } catch (StreamsException failure) {
+            // An instance that is closing gives up its stores and its connections.
+            if (lifecycle.isAlive()) throw failure;
+            return Map.of();
+        }
     }
 
     private List<OpenTask> shown() {

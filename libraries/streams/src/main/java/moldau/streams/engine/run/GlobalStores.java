@@ -11,11 +11,13 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
 import moldau.client.common.Metric;
 import moldau.client.common.MetricName;
 import moldau.client.common.errors.InterruptException;
+import moldau.client.common.errors.TimeoutException;
 import moldau.client.common.header.Headers;
 import moldau.streams.engine.clients.PolledRecords;
 import moldau.streams.engine.clients.TaskConsumer;
@@ -125,13 +127,18 @@ final class GlobalStores implements Runnable {
 
     /// @param failure null if the thread ends in order
     private void report(Throwable failure) {
-        if (failure == null) filled.complete(null);
+        boolean isCancelled = isEnding && !filled.isDone() && Refusals.isCausedBy(failure, TimeoutException.class);
+        if (failure == null || isCancelled) filled.complete(null);
         else if (filled.isDone()) failed.accept(Refusals.forProgram(failure));
         else HelperThreads.whenMemoryAllows(() -> filled.completeExceptionally(failure));
     }
 
+    private <T> T ask(String what, Supplier<T> call) {
+        return Outage.ofTasks(application).await(what + " of the global stores' topics", () -> isEnding, call);
+    }
+
     private void findInputs() {
-        Map<String, Integer> counts = application.topics().partitions();
+        Map<String, Integer> counts = ask("the partitions", application.topics()::partitions);
         for (TopologyPlan.GlobalTable each : plan.globalTables()) {
             String store = each.parts().store().name();
             Integer count = counts.get(each.topic());
@@ -202,11 +209,12 @@ final class GlobalStores implements Runnable {
         StoreAge age = opened.check(nowMs);
         unusedMs = age.uncheckedMs(nowMs);
         open();
-        Map<TopicPartition, Long> starts = application.admin().offsets(inputs.keySet(), Admin.EARLIEST);
-        Map<TopicPartition, Long> ends = reader.endOffsets(inputs.keySet());
-        Map<String, String> ids = ChangelogIds.now(application.admin(),
-                inputs.keySet().stream().map(TopicPartition::topic).distinct().toList());
-        String objection = objection(starts, ends, ids);
+        Map<TopicPartition, Long> starts =
+                ask("the start offsets", () -> application.admin().offsets(inputs.keySet(), Admin.EARLIEST));
+        Map<TopicPartition, Long> ends = ask("the end offsets", () -> reader.endOffsets(inputs.keySet()));
+        Map<String, String> ids = ask("the ids", () -> ChangelogIds.now(application.admin(),
+                inputs.keySet().stream().map(TopicPartition::topic).distinct().toList()));
+        String objection = ask("the settings", () -> objection(starts, ends, ids));
         if (objection != null) {
             LOG.warn("The global stores are restored from the beginning of their topics: {}", objection);
             task.closeAndWipe();
@@ -229,10 +237,11 @@ final class GlobalStores implements Runnable {
             for (PolledRecords each : read(reader)) {
                 TopicPartition input = each.partition();
                 if (counts.computeIfPresent(input, (_, count) -> count + each.records().size()) == null) continue;
-                listener.onBatchRestored(input, inputs.get(input), applied.get(input), each.records().size());
+                // For global stores, Kafka Streams reports the next offset to read.
+                listener.onBatchRestored(input, inputs.get(input), reader.position(input), each.records().size());
             }
             for (TopicPartition each : List.copyOf(counts.keySet())) {
-                if (!hasReached(reader, each, ends.get(each))) continue;
+                if (!ask("the end offsets", () -> hasReached(reader, each, ends.get(each)))) continue;
                 listener.onRestoreEnd(each, inputs.get(each), counts.remove(each));
             }
         }

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntUnaryOperator;
@@ -80,7 +81,7 @@ final class InstanceQueries {
         return names;
     }
 
-    private void mustBeKnown(String store) {
+    void mustBeKnown(String store) {
         mustBeKnown(plan.get(), store);
     }
 
@@ -294,7 +295,9 @@ final class InstanceQueries {
         for (HostInfo each : all) {
             Set<TopicPartition> active = hosts.active().getOrDefault(each, Set.of());
             Set<TopicPartition> standby = hosts.standby().getOrDefault(each, Set.of());
-            found.add(new InstanceMetadata(each, stores(active), active, standby, stores(standby)));
+            Set<String> activeStores = stores(active);
+            activeStores.addAll(globalNames());
+            found.add(new InstanceMetadata(each, activeStores, active, standby, stores(standby)));
         }
         return found;
     }
@@ -308,13 +311,12 @@ final class InstanceQueries {
                 for (String topic : plan.get().sourceTopicsOf(store)) if (topics.contains(topic)) names.add(store);
             }
         }
-        names.addAll(globalNames());
         return names;
     }
 
     /// Those that have some of a store.
     Collection<StreamsMetadata> instances(String store) {
-        mustBeKnown(store);
+        Objects.requireNonNull(store, "storeName is null");
         return instances().stream().filter(each ->
                 each.stateStoreNames().contains(store) || each.standbyStateStoreNames().contains(store)).toList();
     }
@@ -322,8 +324,16 @@ final class InstanceQueries {
     /// Who has a partition of a store.
     ///
     /// @param choose a partition of a topic with so many
+    /// @return null if the topology has no such store: frameworks ask every instance in their process
     KeyQueryMetadata holders(String store, ToIntBiFunction<String, Integer> choose) {
-        mustBeKnown(store);
+        Objects.requireNonNull(store, "storeName is null");
+        Set<HostInfo> known = hosts.active().keySet();
+        if (globalNames().contains(store)) {
+            HostInfo host = hosts.self() != null ? hosts.self() : known.stream().findFirst().orElse(null);
+            return host == null ? KeyQueryMetadata.NOT_AVAILABLE : new KeyQueryMetadata(host, Set.of(), -1);
+        }
+        if (known.isEmpty()) return KeyQueryMetadata.NOT_AVAILABLE;
+        if (!names().contains(store)) return null;
         Set<String> topics = plan.get().sourceTopicsOf(store);
         String largest = null;
         int count = 0;

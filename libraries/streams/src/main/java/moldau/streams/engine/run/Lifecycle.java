@@ -16,8 +16,13 @@ import org.slf4j.LoggerFactory;
 /// The states of an instance, one after the other, and who is told of them.
 final class Lifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
+    /// How long `close()` waits for the listener of the last state. A listener that calls `System.exit` never returns,
+    /// and waits for the shutdown hook that calls `close()`.
+    private static final long LAST_LISTENER_MS = 1_000;
+
     private final String name;
     private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch lastListenerReturned = new CountDownLatch(1);
     private State state = CREATED;
     private boolean hasRun;
     private KafkaStreams.StateListener listener;
@@ -50,13 +55,14 @@ final class Lifecycle {
             hasRun |= next == RUNNING;
             told = listener;
         }
+        if (next.hasCompletedShutdown()) over.countDown();
         try {
             LOG.info("{} goes from {} to {}", name, before, next);
             if (told != null) told.onChange(next, before);
         } catch (Throwable failure) {
             LOG.error("The state listener failed at {}", next, failure);
         } finally {
-            if (next.hasCompletedShutdown()) over.countDown();
+            if (next.hasCompletedShutdown()) lastListenerReturned.countDown();
         }
         return true;
     }
@@ -75,10 +81,14 @@ final class Lifecycle {
         return state == REBALANCING || state == RUNNING;
     }
 
-    /// Waits until nothing runs any more, and the listener has heard of it.
+    /// Waits until nothing runs any more, and briefly for the listener to hear of it.
     ///
     /// @return false if that takes longer
     boolean awaitEnd(long timeoutMs) throws InterruptedException {
-        return over.await(timeoutMs, TimeUnit.MILLISECONDS);
+        if (!over.await(timeoutMs, TimeUnit.MILLISECONDS)) return false;
+        if (!lastListenerReturned.await(Math.min(timeoutMs, LAST_LISTENER_MS), TimeUnit.MILLISECONDS)) {
+            LOG.debug("{} is closed, and its state listener is still running", name);
+        }
+        return true;
     }
 }

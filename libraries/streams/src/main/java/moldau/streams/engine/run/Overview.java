@@ -71,7 +71,9 @@ final class Overview {
         for (OpenTask each : tasks) changelogs.addAll(each.changelogs().values());
         Map<String, Map<Integer, LagInfo>> lags = new TreeMap<>();
         if (changelogs.isEmpty()) return lags;
-        Map<TopicPartition, Long> ends = application.admin().offsets(changelogs, Admin.LATEST);
+        Map<TopicPartition, Long> ends = new Outage(application, 0).await("the end offsets of the changelogs",
+                () -> threads.stream().allMatch(TaskLoop::isEnding),
+                () -> application.admin().offsets(changelogs, Admin.LATEST));
         for (OpenTask task : tasks) {
             task.changelogs().forEach((store, changelog) -> {
                 long end = ends.getOrDefault(changelog, 0L);

@@ -109,6 +109,7 @@ final class QueryEndpoint implements ShownInstance, AutoCloseable {
 
     @Override
     public Set<HostInfo> others(String store) {
+        queries.mustBeKnown(store);
         return queries.instances(store).stream()
                 .filter(each -> each.stateStoreNames().contains(store)).map(StreamsMetadata::hostInfo)
                 .filter(each -> !each.equals(self())).collect(Collectors.toSet());
@@ -116,6 +117,7 @@ final class QueryEndpoint implements ShownInstance, AutoCloseable {
 
     @Override
     public HostInfo holder(String store, byte[] key) {
+        queries.mustBeKnown(store);
         KeyQueryMetadata holders = queries.holders(store, (_, count) -> Murmur2.partition(key, count));
         return holders.equals(KeyQueryMetadata.NOT_AVAILABLE) ? null : holders.activeHost();
     }

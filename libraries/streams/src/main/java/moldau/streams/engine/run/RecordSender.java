@@ -54,7 +54,7 @@ final class RecordSender implements AutoCloseable {
     private final boolean isTransactional;
     /// Whether something was sent since [#sendNow]. Of the thread alone.
     private boolean isHolding;
-    private boolean hasSent;
+    private long sentCount;
     private volatile KafkaException failure;
     /// The first record of the open transaction that a handler has let go; null if there is none.
     private volatile Gap gap;
@@ -93,7 +93,7 @@ final class RecordSender implements AutoCloseable {
                 if (isTransactional && failure != null) return;
                 Event event = new Event(topic, partition, timestampMs, key, value, ProducerRecords.plain(headers));
                 isHolding = true;
-                hasSent = true;
+                sentCount++;
                 int slot = topic.hashCode() + Objects.hashCode(sink) & ROUTES_MAX - 1;
                 Route route = routes[slot];
                 if (route == null || !route.takes(event, sink, origin)) {
@@ -287,6 +287,11 @@ final class RecordSender implements AutoCloseable {
         return tasks;
     }
 
+    /// How many records the tasks have sent so far.
+    long sentCount() {
+        return sentCount;
+    }
+
     /// Whether records may wait for others to go with them.
     boolean isHolding() {
         return isHolding;
@@ -355,7 +360,7 @@ final class RecordSender implements AutoCloseable {
     /// has to arrive before stores read their changelogs to the end.
     void giveUp() {
         if (!isTransactional) {
-            if (hasSent) flushWithLetters();
+            if (sentCount > 0) flushWithLetters();
             return;
         }
         synchronized (this) {

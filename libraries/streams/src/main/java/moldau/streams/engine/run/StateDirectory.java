@@ -68,13 +68,22 @@ final class StateDirectory implements AutoCloseable {
     private void make() {
         try {
             Files.createDirectories(path);
-            if (Files.getFileStore(path).supportsFileAttributeView("posix")) {
-                Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(
-                        groupMayWrite ? "rwxrwx---" : "rwxr-x---"));
-            }
         } catch (IOException failure) {
             throw new ProcessorStateException("The state directory " + path + " cannot be created: " + failure
                     + ". Set state.dir to a directory that this user can write to.", failure);
+        }
+        restrictAccess();
+    }
+
+    /// Only the owner may change permissions, and some file systems have none. Neither makes the directory unusable.
+    private void restrictAccess() {
+        if (!path.getFileSystem().supportedFileAttributeViews().contains("posix")) return;
+        String permissions = groupMayWrite ? "rwxrwx---" : "rwxr-x---";
+        try {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString(permissions));
+        } catch (IOException failure) {
+            LOG.warn("The permissions of {} could not be set to {}, so other users may be able to read the state: {}",
+                    path, permissions, failure.toString());
         }
     }
 
@@ -227,17 +236,19 @@ final class StateDirectory implements AutoCloseable {
         return found;
     }
 
+    /// Marks the open tasks as used now. A task without input writes nothing, and a process that is killed does not
+    /// note its last use.
+    void noteUse() {
+        for (TaskId each : owners.keySet()) used(each, 0);
+    }
+
     /// Deletes the state of tasks that no thread has had for this long.
     ///
     /// @return those tasks
     List<TaskId> deleteUnused(long delayMs, long nowWallMs) {
         List<TaskId> deleted = new ArrayList<>();
         for (TaskId each : tasks()) {
-            if (!lock(each, this)) {
-                // A task without input writes nothing, and a process that is killed does not note its last use.
-                used(each, 0);
-                continue;
-            }
+            if (!lock(each, this)) continue;
             try {
                 if (nowWallMs - Files.getLastModifiedTime(of(each)).toMillis() < delayMs) continue;
                 LOG.info("Deleting the state of task {}: it has not been used for {} ms", each, delayMs);

@@ -38,6 +38,7 @@ final class StoreRestorer implements AutoCloseable {
 
     private final Application application;
     private final TaskConsumer consumer;
+    private final String thread;
     private final StateRestoreListener listener;
     private final StandbyUpdateListener standbyListener;
     private final RestoreProgress progress;
@@ -54,6 +55,7 @@ final class StoreRestorer implements AutoCloseable {
         this.meters = meters;
         this.application = application;
         this.consumer = consumer;
+        this.thread = thread;
         this.lagAcceptable = application.config().settings().get(StreamsSettings.ACCEPTABLE_RECOVERY_LAG);
         this.listener = application.hooks().restoreListener();
         this.standbyListener = application.hooks().standbyListener();
@@ -85,6 +87,10 @@ final class StoreRestorer implements AutoCloseable {
             if (next < first || next > ends.get(changelog)) strange.add(owners.get(changelog).id);
         });
         logs.keySet().removeIf(each -> strange.contains(owners.get(each).id));
+        ExpiredWindows expired = new ExpiredWindows(application);
+        logs.forEach((changelog, log) ->
+                expired.consider(owners.get(changelog).task, log, starts.get(changelog), ends.get(changelog)));
+        starts.putAll(expired.skip(thread));
         logs.forEach((changelog, log) -> {
             HeldTask held = owners.get(changelog);
             long next = log.lastOffset() < 0 ? starts.get(changelog) : log.lastOffset() + 1;

@@ -71,14 +71,14 @@ final class TaskLoop implements Runnable {
     private final MoveProgress moves;
     private volatile boolean isPaused;
     private boolean isClosed;
-    private boolean isAssigned;
+    private volatile boolean isAssigned;
     /// Whether a failure has cut the last assignment short, so that only another rebalance makes it whole.
     private boolean isHalfObeyed;
     /// Whether the open transaction is to be given up before anything else is sent.
     private boolean mustAbort = true;
     /// What went wrong in a call from the consumer, to be thrown when it has returned.
     private Cleanup callbacks = new Cleanup();
-    private long failingSinceMs = -1;
+    private final Outage outage;
     private final FollowUp followUp = new FollowUp();
 
     TaskLoop(Application application, ThreadWatch watch, String name, int number) {
@@ -93,6 +93,7 @@ final class TaskLoop implements Runnable {
                 new ThreadSummary(name, meters, settings.get(StreamsSettings.LOG_SUMMARY_INTERVAL_MS), clock.nowMs());
         meters.showFilling(() -> shown().stream().filter(OpenTask::isRestoring).count(),
                 () -> shown().stream().filter(OpenTask::isStandby).count(), () -> isPaused);
+        this.outage = Outage.ofTasks(application);
         this.moves = new MoveProgress(application);
         this.member = new StreamsMember(application, () -> tasks.offsetSums(), this::announcement);
     }
@@ -207,15 +208,22 @@ final class TaskLoop implements Runnable {
 
     /// Commits, and gives up the tasks that the last assignment does not have.
     private void letGo(Collection<TopicPartition> revoked) {
-        if (tasks.wouldLoseWork(member.active())) {
-            boolean isCommitted = work.commit(deleted(revoked));
-            if (!isCommitted) {
-                throw new TaskMigratedException("The group rejected the commit for the tasks that are being revoked");
-            }
+        if (tasks.wouldLoseWork(member.active())) commitRevoked(revoked);
+        try {
+            if (work.closeProcessors(member.active())) commitRevoked(revoked);
+        } catch (TimeoutException | Unreachable | TaskCorruptedException failure) {
+            // Without their processors the tasks cannot go on, even if the group gives them back.
+            throw new TaskMigratedException("What processors wrote as they closed could not be committed", failure);
         }
         tasks.assign(member.active(), member.assignment().standby());
         for (TopicPartition each : consumer.assignment()) {
             if (tasks.reader(each) == null) consumer.pause(List.of(each));
+        }
+    }
+
+    private void commitRevoked(Collection<TopicPartition> revoked) {
+        if (!work.commit(deleted(revoked))) {
+            throw new TaskMigratedException("The group rejected the commit for the tasks that are being revoked");
         }
     }
 
@@ -256,9 +264,10 @@ final class TaskLoop implements Runnable {
     }
 
     private void turn() {
+        long beganMs = clock.nowMs();
         try {
             stepWithinLogs();
-            failingSinceMs = -1;
+            outage.end();
         } catch (TaskMigratedException gone) {
             LOG.warn("{} restarts its tasks: {}", name, gone.getMessage());
             beginAnew();
@@ -266,10 +275,9 @@ final class TaskLoop implements Runnable {
             LOG.warn("{} rebuilds the state of {}", name, corrupted.corruptedTasks());
             revive(corrupted.corruptedTasks());
         } catch (TimeoutException | Unreachable silent) {
-            long nowMs = clock.nowMs();
             // Without tasks it waits for the cluster however long that takes.
-            if (failingSinceMs < 0 || tasks.all().isEmpty()) failingSinceMs = nowMs;
-            boolean isOver = nowMs - failingSinceMs > settings.get(StreamsSettings.TASK_TIMEOUT_MS);
+            if (tasks.all().isEmpty()) outage.end();
+            boolean isOver = !outage.allowsRetry(beganMs) && !tasks.all().isEmpty();
             if (isOver || Thread.currentThread().isInterrupted()) throw silent;
             LOG.warn("{} tries again: {}", name, silent.getMessage());
             // It may have kept tasks that the group has taken away.
@@ -406,6 +414,11 @@ final class TaskLoop implements Runnable {
         return ended.await(timeoutMs, TimeUnit.MILLISECONDS);
     }
 
+    /// Whether it has an assignment, and has opened all active tasks of it.
+    boolean hasOpenedItsTasks() {
+        return isAssigned && shown().stream().noneMatch(OpenTask::isRestoring);
+    }
+
     /// Whether it knows that the group has no other instance.
     boolean isAlone() {
         return member.isAlone();
@@ -464,12 +477,20 @@ final class TaskLoop implements Runnable {
     private void close(boolean isClean) {
         boolean isCommitted = isClean && work != null
                 && quietly("commit at shutdown; records since the last commit will be processed again",
-                        this::commitAtTheEnd);
+                        this::commitAtTheEnd)
+                && closeProcessors();
         isClosed = true;
         if (tasks != null) quietly("close a task", () -> tasks.closeAll(isCommitted));
         if (restorer != null) quietly("close its changelog reader", restorer::close);
         if (sender != null) quietly("close its producer", sender::close);
         if (consumer != null) quietly("close its consumer", this::closeConsumer);
+    }
+
+    /// @return false if the stores may have changes of a transaction that was not committed
+    private boolean closeProcessors() {
+        return quietly("close its processors and commit what they wrote", () -> {
+            if (work.closeProcessors(Map.of())) commitAtTheEnd();
+        }) || !application.config().exactlyOnce();
     }
 
     private void closeConsumer() {

@@ -189,7 +189,13 @@ final class TaskWork {
                 if (each.isRunning() && (isFirst || each.isBusy)) isAnyBusy |= process(each);
             }
             isFirst = false;
-        } while (isAnyBusy && clock.nowMs() < untilMs && !isFull());
+        } while (isAnyBusy && clock.nowMs() < untilMs && !isFull() && !isCommitRequested());
+    }
+
+    /// Whether a processor has called `context.commit()`.
+    private boolean isCommitRequested() {
+        for (HeldTask each : tasks.all()) if (each.isRunning() && each.task.commitWanted()) return true;
+        return false;
     }
 
     /// Whether changes of stores have to be written before more records are processed.
@@ -210,12 +216,15 @@ final class TaskWork {
         long fromNanos = clock.nowNanos();
         int count = 0;
         long punctuatedNanos = 0;
-        while (count < held.turnRecords && task.process(nowMs)) {
+        boolean stopsForCommit = false;
+        while (!stopsForCommit && count < held.turnRecords && task.process(nowMs)) {
             count++;
             if (task.isPunctuationDue()) punctuatedNanos += punctuate(task, nowMs);
+            stopsForCommit = task.commitWanted() && consumer.isSettled();
         }
         long nanos = clock.nowNanos() - fromNanos;
         held.tookTurn(count, nanos);
+        held.isBusy |= stopsForCommit;
         held.progress.idle(count == 0, nowMs);
         task.meters().tookTurn(count, nanos - punctuatedNanos);
         meters.processed(count, nanos - punctuatedNanos);
@@ -256,10 +265,22 @@ final class TaskWork {
 
     void commitInTime() {
         if (!application.config().exactlyOnce() && isFull()) committer.persist(tasks.all());
-        boolean isWanted = clock.nowMs() >= commitAtMs || isFull();
-        for (HeldTask each : tasks.all()) isWanted |= each.isRunning() && each.task.commitWanted();
+        boolean isWanted = clock.nowMs() >= commitAtMs || isFull() || isCommitRequested();
         if (isWanted && commit(Set.of())) commitAtMs = clock.nowMs() + commitMs;
         purger.purge();
+    }
+
+    /// Closes the processors of the running tasks that do not stay.
+    ///
+    /// @return whether they wrote anything as they closed, which needs one more commit
+    boolean closeProcessors(Map<TaskId, Set<TopicPartition>> staying) {
+        long atFirst = sender.sentCount();
+        for (HeldTask each : tasks.upsetBy(staying).toList()) {
+            long before = sender.sentCount();
+            each.task.closeProcessors();
+            if (sender.sentCount() > before) each.task.progressed();
+        }
+        return sender.sentCount() > atFirst;
     }
 
     /// @return false if the group takes no commits just now

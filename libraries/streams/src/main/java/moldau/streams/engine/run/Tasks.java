@@ -141,7 +141,7 @@ final class Tasks {
         return upsetBy(newActive).anyMatch(each -> each.task.hasProgressed());
     }
 
-    private Stream<HeldTask> upsetBy(Map<TaskId, Set<TopicPartition>> newActive) {
+    Stream<HeldTask> upsetBy(Map<TaskId, Set<TopicPartition>> newActive) {
         return held.values().stream()
                 .filter(each -> each.isRunning() && !each.task.inputs().equals(newActive.get(each.id)));
     }
@@ -278,11 +278,15 @@ final class Tasks {
         Set<TaskId> strange = checks.ofFormerTopics(fresh);
         Set<TaskId> outdated = checks.distrustOutdated(without(fresh, strange), committed);
         reopen(outdated);
-        strange.addAll(restorer.begin(without(without(fresh, strange), outdated), committed));
+        Set<TaskId> outOfRange = restorer.begin(without(without(fresh, strange), outdated), committed);
         for (HeldTask each : fresh) each.isPrepared = true;
         for (TaskId each : strange) {
             LOG.warn("The state of task {} no longer matches its changelog, and is rebuilt", each);
             wipe(held.get(each));
+        }
+        for (TaskId each : outOfRange) {
+            LOG.warn("The state of task {} is at an offset that its changelog does not have, and is rebuilt", each);
+            wipeLoggedStores(held.get(each));
         }
     }
 
@@ -445,12 +449,18 @@ final class Tasks {
         }
     }
 
+    /// Closes a task and deletes the stores that changelogs can restore. Nothing would bring the others back.
+    private void wipeLoggedStores(HeldTask task) {
+        task.task.changelogs().forEach(each -> task.task.distrust(each.store()));
+        isWaiting = true;
+        close(task, false);
+    }
+
     /// Has the state made anew of tasks whose changelogs were cut while they were read. Running tasks go on.
     void wipeThoseAheadOfLogs() {
         for (HeldTask each : held.values().stream().filter(it -> it.isAheadOfLog).toList()) {
             LOG.warn("The state of task {} has records that its changelog has lost, and is rebuilt", each.id);
-            isWaiting = true;
-            wipe(each);
+            wipeLoggedStores(each);
         }
     }
 
@@ -473,11 +483,11 @@ final class Tasks {
     /// Drops tasks whose state is not what it should be, to open them anew. Under exactly-once all that run go with
     /// them, for one transaction has what they all did.
     ///
-    /// @param corrupted tasks that lose all their state. Other tasks lose only the stores that were found corrupt
+    /// @param corrupted tasks that lose all stores with a changelog. Others lose only the stores that are corrupt
     void revive(Set<TaskId> corrupted) {
         isWaiting = true;
         for (HeldTask each : List.copyOf(held.values())) {
-            if (corrupted.contains(each.id)) wipe(each);
+            if (corrupted.contains(each.id)) wipeLoggedStores(each);
             else if (each.task.corruption() != null) rebuild(each);
             else if (each.task.failure() != null) close(each, false);
             else if (each.isRunning() && application.config().exactlyOnce()) close(each, false);

@@ -8,11 +8,9 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import moldau.client.common.utils.Bytes;
@@ -50,7 +48,7 @@ final class CachedEntries {
     private final LongSupplier latestBelow;
     private StorePosition progress = new StorePosition();
     /// Null until somebody asks for a range: most stores are never asked for one.
-    private NavigableSet<Bytes> sorted;
+    private SortedKeys sorted;
     /// Those that read from the cache still. A program may never close them.
     private final Set<InOrder> ranges = Collections.newSetFromMap(new WeakHashMap<>());
     /// No entry before it is dirty.
@@ -184,14 +182,25 @@ final class CachedEntries {
     }
 
     private void set(Bytes key, boolean isHere, byte[] value, int noteLength, int marks) {
+        if (sorted != null && !(isHere && isListed()) && isListed(marks, value != null)) {
+            sorted.add(Bytes.wrap(key.get().clone()));
+        }
         if (isHere) {
             uncount();
-        } else {
+        } else if (entries.count() == 0) {
             // While there is no entry the store may be changed behind the cache, as when it is restored.
-            if (entries.count() == 0) unknownUntil = latestBelow.getAsLong();
-            if (sorted != null) sorted.add(Bytes.wrap(key.get().clone()));
+            unknownUntil = latestBelow.getAsLong();
         }
         entries.put(key.get(), value, origins.written(), noteLength, marks, !isFlushing);
+    }
+
+    private boolean isListed() {
+        return isListed(entries.marks(), entries.hasValue());
+    }
+
+    /// A key that was looked up in vain is not among the sorted keys, or an open range would show it once it is put.
+    private static boolean isListed(int marks, boolean hasValue) {
+        return hasValue || (marks & COPY) == 0;
     }
 
     private Below below() {
@@ -380,18 +389,15 @@ final class CachedEntries {
     /// @param from included; null is no bound
     /// @param to null is no bound
     synchronized InOrder range(Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
-        if (CommittedReads.areAsked()) return new InOrder(Collections.emptyIterator());
+        if (CommittedReads.areAsked()) return new InOrder(new SortedKeys().walk(null, null, true, false));
         if (sorted == null) {
-            sorted = new ConcurrentSkipListSet<>();
+            sorted = new SortedKeys();
             for (int at = entries.first(); at != NOWHERE; at = entries.next()) {
                 entries.look(at);
-                if (!entries.isGone()) sorted.add(Bytes.wrap(entries.key()));
+                if (!entries.isGone() && isListed()) sorted.add(Bytes.wrap(entries.key()));
             }
         }
-        NavigableSet<Bytes> part = sorted;
-        if (from != null) part = part.tailSet(from, true);
-        if (to != null) part = part.headSet(to, toIncluded);
-        InOrder range = new InOrder(backwards ? part.descendingIterator() : part.iterator());
+        InOrder range = new InOrder(sorted.walk(from, to, toIncluded, backwards));
         ranges.add(range);
         return range;
     }
@@ -400,34 +406,31 @@ final class CachedEntries {
     /// below do not have what went on after they were opened. It changes the entry in hand.
     private void detachRanges() {
         if (ranges.isEmpty()) return;
-        for (InOrder each : ranges) each.readAll();
+        for (InOrder each : ranges) each.readUpTo(Integer.MAX_VALUE);
         ranges.clear();
     }
 
     /// Reads entries as it comes to them, because most ranges are read for a few entries only.
     final class InOrder implements Iterator<KeyValue<Bytes, byte[]>>, AutoCloseable {
         private final Deque<KeyValue<Bytes, byte[]>> read = new ArrayDeque<>(1);
-        private Iterator<Bytes> keys;
+        private final SortedKeys.Walk keys;
 
-        private InOrder(Iterator<Bytes> keys) {
+        private InOrder(SortedKeys.Walk keys) {
             this.keys = keys;
         }
 
-        private void readNext() {
-            Bytes key = keys.next();
-            boolean isChange = entries.find(key.get()) && (entries.marks() & COPY) == 0;
-            if (isChange) read.add(new KeyValue<>(key, entries.value()));
-        }
-
-        private void readAll() {
-            while (keys.hasNext()) readNext();
-            keys = Collections.emptyIterator();
+        /// Reads on until so many changes are at hand, or the range ends.
+        private void readUpTo(int count) {
+            while (read.size() < count && keys.take() instanceof Bytes key) {
+                boolean isChange = entries.find(key.get()) && (entries.marks() & COPY) == 0;
+                if (isChange) read.add(new KeyValue<>(key, entries.value()));
+            }
         }
 
         @Override
         public boolean hasNext() {
             synchronized (CachedEntries.this) {
-                while (read.isEmpty() && keys.hasNext()) readNext();
+                readUpTo(1);
                 return !read.isEmpty();
             }
         }
@@ -444,6 +447,7 @@ final class CachedEntries {
         public void close() {
             synchronized (CachedEntries.this) {
                 ranges.remove(this);
+                keys.close();
             }
         }
     }

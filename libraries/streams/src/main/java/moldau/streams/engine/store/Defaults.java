@@ -24,7 +24,7 @@ record Defaults(Supplier<Serde<?>> keySerde, Supplier<Serde<?>> valueSerde, Stri
                     + " give it one, or set default." + kind + ".serde.");
         }
         if (serde instanceof TakesDefaults wrapping) {
-            wrapping.defaults(keySerde.get(), valueSerde.get());
+            wrapping.defaults(keySerde, valueSerde);
             wrapping.application(applicationId);
         }
         @SuppressWarnings("unchecked")

@@ -139,11 +139,16 @@ final class DiskSegments implements DiskDatabases {
         return (CommittedReads.areAsked() ? committedMs : observedMs) - shownMs;
     }
 
+    /// Moves the store's time on.
+    void observe(long time) {
+        if (time > observedMs) observedMs = time;
+    }
+
     /// Moves the store's time on, and gives up databases that nobody may read any more.
     ///
     /// @return the database for entries of this time; null if they are too old
     DiskBase at(long time) {
-        if (time > observedMs) observedMs = time;
+        observe(time);
         long oldest = Math.floorDiv(observedMs - retentionMs, segmentMs);
         while (!segments.isEmpty() && segments.firstKey() < oldest) expire(segments.firstKey());
         long id = Math.floorDiv(time, segmentMs);

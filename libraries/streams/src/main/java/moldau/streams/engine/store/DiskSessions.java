@@ -36,10 +36,8 @@ final class DiskSessions implements SessionStore<Bytes, byte[]>, DelegatingStore
     @Override
     public void init(StateStoreContext context, StateStore root) {
         lifecycle.init(context, root);
-        context.register(root, (key, value) -> {
-            DiskBase segment = segments.at(SessionKey.read(key).window().end());
-            if (segment != null) put(segment, SessionKey.read(key), value);
-        });
+        context.register(root, new SegmentRestore(segments, key -> SessionKey.read(key).window().end(),
+                (segment, each) -> put(segment, SessionKey.read(each.key), each.value)));
     }
 
     private void put(DiskBase segment, Windowed<Bytes> session, byte[] value) {

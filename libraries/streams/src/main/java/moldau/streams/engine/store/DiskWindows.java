@@ -41,10 +41,8 @@ final class DiskWindows implements WindowStore<Bytes, byte[]>, DelegatingStore {
     @Override
     public void init(StateStoreContext context, StateStore root) {
         lifecycle.init(context, root);
-        context.register(root, (key, value) -> {
-            DiskBase segment = segments.at(WindowKey.start(key));
-            if (segment != null) put(segment, Bytes.wrap(key), value);
-        });
+        context.register(root, new SegmentRestore(segments, WindowKey::start,
+                (segment, each) -> put(segment, Bytes.wrap(each.key), each.value)));
     }
 
     /// @param logged the key that changelogs have

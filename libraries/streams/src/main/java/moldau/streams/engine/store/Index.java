@@ -1,69 +1,98 @@
 package moldau.streams.engine.store;
 
-import java.util.Iterator;
-import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentNavigableMap;
-import java.util.concurrent.ConcurrentSkipListMap;
 import moldau.client.common.utils.Bytes;
+import moldau.streams.KeyValue;
+import moldau.streams.state.KeyValueIterator;
 
-/// Bytes to values, in memory: a hash map until somebody asks for an order, then also a sorted one.
-/// One thread writes, others may read; their ranges see changes or not.
+/// Bytes to values, in memory: a hash map, and the keys in order once somebody has asked for a range.
+/// One thread writes, others may read.
 final class Index<V> {
     private final ConcurrentHashMap<Bytes, V> byHash = new ConcurrentHashMap<>();
-    private volatile ConcurrentSkipListMap<Bytes, V> sorted;
+    private SortedKeys sorted;
 
     V get(Bytes key) {
         return byHash.get(key);
     }
 
     /// @return the value before, or null
-    V put(Bytes key, V value) {
-        if (sorted == null) {
-            synchronized (this) {
-                if (sorted == null) return byHash.put(key, value);
-            }
-        }
-        sorted.put(key, value);
-        return byHash.put(key, value);
+    synchronized V put(Bytes key, V value) {
+        V before = byHash.put(key, value);
+        if (before == null && sorted != null) sorted.add(key);
+        return before;
     }
 
     /// @return the value before, or null
-    V remove(Bytes key) {
-        if (sorted == null) {
-            synchronized (this) {
-                if (sorted == null) return byHash.remove(key);
-            }
-        }
-        sorted.remove(key);
-        return byHash.remove(key);
+    synchronized V remove(Bytes key) {
+        V before = byHash.remove(key);
+        if (before != null && sorted != null) sorted.remove(key);
+        return before;
     }
 
     int size() {
         return byHash.size();
     }
 
-    void clear() {
+    synchronized void clear() {
         byHash.clear();
-        if (sorted != null) sorted.clear();
+        sorted = null;
     }
 
-    /// Entries between both keys.
+    /// The keys that lie between both now. As in Kafka Streams, each comes with the value that it has when the iterator
+    /// gets to it, and is left out if it has been deleted by then.
     ///
     /// @param from included; null is no bound
     /// @param to null is no bound
-    Iterator<Map.Entry<Bytes, V>> range(Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
-        ConcurrentNavigableMap<Bytes, V> part = sorted();
-        if (from != null) part = part.tailMap(from, true);
-        if (to != null) part = part.headMap(to, toIncluded);
-        return (backwards ? part.descendingMap() : part).entrySet().iterator();
+    synchronized KeyValueIterator<Bytes, V> range(Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
+        if (sorted == null) {
+            sorted = new SortedKeys();
+            byHash.keySet().forEach(sorted::add);
+        }
+        return new Range(sorted.walk(from, to, toIncluded, backwards));
     }
 
-    private ConcurrentNavigableMap<Bytes, V> sorted() {
-        if (sorted != null) return sorted;
-        synchronized (this) {
-            if (sorted == null) sorted = new ConcurrentSkipListMap<>(byHash);
+    private final class Range implements KeyValueIterator<Bytes, V> {
+        private final SortedKeys.Walk keys;
+        private Bytes key;
+        private V value;
+
+        Range(SortedKeys.Walk keys) {
+            this.keys = keys;
         }
-        return sorted;
+
+        @Override
+        public boolean hasNext() {
+            while (value == null) {
+                synchronized (Index.this) {
+                    key = keys.take();
+                }
+                if (key == null) return false;
+                value = get(key);
+            }
+            return true;
+        }
+
+        /// A key that [#hasNext] has promised is returned even if it has been deleted since.
+        @Override
+        public KeyValue<Bytes, V> next() {
+            KeyValue<Bytes, V> taken = new KeyValue<>(peekNextKey(), byHash.getOrDefault(key, value));
+            value = null;
+            return taken;
+        }
+
+        @Override
+        public Bytes peekNextKey() {
+            if (!hasNext()) throw new NoSuchElementException();
+            return key;
+        }
+
+        @Override
+        public void close() {
+            synchronized (Index.this) {
+                keys.close();
+            }
+            value = null;
+        }
     }
 }

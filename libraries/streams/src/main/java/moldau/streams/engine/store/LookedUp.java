@@ -1,15 +1,17 @@
 package moldau.streams.engine.store;
 
+import java.util.NoSuchElementException;
 import java.util.function.Function;
 import moldau.client.common.utils.Bytes;
 import moldau.streams.KeyValue;
 import moldau.streams.state.KeyValueIterator;
 
-/// Entries of an index with the values they point at.
+/// Entries of an index with the values they point at. Those that have been deleted meanwhile are left out.
 final class LookedUp<K, V> implements KeyValueIterator<K, V> {
     private final KeyValueIterator<Bytes, byte[]> index;
     private final Function<Bytes, K> key;
     private final Function<K, V> value;
+    private KeyValue<K, V> next;
 
     LookedUp(KeyValueIterator<Bytes, byte[]> index, Function<Bytes, K> key,
             Function<K, V> value) {
@@ -20,18 +22,25 @@ final class LookedUp<K, V> implements KeyValueIterator<K, V> {
 
     @Override
     public boolean hasNext() {
-        return index.hasNext();
+        while (next == null && index.hasNext()) {
+            K found = key.apply(index.next().key);
+            if (value.apply(found) instanceof V its) next = new KeyValue<>(found, its);
+        }
+        return next != null;
     }
 
     @Override
     public KeyValue<K, V> next() {
-        K found = key.apply(index.next().key);
-        return new KeyValue<>(found, value.apply(found));
+        if (!hasNext()) throw new NoSuchElementException();
+        KeyValue<K, V> taken = next;
+        next = null;
+        return taken;
     }
 
     @Override
     public K peekNextKey() {
-        return key.apply(index.peekNextKey());
+        if (!hasNext()) throw new NoSuchElementException();
+        return next.key;
     }
 
     @Override

@@ -80,7 +80,7 @@ final class MemoryKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingS
 
     private KeyValueIterator<Bytes, byte[]> range(Bytes from, Bytes to, boolean backwards) {
         if (Ranges.isEmpty(from, to)) return new StoreEntries<>(Collections.emptyIterator());
-        return StoreEntries.of(entries.range(from, to, true, backwards));
+        return entries.range(from, to, true, backwards);
     }
 
     @Override
@@ -97,7 +97,7 @@ final class MemoryKeyValues implements KeyValueStore<Bytes, byte[]>, DelegatingS
     public <PS extends Serializer<P>, P> KeyValueIterator<Bytes, byte[]> prefixScan(
             P prefix, PS prefixKeySerializer) {
         Bytes from = Bytes.wrap(prefixKeySerializer.serialize(null, prefix));
-        return StoreEntries.of(entries.range(from, Ranges.after(from), false, false));
+        return entries.range(from, Ranges.after(from), false, false);
     }
 
     @Override

@@ -19,8 +19,6 @@ final class CurrentRecord implements RecordMetadata {
     byte[] rawValue;
     long wallClockMs;
     long streamTimeMs = -1;
-    /// Whether a punctuator has been called since the processors were initialized.
-    boolean hasPunctuated;
     private RecordOrigin origin;
 
     void begin(ConsumerRecord<byte[], byte[]> raw, Record<Object, Object> record) {

@@ -13,6 +13,7 @@ import moldau.streams.errors.LogAndContinueExceptionHandler;
 import moldau.streams.errors.LogAndFailProcessingExceptionHandler;
 import moldau.streams.errors.ProcessingExceptionHandler;
 import moldau.streams.errors.ProductionExceptionHandler;
+import moldau.streams.errors.StreamsException;
 import moldau.streams.processor.api.Record;
 
 /// Asks the handlers what to do, does it, and sends what they want on a dead-letter topic.
@@ -87,9 +88,15 @@ final class Failures {
         send(response.deadLetterQueueRecords());
         if (response.result() == ProcessingExceptionHandler.Result.FAIL) {
             throw new Failed("Processor " + node + " of task " + task.id() + " failed on the record at "
-                    + at(place.origin()), thrown);
+                    + at(place.origin()) + typeHint(record, thrown), thrown);
         }
         task.meters.dropped();
+    }
+
+    private static String typeHint(Record<?, ?> record, Exception thrown) {
+        if (record == null || !(thrown instanceof ClassCastException)) return "";
+        return ", with a ClassCastException. Do its input types match what the Serdes above it read? It was given a key"
+                + " of type " + type(record.key()) + " and a value of type " + type(record.value()) + ".";
     }
 
     /// A result could not be made bytes. Returns if it is to be dropped.
@@ -107,7 +114,8 @@ final class Failures {
         }
         send(response.deadLetterQueueRecords());
         if (response.result() != ProductionExceptionHandler.Result.RESUME) {
-            throw new Failed("Sink " + sink + " cannot serialize a record for topic " + record.topic()
+            // As in Kafka Streams, the processing exception handler of the processor above may still skip the record.
+            throw new StreamsException("Sink " + sink + " cannot serialize a record for topic " + record.topic()
                     + ", with timestamp " + record.timestamp(), thrown);
         }
         task.meters.dropped();

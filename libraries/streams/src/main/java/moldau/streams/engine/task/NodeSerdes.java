@@ -24,7 +24,7 @@ record NodeSerdes(StreamTask task, String node) {
 
     private Object told(Object made) {
         if (made instanceof TakesDefaults wrapping) {
-            wrapping.defaults(task.stores.keySerde(), task.stores.valueSerde());
+            wrapping.defaults(task.stores::keySerde, task.stores::valueSerde);
             wrapping.application(task.stores.applicationId());
         }
         return made;

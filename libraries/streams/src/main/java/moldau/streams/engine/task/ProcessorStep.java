@@ -57,18 +57,12 @@ final class ProcessorStep extends TaskStep {
             if (meters != null) meters.reached(context.currentSystemTimeMs() - record.timestamp());
         } catch (Failed | TaskCorruptedException | TaskMigratedException already) {
             throw already;
-        } catch (ClassCastException wrongTypes) {
-            throw new Failed("A ClassCastException in processor " + name + ". Do its input types"
-                    + " match what the Serdes above it read? It was given a key of type "
-                    + Failures.type(record.key()) + " and a value of type "
-                    + Failures.type(record.value()) + ".", wrongTypes);
         } catch (Exception thrown) {
             context.task.failures.processing(name, record, thrown);
             context.task.now.forwarded(record.timestamp(), record.headers());
         }
     }
 
-    @Override
     void close() {
         try {
             processor.close();

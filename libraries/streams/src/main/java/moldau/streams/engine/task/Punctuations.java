@@ -95,7 +95,6 @@ final class Punctuations {
             Due due = queue.remove();
             if (due.cancelled) continue;
             called = true;
-            task.now.hasPunctuated = true;
             task.now.set(RecordOrigin.at(nowMs));
             try {
                 due.callback.punctuate(nowMs);

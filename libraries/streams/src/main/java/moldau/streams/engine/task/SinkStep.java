@@ -16,6 +16,8 @@ import moldau.streams.processor.TopicNameExtractor;
 import moldau.streams.processor.api.Record;
 
 /// A sink at work: makes records bytes and chooses their topic and partitions.
+///
+/// It never closes its serializers. They belong to the application, and other tasks use the same objects.
 final class SinkStep extends TaskStep {
     private final StreamTask task;
     private final TopicNameExtractor<Object, Object> topics;
@@ -97,7 +99,7 @@ final class SinkStep extends TaskStep {
             SerializationExceptionOrigin origin) {
         if (thrown instanceof ClassCastException) {
             boolean isKey = origin == SerializationExceptionOrigin.KEY;
-            throw new Failed("The " + (isKey ? keySerializer : valueSerializer).getClass().getName()
+            throw new StreamsException("The " + (isKey ? keySerializer : valueSerializer).getClass().getName()
                     + " of sink " + name + " cannot write the " + (isKey ? "key" : "value")
                     + " of type " + Failures.type(isKey ? record.key() : record.value())
                     + " to topic " + topic + ". Change the default serdes in the settings, or give"
@@ -105,11 +107,5 @@ final class SinkStep extends TaskStep {
         }
         task.failures.writing(name, new ProducerRecord<>(topic, null, record.timestamp(),
                 record.key(), record.value(), record.headers()), thrown, origin);
-    }
-
-    @Override
-    void close() {
-        keySerializer.close();
-        valueSerializer.close();
     }
 }

@@ -139,6 +139,18 @@ public final class StreamTask {
         guarded("restore store " + store, () -> stores.restore(store, records));
     }
 
+    /// Whether [#expect] makes the restore of a store faster.
+    public boolean skipsExpired(String store) {
+        return stores.skipsExpired(store);
+    }
+
+    /// Tells an empty store of a key near the end of its changelog, so that it drops what will have expired by then.
+    ///
+    /// @return the timestamp before which the changelog need not be read; 0 if all of it must be
+    public long expect(String store, byte[] key) {
+        return stores.expect(store, key);
+    }
+
     /// Null unless a store with a changelog has been found corrupt, by whichever thread. Then the task's work must not
     /// be committed: closing the task deletes that store, and the next opening restores it.
     public CorruptStoreException corruption() {
@@ -180,7 +192,6 @@ public final class StreamTask {
     public void activate(long wallClockMs) {
         now.wallClockMs = wallClockMs;
         now.worker = Thread.currentThread();
-        now.hasPunctuated = false;
         now.set(RecordOrigin.at(Math.max(0, now.streamTimeMs)));
         meters.activate(() -> Arrays.stream(inlets).mapToInt(PartitionInput::size).sum());
         guarded("start", this::assemble);
@@ -332,9 +343,11 @@ public final class StreamTask {
 
     void wantCommit() {
         commitWanted = true;
+        progressed = true;
     }
 
-    void progressed() {
+    /// Notes that there is something to commit.
+    public void progressed() {
         progressed = true;
     }
 
@@ -400,13 +413,28 @@ public final class StreamTask {
         guarded("commit its stores", stores::commit);
     }
 
+    /// Closes the processors ahead of the task, and flushes the caches, so that what they write as they close can still
+    /// be committed. The task must process nothing after this.
+    public void closeProcessors() {
+        Cleanup cleanup = new Cleanup();
+        closeProcessors(cleanup);
+        guarded("close its processors", cleanup::rethrow);
+        prepareCommit();
+    }
+
+    private void closeProcessors(Cleanup cleanup) {
+        for (TaskStep step : steps) {
+            if (step instanceof ProcessorStep work) cleanup.run(work::close);
+        }
+        steps = List.of();
+    }
+
     /// Closes the processors and leaves the stores open, which may go on as copies on standby. What
     /// they held back must have gone on. The task may be activated anew.
     public void deactivate() {
         Cleanup cleanup = new Cleanup();
-        for (TaskStep step : steps) cleanup.run(step::close);
+        closeProcessors(cleanup);
         meters.deactivate();
-        steps = List.of();
         byPartition.clear();
         inlets = new PartitionInput[0];
         ready.clear();
@@ -433,7 +461,7 @@ public final class StreamTask {
     public void close(boolean clean) {
         Cleanup cleanup = new Cleanup();
         cleanup.run(this::deactivate);
-        boolean isWritten = clean && stores.areAllTrusted();
+        boolean isWritten = clean && stores.areAllTrusted() && failure == null;
         if (isWritten && !cleanup.hasFailed()) {
             cleanup.run(() -> {
                 // What processors changed as they closed comes back from the changelog, if it ever gets there.

@@ -13,6 +13,4 @@ abstract sealed class TaskStep permits ProcessorStep, SinkStep {
     }
 
     abstract void process(Record<Object, Object> record);
-
-    abstract void close();
 }

@@ -27,6 +27,7 @@ import moldau.streams.engine.store.CorruptStoreException;
 import moldau.streams.engine.store.InstanceMemory;
 import moldau.streams.engine.store.ManagedStore;
 import moldau.streams.engine.store.RestoresRecords;
+import moldau.streams.engine.store.SegmentRestore;
 import moldau.streams.engine.store.StoreBuild;
 import moldau.streams.engine.store.StoreContext;
 import moldau.streams.engine.store.StoreFiles;
@@ -57,8 +58,6 @@ final class TaskStores implements StoreContext {
     private final StreamTask task;
     private final SubTopology sub;
     private final Surroundings around;
-    private final Serde<?> keySerde;
-    private final Serde<?> valueSerde;
     private final File directory;
     private final boolean logsPositions;
     private final long waitingBytesMax;
@@ -73,6 +72,9 @@ final class TaskStores implements StoreContext {
     private Map<TopicPartition, Long> checkpointed;
     /// The name of the store that is being opened.
     private String opening;
+    /// The default serdes are created when they are first needed, because one that nothing uses may lack its settings.
+    private Serde<?> keySerde;
+    private Serde<?> valueSerde;
 
     private record Restoring(ValueLayout layout, StateRestoreCallback restore, CommitCallback commit) {}
 
@@ -84,10 +86,6 @@ final class TaskStores implements StoreContext {
         StreamsConfig config = around.config();
         this.waitingBytesMax =
                 Math.clamp(InstanceMemory.uncommittedBytesMax(config), WAITING_BYTES_MIN, Long.MAX_VALUE / 2) * 2;
-        this.keySerde = config.getClass(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG) == null ? null
-                : config.defaultKeySerde();
-        this.valueSerde = config.getClass(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG) == null ? null
-                : config.defaultValueSerde();
         this.directory = new File(
                 around.directory(), sub.id() == TopologyPlan.GLOBALS ? "global" : task.id().toString());
         this.distrusted = new DistrustedStores(directory.toPath());
@@ -260,6 +258,22 @@ final class TaskStores implements StoreContext {
             else position.moveTo(takePosition(records), () -> apply(name, records));
             if (!records.isEmpty()) restoredUpTo(name, records.getLast());
         });
+    }
+
+    /// As [StreamTask#skipsExpired].
+    boolean skipsExpired(String name) {
+        return segmentRestore(name) != null
+                || sub.stores().get(name) instanceof StoreBuild<?> own && own.isSearchableByTime();
+    }
+
+    /// As [StreamTask#expect].
+    long expect(String name, byte[] key) {
+        if (segmentRestore(name) instanceof SegmentRestore segments) segments.expect(key);
+        return sub.stores().get(name) instanceof StoreBuild<?> own ? own.expiredBefore(key) : 0;
+    }
+
+    private SegmentRestore segmentRestore(String name) {
+        return restoring.get(name) instanceof Restoring(_, SegmentRestore segments, _) ? segments : null;
     }
 
     private StorePosition takePosition(List<ConsumerRecord<byte[], byte[]>> records) {
@@ -450,16 +464,22 @@ final class TaskStores implements StoreContext {
 
     @Override
     public Optional<RecordMetadata> recordMetadata() {
-        return task.now.topic == null && !task.now.hasPunctuated ? Optional.empty() : Optional.of(task.now.origin());
+        return task.now.topic == null && task.now.worker == null ? Optional.empty() : Optional.of(task.now.origin());
     }
 
     @Override
     public Serde<?> keySerde() {
+        if (keySerde == null && around.config().getClass(StreamsConfig.DEFAULT_KEY_SERDE_CLASS_CONFIG) != null) {
+            keySerde = around.config().defaultKeySerde();
+        }
         return keySerde;
     }
 
     @Override
     public Serde<?> valueSerde() {
+        if (valueSerde == null && around.config().getClass(StreamsConfig.DEFAULT_VALUE_SERDE_CLASS_CONFIG) != null) {
+            valueSerde = around.config().defaultValueSerde();
+        }
         return valueSerde;
     }
 

@@ -15,7 +15,7 @@ import moldau.streams.errors.TaskMigratedException;
 /// | call | an exception goes to |
 /// |---|---|
 /// | deserializer of a source | the deserialization exception handler |
-/// | serializer of a sink | the production exception handler |
+/// | serializer of a sink | the production exception handler, and then the processing exception handler |
 /// | processor or punctuator, with the stores and partitioners that it calls | the processing exception handler |
 /// | anything else that a task calls | the uncaught exception handler, through [#ofTask] |
 /// | restore and standby listeners, task assignor, client supplier | the uncaught exception handler, through [#call] |

@@ -208,6 +208,24 @@ class TaskPlacementTest {
     }
 
     @Test
+    void newInstancesAndThreadsGetTheirShareOfEachSubTopology() {
+        for (int seed = 0; seed < 40; seed++) {
+            Random random = new Random(seed);
+            Group group = new Group();
+            for (int i = 2 + random.nextInt(3); i > 0; i--) group.with(1, 2 + random.nextInt(15), seed % 2 == 0);
+            for (int count = 1; count <= 4; count++) {
+                group.thread("m" + count, seed % 4 < 2 ? count : 0);
+                group.settle();
+                for (AssignableTask job : group.jobs) {
+                    var shares = group.running.values().stream().mapToLong(its -> its.stream()
+                            .filter(each -> each.subtopology() == job.id().subtopology()).count()).summaryStatistics();
+                    assertTrue(shares.getMax() - shares.getMin() <= 2, "seed " + seed + ": " + group.running);
+                }
+            }
+        }
+    }
+
+    @Test
     void aNewInstanceGetsStateFirstAndTasksThen() {
         Group group = new Group().with(1, 8, true);
         group.thread("a", 1);

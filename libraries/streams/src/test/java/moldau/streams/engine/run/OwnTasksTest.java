@@ -50,7 +50,7 @@ class OwnTasksTest {
         builder.table("prices", Materialized.as("latest"));
         TopologyPlan plan = builder.build().blueprint().plan(
                 new StreamsConfig(Map.of("application.id", "shop", "bootstrap.servers", "localhost:1")), List.of());
-        InstanceQueries queries = new InstanceQueries(() -> plan, new Hosts(), Map::of,
+        InstanceQueries queries = new InstanceQueries(() -> plan, new Hosts(""), Map::of,
                 () -> own.complete(List.of()), Map::of, IsolationLevel.READ_UNCOMMITTED);
         own.assigned(1, Set.of(TASK), Set.of());
         own.assigned(1, Set.of(), Set.of(TASK));

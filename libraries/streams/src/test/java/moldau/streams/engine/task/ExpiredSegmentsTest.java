@@ -1,14 +1,17 @@
 package moldau.streams.engine.task;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import moldau.client.common.serialization.Serdes;
+import moldau.client.consumer.ConsumerRecord;
 import moldau.streams.Topology;
 import moldau.streams.kstream.ForeachProcessor;
 import moldau.streams.state.Stores;
@@ -57,6 +60,22 @@ class ExpiredSegmentsTest {
 
         task.rest();
         assertEquals("committed", store.fetch("k", 0));
+    }
+
+    @Test
+    void aRestoreCreatesNoSegmentThatALaterRecordWouldExpire() {
+        assertEquals(0, task.expect("s", logged(300).key()), "a processor's store must read all of its changelog");
+        task.restore("s", List.of(logged(1), logged(2)));
+        assertFalse(new File(directory, "0_0/s").exists());
+
+        task.restore("s", List.of(logged(3), logged(300)));
+        assertEquals(1, new File(directory, "0_0/s").list().length);
+        assertEquals("v", store.fetch("k", 300 * MINUTE));
+    }
+
+    private static ConsumerRecord<byte[], byte[]> logged(int minute) {
+        byte[] key = ByteBuffer.allocate(13).put((byte) 'k').putLong(minute * MINUTE).array();
+        return Bench.record("app-s-changelog", minute, key, new byte[] {'v'}, 0);
     }
 
     @Test

@@ -1,0 +1,73 @@
+package moldau.streams.engine.run;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import moldau.client.Unreachable;
+import moldau.client.common.errors.TimeoutException;
+import moldau.client.common.errors.Translation;
+import moldau.client.net.Links;
+import moldau.streams.StreamsSettings;
+import moldau.streams.errors.StreamsException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Decides how long an instance waits for a cluster that does not answer.
+///
+/// Kafka's clients retry for `default.api.timeout.ms`, and `task.timeout.ms` begins only then. The instance's admin
+/// client fails at once if every broker refuses the connection, so that first period is added here.
+final class Outage {
+    private static final Logger LOG = LoggerFactory.getLogger(Outage.class);
+    private static final long RETRY_MS = 100;
+    private static final long NONE = Long.MIN_VALUE;
+
+    private final Links links;
+    private final long graceMs;
+    private long sinceMs = NONE;
+
+    /// @param graceMs how long to go on after the first call has timed out
+    Outage(Application application, long graceMs) {
+        this.links = application.admin().links();
+        this.graceMs = graceMs;
+    }
+
+    /// Waits as long as `task.timeout.ms` allows.
+    static Outage ofTasks(Application application) {
+        return new Outage(application, application.config().settings().get(StreamsSettings.TASK_TIMEOUT_MS));
+    }
+
+    /// Notes that the cluster has answered.
+    void end() {
+        sinceMs = NONE;
+    }
+
+    /// Notes that a call has failed, and pauses if it failed at once.
+    ///
+    /// @param calledMs when that call began
+    /// @return false if it is time to give up
+    boolean allowsRetry(long calledMs) {
+        if (sinceMs == NONE) sinceMs = calledMs;
+        long nowMs = links.nowMs();
+        if (nowMs - sinceMs - links.timeoutMs() >= graceMs) return false;
+        return links.sleep(Math.max(0, calledMs + RETRY_MS - nowMs));
+    }
+
+    /// Repeats a call until the cluster answers it.
+    ///
+    /// @param what is asked for, for the log and the exception
+    /// @throws StreamsException with a [TimeoutException] as its cause, if the time is over or the wait is cancelled
+    <T> T await(String what, BooleanSupplier isCancelled, Supplier<T> call) {
+        end();
+        while (true) {
+            long calledMs = links.nowMs();
+            try {
+                return call.get();
+            } catch (TimeoutException | Unreachable silent) {
+                if (sinceMs == NONE) LOG.warn("Waiting for the cluster, to get {}: {}", what, silent.getMessage());
+                if (isCancelled.getAsBoolean() || !allowsRetry(calledMs)) {
+                    throw new StreamsException("Could not get " + what + " in time: " + silent.getMessage(),
+                            Translation.of(silent));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,42 @@
+package moldau.streams.engine.store;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
+import moldau.streams.KeyValue;
+import moldau.streams.processor.BatchingStateRestoreCallback;
+
+/// Restores a window or session store on disk. It moves the store's time ahead before it writes, so that no database is
+/// created for entries that a later record would expire. A changelog keeps a day more than its store.
+public final class SegmentRestore implements BatchingStateRestoreCallback {
+    private final DiskSegments segments;
+    private final ToLongFunction<byte[]> timeOfKey;
+    private final BiConsumer<DiskBase, KeyValue<byte[], byte[]>> put;
+
+    SegmentRestore(DiskSegments segments, ToLongFunction<byte[]> timeOfKey,
+            BiConsumer<DiskBase, KeyValue<byte[], byte[]>> put) {
+        this.segments = segments;
+        this.timeOfKey = timeOfKey;
+        this.put = put;
+    }
+
+    /// Takes the key of a changelog record that will be restored later.
+    public void expect(byte[] key) {
+        segments.observe(timeOfKey.applyAsLong(key));
+    }
+
+    @Override
+    public void restoreAll(Collection<KeyValue<byte[], byte[]>> records) {
+        for (KeyValue<byte[], byte[]> each : records) expect(each.key);
+        for (KeyValue<byte[], byte[]> each : records) {
+            DiskBase segment = segments.at(timeOfKey.applyAsLong(each.key));
+            if (segment != null) put.accept(segment, each);
+        }
+    }
+
+    @Override
+    public void restore(byte[] key, byte[] value) {
+        restoreAll(List.of(new KeyValue<>(key, value)));
+    }
+}

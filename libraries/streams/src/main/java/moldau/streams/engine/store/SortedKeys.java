@@ -1,0 +1,93 @@
+package moldau.streams.engine.store;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import moldau.client.common.utils.Bytes;
+
+/// The keys of a store or cache in order. A [Walk] returns the keys that were there when it began, so a program that
+/// adds a key for each one that it reads comes to an end.
+///
+/// Most walks read only a few keys. So a walk copies its keys only when one is added or removed ahead of it.
+///
+/// The owner must hold its lock for every call, also of a walk.
+final class SortedKeys {
+    /// Each change looks at all walks that have no copy yet, and a program may never close its iterators.
+    private static final int LIVE_WALKS_MAX = 32;
+
+    /// Its iterators survive changes behind them.
+    private final NavigableSet<Bytes> keys = new ConcurrentSkipListSet<>();
+    private final List<Walk> live = new ArrayList<>();
+
+    void add(Bytes key) {
+        beforeChangeOf(key);
+        keys.add(key);
+    }
+
+    void remove(Bytes key) {
+        beforeChangeOf(key);
+        keys.remove(key);
+    }
+
+    private void beforeChangeOf(Bytes key) {
+        for (int i = live.size() - 1; i >= 0; i--) {
+            if (live.get(i).isAhead(key)) live.remove(i).copyRest();
+        }
+    }
+
+    /// @param from included; null is no bound
+    /// @param to null is no bound
+    Walk walk(Bytes from, Bytes to, boolean toIncluded, boolean backwards) {
+        NavigableSet<Bytes> part = keys;
+        if (from != null) part = part.tailSet(from, true);
+        if (to != null) part = part.headSet(to, toIncluded);
+        if (live.size() == LIVE_WALKS_MAX) live.removeFirst().copyRest();
+        Walk walk = new Walk(backwards ? part.descendingIterator() : part.iterator(), backwards ? from : to, backwards);
+        live.add(walk);
+        return walk;
+    }
+
+    /// The keys of a range, as they were when it was opened.
+    final class Walk {
+        private final Bytes end;
+        private final Comparator<Bytes> order;
+        private Iterator<Bytes> rest;
+        /// It is read ahead, so that no change up to this key concerns the walk. Null at the end.
+        private Bytes next;
+
+        private Walk(Iterator<Bytes> keys, Bytes end, boolean backwards) {
+            this.rest = keys;
+            this.end = end;
+            this.order = backwards ? Comparator.reverseOrder() : Comparator.naturalOrder();
+            this.next = keys.hasNext() ? keys.next() : null;
+        }
+
+        /// @return null at the end
+        Bytes take() {
+            Bytes taken = next;
+            if (rest.hasNext()) next = rest.next();
+            else close();
+            return taken;
+        }
+
+        private boolean isAhead(Bytes key) {
+            return next != null && order.compare(key, next) > 0 && (end == null || order.compare(key, end) <= 0);
+        }
+
+        private void copyRest() {
+            List<Bytes> copy = new ArrayList<>();
+            rest.forEachRemaining(copy::add);
+            rest = copy.iterator();
+        }
+
+        void close() {
+            live.remove(this);
+            rest = Collections.emptyIterator();
+            next = null;
+        }
+    }
+}
