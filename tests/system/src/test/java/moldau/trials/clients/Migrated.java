@@ -20,12 +20,12 @@ import moldau.cli.Main;
 import moldau.cli.terminal.Terminal;
 
 /// The twin of a program of this package: its source after `moldau migrate imports`, compiled.
-final class Migrated {
+public final class Migrated {
     private Migrated() {}
 
     /// @param dir where it is made
     /// @param parts further classes of the program; it reaches all others only as far as they are public
-    static <T> T of(Class<T> kind, Class<? extends T> program, Path dir, Class<?>... parts)
+    public static <T> T of(Class<T> kind, Class<? extends T> program, Path dir, Class<?>... parts)
             throws IOException, ReflectiveOperationException {
         Path classes = Files.createDirectories(dir.resolve("classes"));
         var arguments = new ArrayList<>(List.of("-proc:none", "-nowarn",
