@@ -38,7 +38,8 @@ final class JudgedJars {
     private static final Pattern PARTIAL = Pattern.compile("org/apache/kafka/("
             + "common/utils/(Utils|AbstractIterator|ByteUtils|LogContext|ThreadUtils)"
             + "|common/network/(ChannelBuilder|Selectable)|common/config/internals/BrokerSecurityConfigs"
-            + "|clients/(KafkaClient|NetworkClient)"
+            + "|clients/(KafkaClient|NetworkClient|consumer/internals/AutoOffsetResetStrategy.*)"
+            + "|streams/processor/internals/(StreamThread.*|.*Assignor)"
             + "|streams/processor/internals/(PartitionGroup|StampedRecord|StreamTask))\\.class");
 
     private JudgedJars() {}

@@ -32,7 +32,8 @@ class ThirdPartyLibrariesTest {
     private static final Map<String, String> CHECKED = Map.of(
             "opentelemetry-javaagent", ".*kafka.*", "opentelemetry-kafka", ALL, "micronaut-kafka", ALL,
             "debezium-", ALL, "connect-api", ALL, "connect-json", ALL, "flink-connector-kafka", ALL,
-            "hazelcast-jet-kafka", ALL, "aws-msk-iam-auth", ALL,
+            "(hazelcast-jet-kafka|aws-msk-iam-auth)", ALL,
+            "(spring-cloud-stream|quarkus-kafka|kstreamplify|streams-bootstrap|kafka-streams-scala)", ALL,
             // Debezium's embedded engine uses these parts of the Connect worker.
             "connect-runtime", ".*/(WorkerConfig|RestServerConfig|\\w*Offset(Backing|Storage)\\w+|KafkaBasedLog)\\b.*");
     /// On a fresh machine, Maven has none of these libraries yet.

@@ -25,6 +25,7 @@ import java.util.zip.ZipFile;
 /// Finds the classes and members of Kafka's client and Streams that a library names and our jars lack.
 record UnlinkedReferences(CompiledClasses ours) {
     private static final String KAFKA = "org/apache/kafka/";
+    private static final String OTHER_JARS = KAFKA + "(connect|streams/scala)/.*";
 
     /// Each as `User uses class.member`, without the user's package and without `org/apache/kafka/`.
     ///
@@ -38,7 +39,7 @@ record UnlinkedReferences(CompiledClasses ours) {
                 ClassModel user = ClassFile.of().parse(zip.getInputStream(file).readAllBytes());
                 for (PoolEntry each : user.constantPool()) {
                     String name = nameOf(each);
-                    if (!name.startsWith(KAFKA) || name.startsWith(KAFKA + "connect/") || links(each)) continue;
+                    if (!name.startsWith(KAFKA) || name.matches(OTHER_JARS) || links(each)) continue;
                     unlinked.add(user.thisClass().asSymbol().displayName() + " uses " + name.replace(KAFKA, ""));
                 }
             }
