@@ -94,7 +94,7 @@ final class JavaWriter {
         code.line("public static final " + struct.name() + " DEFAULT = new " + struct.name() + "("
                 + join(fields, Values::fallback) + ");");
         constructor(struct);
-        constructorOfKafkaFields(struct);
+        constructorsOfEarlierFields(struct);
         withs(struct);
         if (!isRoot) bytesMin(struct);
         read(struct, isRoot);
@@ -123,14 +123,17 @@ final class JavaWriter {
         code.line("}");
     }
 
-    /// Code that knows only Apache Kafka's fields keeps compiling when a message gets a tagged field of Moldau's own.
-    private void constructorOfKafkaFields(Struct struct) {
-        List<Field> kafkas = struct.fields().stream().filter(it -> it.tag() < Check.FIRST_OWN_TAG).toList();
-        if (kafkas.size() == struct.fields().size()) return;
-        code.line("").line("public " + struct.name() + "("
-                + join(kafkas, it -> Values.javaType(it) + " " + it.name()) + ") {");
-        code.line("this(" + join(struct.fields(), it -> kafkas.contains(it) ? it.name() : Values.fallback(it)) + ");");
-        code.line("}");
+    /// Code that knows only the earlier fields keeps working when a message gets a tagged field of Moldau's own.
+    private void constructorsOfEarlierFields(Struct struct) {
+        for (Field added : struct.tagged()) {
+            if (added.tag() < Check.FIRST_OWN_TAG) continue;
+            List<Field> known = struct.fields().stream().filter(it -> it.tag() < added.tag()).toList();
+            code.line("").line("public " + struct.name() + "("
+                    + join(known, it -> Values.javaType(it) + " " + it.name()) + ") {");
+            code.line("this(" + join(struct.fields(), it -> known.contains(it) ? it.name() : Values.fallback(it))
+                    + ");");
+            code.line("}");
+        }
     }
 
     private void withs(Struct struct) {
