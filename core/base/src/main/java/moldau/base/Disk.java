@@ -64,6 +64,12 @@ public interface Disk {
 
     long totalBytes();
 
+    /// The same text for all directories that share their free space, also in other processes and containers. It is
+    /// empty if that is not known.
+    default String fileSystem() {
+        return "";
+    }
+
     enum Mode {
         /// The file must exist.
         READ,

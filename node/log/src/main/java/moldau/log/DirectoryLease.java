@@ -98,6 +98,11 @@ final class DirectoryLease implements Disk {
     }
 
     @Override
+    public String fileSystem() {
+        return disk.fileSystem();
+    }
+
+    @Override
     public long totalBytes() {
         return disk.totalBytes();
     }

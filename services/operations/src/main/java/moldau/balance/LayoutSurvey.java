@@ -138,7 +138,7 @@ final class LayoutSurvey {
                     for (var each : ((DescribeConfigsResponse) answer).results()) {
                         brokerSettings.put(broker.nodeId(), values(each));
                     }
-                    return askAt(at, DescribeLogDirsRequest.DEFAULT.withTopics(null));
+                    return askAt(at, DescribeLogDirsRequest.DEFAULT.withTopics(null).withIncludeFileSystems(true));
                 })
                 .handle((answer, _) -> {
                     if (answer instanceof DescribeLogDirsResponse it && it.errorCode() == Errors.NONE) {
@@ -149,6 +149,7 @@ final class LayoutSurvey {
     }
 
     private void readDisks(int broker, DescribeLogDirsResponse answer) {
+        String host = machine(addresses().get(broker).host());
         var found = new ArrayList<Disk>();
         var futures = new HashMap<TopicPartition, Integer>();
         for (DescribeLogDirsResponse.LogDir directory : answer.results()) {
@@ -162,7 +163,7 @@ final class LayoutSurvey {
             }
             found.add(new Disk(directory.logDir(), directory.totalBytes(), directory.usableBytes(),
                     directory.keptBytes(), directory.isCordoned(), directory.errorCode() != Errors.NONE,
-                    directory.strayLogs(), directory.strayBytes()));
+                    directory.strayLogs(), directory.strayBytes(), directory.fileSystem(), host));
         }
         futures.forEach((name, disk) -> stored.getOrDefault(name, new ArrayList<>()).replaceAll(
                 each -> each.broker() == broker ? new Stored(broker, each.disk(), each.bytes(), disk) : each));
@@ -298,9 +299,13 @@ final class LayoutSurvey {
     /// Brokers on one machine whose directories have the same size and nearly the same free space share one disk.
     private boolean sharesOneDisk() {
         long hosts = metadata.brokers().stream().map(MetadataResponse.Broker::host)
-                .map(each -> each.startsWith("127.") || each.equals("::1") ? "localhost" : each).distinct().count();
+                .map(LayoutSurvey::machine).distinct().count();
         List<Disk> all = disks.values().stream().flatMap(List::stream).filter(each -> !each.isOffline()).toList();
         return hosts == 1 && all.stream().allMatch(each -> each.totalBytes() == all.getFirst().totalBytes()
                 && Math.abs(each.freeBytes() - all.getFirst().freeBytes()) <= each.totalBytes() / 200);
+    }
+
+    private static String machine(String host) {
+        return host.startsWith("127.") || host.equals("::1") ? "localhost" : host;
     }
 }

@@ -252,7 +252,8 @@ final class ModelCluster {
             for (int i = 0; node.isUp && i < node.otherBytes.length; i++) {
                 long stray = i == 0 ? node.strayBytes : 0;
                 disks.add(new ClusterLayout.Disk(Integer.toString(i), node.diskBytes,
-                        Math.max(0, node.diskBytes - used(node.id, i)), 0, false, false, Long.signum(stray), stray));
+                        Math.max(0, node.diskBytes - used(node.id, i)), 0, false, false, Long.signum(stray), stray,
+                        "", ""));
             }
             brokers.put(node.id, new ClusterLayout.Broker(node.id, node.rack,
                     node.isUp ? Presence.UP : Presence.FENCED, true, disks));

@@ -228,6 +228,11 @@ final class OsDisk implements Disk {
     }
 
     @Override
+    public String fileSystem() {
+        return FileSystemNames.of(root);
+    }
+
+    @Override
     public long totalBytes() {
         try {
             return Files.getFileStore(root).getTotalSpace();

@@ -56,7 +56,7 @@ final class DescribeLogDirs implements Handler {
         Map<String, Set<Integer>> wanted = wanted(body);
         var gather = new Gather<Found>(request, all -> {
             var results = new ArrayList<DescribeLogDirsResponse.LogDir>(dirs.all().size());
-            for (LogDir each : dirs.all()) results.add(result(each, all, request.version()));
+            for (LogDir each : dirs.all()) results.add(result(each, all, body, request.version()));
             responder.send(DescribeLogDirsResponse.DEFAULT.withResults(results)::write);
         });
         for (int i = 0; i < shards.count(); i++) {
@@ -96,7 +96,8 @@ final class DescribeLogDirs implements Handler {
         return sizes;
     }
 
-    private DescribeLogDirsResponse.LogDir result(LogDir dir, List<Found> all, int version) {
+    private DescribeLogDirsResponse.LogDir result(
+            LogDir dir, List<Found> all, DescribeLogDirsRequest asked, int version) {
         var result = DescribeLogDirsResponse.LogDir.DEFAULT.withLogDir(dir.path());
         if (version >= CORDONS) result = result.withIsCordoned(dirs.isCordoned(dir));
         if (dirs.isOffline(dir)) return result.withErrorCode(Errors.KAFKA_STORAGE_ERROR);
@@ -108,6 +109,7 @@ final class DescribeLogDirs implements Handler {
                     .mapToLong(each -> each.log().bytes()).summaryStatistics();
             return result.withTotalBytes(disk.totalBytes()).withUsableBytes(disk.usableBytes())
                     .withKeptBytes(keptBytes.applyAsLong(dir))
+                    .withFileSystem(asked.includeFileSystems() ? disk.fileSystem() : "")
                     .withStrayLogs((int) stray.getCount()).withStrayBytes(stray.getSum());
         } catch (DiskFault _) {
             return result.withErrorCode(Errors.KAFKA_STORAGE_ERROR).withTopics(List.of());

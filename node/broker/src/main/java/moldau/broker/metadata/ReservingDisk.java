@@ -160,6 +160,11 @@ public final class ReservingDisk implements Disk {
     }
 
     @Override
+    public String fileSystem() {
+        return disk.fileSystem();
+    }
+
+    @Override
     public long totalBytes() {
         return disk.totalBytes();
     }

@@ -65,22 +65,28 @@ public record ClusterLayout(
     /// @param totalBytes [#UNKNOWN] if the broker does not report it, as is `freeBytes`
     /// @param keptBytes the size of the deleted topics that the broker purges when the disk fills up
     /// @param strayLogs the logs of partitions that have left the broker while it was away
+    /// @param fileSystem equal for directories that are known to share their space; empty if the broker does not say
+    /// @param host of the broker; empty if it is not known
     public record Disk(
             String path, long totalBytes, long freeBytes, long keptBytes, boolean isCordoned, boolean isOffline,
-            int strayLogs, long strayBytes) {
+            int strayLogs, long strayBytes, String fileSystem, String host) {
         private static final long RESERVE_BYTES_MAX = 1_000_000_000;
         /// What may be written to a file system between the looks at two of its directories.
         private static final long DRIFT_BYTES_MAX = 64 << 20;
 
         public Disk(
                 String path, long totalBytes, long freeBytes, long keptBytes, boolean isCordoned, boolean isOffline) {
-            this(path, totalBytes, freeBytes, keptBytes, isCordoned, isOffline, 0, 0);
+            this(path, totalBytes, freeBytes, keptBytes, isCordoned, isOffline, 0, 0, "", "");
         }
 
-        /// Brokers do not name file systems, so two directories of a broker count as one if their sizes and their free
-        /// space agree. For two equal disks that is too careful only until their use differs.
-        boolean seemsToShareSpaceWith(Disk other) {
-            return totalBytes > 0 && totalBytes == other.totalBytes
+        /// Not all brokers name their file systems, and volumes with different names may draw on one pool. So two
+        /// directories of a machine also count as one if their sizes and their free space agree. For two equal disks
+        /// that is too careful only until their use differs.
+        boolean seemsToShareSpaceWith(Disk other, boolean isOfSameBroker) {
+            if (totalBytes <= 0 || totalBytes != other.totalBytes) return false;
+            if (!fileSystem.isEmpty() && fileSystem.equals(other.fileSystem)) return true;
+            boolean isUnnamed = fileSystem.isEmpty() || other.fileSystem.isEmpty();
+            return (isOfSameBroker || isUnnamed && !host.isEmpty() && host.equals(other.host))
                     && Math.abs(freeBytes - other.freeBytes) <= Math.min(DRIFT_BYTES_MAX, totalBytes / 50);
         }
 

@@ -1,6 +1,8 @@
 package moldau.balance.plan;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import moldau.balance.plan.ClusterLayout.Disk;
 
 /// A broker in a [PlacementDraft], with running totals of what it will hold.
@@ -28,7 +30,11 @@ final class DraftBroker {
     private final Disk[] disks;
     /// For each disk, the first one that is on the same file system.
     private final int[] fileSystems;
+    private final List<Neighbor> neighbors = new ArrayList<>();
     private final double diskComfort;
+
+    /// A disk of another broker that is on one of this broker's file systems.
+    private record Neighbor(int fileSystem, DraftBroker broker, int disk) {}
 
     /// @param diskComfort see [BalancePolicy#diskComfort]
     DraftBroker(ClusterLayout.Broker source, int index, int rack, double diskComfort) {
@@ -48,10 +54,20 @@ final class DraftBroker {
         this.fileSystems = new int[disks.length];
         for (int i = 0; i < disks.length; i++) {
             int first = 0;
-            while (first < i && !disks[first].seemsToShareSpaceWith(disks[i])) first++;
+            while (first < i && !disks[first].seemsToShareSpaceWith(disks[i], true)) first++;
             fileSystems[i] = first == i ? i : fileSystems[first];
         }
         this.takesReplicas = isOpen();
+    }
+
+    /// Lets what moves to and from `other` count here too, on the file systems that the two brokers share.
+    void meet(DraftBroker other) {
+        for (int i = 0; i < disks.length; i++) {
+            for (int theirs = 0; fileSystems[i] == i && theirs < other.disks.length; theirs++) {
+                if (!disks[i].seemsToShareSpaceWith(other.disks[theirs], false)) continue;
+                neighbors.add(new Neighbor(i, other, theirs));
+            }
+        }
     }
 
     /// Whether the broker is running and has a disk for new replicas.
@@ -96,17 +112,21 @@ final class DraftBroker {
     double peakUse(int disk, long more) {
         Disk it = disks[disk];
         if (it.totalBytes() <= 0) return 0;
-        return (double) (it.usedBytes() + onFileSystem(disk, arriving) + more) / it.totalBytes();
+        return (double) (it.usedBytes() + onFileSystem(disk, each -> each.arriving) + more) / it.totalBytes();
     }
 
     /// The share of a disk that is in use when all moves have ended.
     double finalUse(int disk) {
-        return peakUse(disk, -onFileSystem(disk, leaving));
+        return peakUse(disk, -onFileSystem(disk, each -> each.leaving));
     }
 
-    private long onFileSystem(int disk, long[] bytesByDisk) {
+    private long onFileSystem(int disk, Function<DraftBroker, long[]> bytesOf) {
+        long[] bytesByDisk = bytesOf.apply(this);
         long sum = 0;
         for (int i = 0; i < disks.length; i++) if (fileSystems[i] == fileSystems[disk]) sum += bytesByDisk[i];
+        for (Neighbor each : neighbors) {
+            if (each.fileSystem == fileSystems[disk]) sum += bytesOf.apply(each.broker)[each.disk];
+        }
         return sum;
     }
 

@@ -40,6 +40,10 @@ final class PlacementDraft {
             brokers.add(broker);
             byId.put(each.id(), broker);
         }
+        // On a single disk, a move frees as much as it takes.
+        for (DraftBroker each : layout.sharesOneDisk() ? List.<DraftBroker>of() : brokers) {
+            for (DraftBroker other : brokers) if (other != each) each.meet(other);
+        }
         this.partitions = new ArrayList<>(layout.partitions().size());
         for (Partition each : layout.partitions()) partitions.add(read(each, traffic.applyAsLong(each.name())));
         classify();

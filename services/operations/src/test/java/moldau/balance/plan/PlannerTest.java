@@ -333,6 +333,23 @@ class PlannerTest {
     }
 
     @Test
+    void brokersOnOneFileSystemShareItsFreeSpace() {
+        assertEquals(1, copiesOnto(emptyDisk("one", "pod2"), emptyDisk("one", "pod3")));
+        assertEquals(2, copiesOnto(emptyDisk("one", "host"), emptyDisk("other", "host")));
+        assertEquals(1, copiesOnto(emptyDisk("", "host"), emptyDisk("", "host")), "Apache Kafka names none");
+        assertEquals(2, copiesOnto(emptyDisk("", "host2"), emptyDisk("", "host3")));
+    }
+
+    private static ClusterLayout.Disk emptyDisk(String fileSystem, String host) {
+        return new ClusterLayout.Disk("/data", 100 * GB, 100 * GB, 0, false, false, 0, 0, fileSystem, host);
+    }
+
+    private static long copiesOnto(ClusterLayout.Disk second, ClusterLayout.Disk third) {
+        return Layouts.ofBrokers(3).disks(2, second).disks(3, third).add("t", 3, 55 * GB, 1).command().balance().plan()
+                .copies();
+    }
+
+    @Test
     void directoriesOnOneFileSystemTakeTurnsHoweverFullItIs() {
         for (int usedPercent : List.of(10, 76)) {
             Layouts cluster = Layouts.ofBrokers(2).disks(2, disk("/a", usedPercent), disk("/b", usedPercent))
