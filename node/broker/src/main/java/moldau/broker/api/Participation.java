@@ -129,7 +129,9 @@ public final class Participation {
     /// Says, at once or at the end of a turn, whether `writer` may write to a partition we lead.
     void ask(Partition partition, Writer writer, Verdict verdict) {
         boolean known = continues(partition, writer.producerId(), writer.epoch());
-        if (known || !writer.add() && !patience.isVerifying().getAsBoolean()) {
+        // A broker that may be fenced verifies whatever the setting says, because the topic may have been deleted.
+        boolean isTrusted = !writer.add() && !patience.isVerifying().getAsBoolean() && isInTouch.getAsBoolean();
+        if (known || isTrusted) {
             verdict.is(Errors.NONE);
             return;
         }

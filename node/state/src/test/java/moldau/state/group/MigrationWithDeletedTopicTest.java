@@ -7,6 +7,8 @@ import moldau.state.group.common.Topics;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Classic members name their topics, so no other member may get their partitions while a name changes its meaning.
 final class MigrationWithDeletedTopicTest extends MixedGroupCase {
@@ -41,11 +43,14 @@ final class MigrationWithDeletedTopicTest extends MixedGroupCase {
         assertEquals("orders-1 orders-2", m1.holds());
     }
 
-    @Test
-    void aClassicMemberKeepsItsPartitionsFromOthersWhenANewTopicTakesTheName() {
+    @ParameterizedTest
+    @CsvSource({"true, true", "false, true", "false, false"})
+    void aClassicMemberKeepsItsPartitionsFromOthersWhenANewTopicTakesTheName(boolean isKept, boolean joinsFirst) {
         String classic = classicMember("orders-0 orders-1 orders-2");
-        m1.join("orders");
+        if (joinsFirst) m1.join("orders");
         deleteOrders();
+        if (!isKept) stage.kept.clear();
+        if (!joinsFirst) m1.join("orders");
         createOrders(OTHER_ID);
         m1.beat();
         assertEquals("", m1.holds(), "the classic member reads the new topic by its name");

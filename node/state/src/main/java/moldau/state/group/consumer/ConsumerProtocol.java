@@ -1,9 +1,11 @@
 package moldau.state.group.consumer;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.UUID;
 import moldau.base.fault.Malformed;
 import moldau.state.group.common.Assignment;
 import moldau.state.group.common.Topics;
@@ -52,38 +54,47 @@ public final class ConsumerProtocol {
         return Math.min(version, VERSION_MAX);
     }
 
-    /// Partitions as ids; topics that are gone for good are left out.
+    /// Partitions as ids.
     ///
-    /// A topic that can be undeleted is included. The member would go on reading it, so nobody else may get these
+    /// A deleted topic is included. The member would read whichever topic gets its name, so nobody else may get these
     /// partitions before the member has given them up.
     public static Assignment partitions(ConsumerProtocolAssignment assignment, Topics topics) {
         var partitions = new Assignment.Growing();
         for (var each : assignment.assignedPartitions()) {
-            Uuid id = topics.lastId(each.topic());
-            if (!id.isZero()) partitions.add(id, each.partitions());
+            partitions.add(idOf(each.topic(), topics), each.partitions());
         }
         return partitions.build();
+    }
+
+    /// A topic that is gone for good gets an id that no topic has.
+    private static Uuid idOf(String topic, Topics topics) {
+        Uuid id = topics.lastId(topic);
+        if (!id.isZero()) return id;
+        UUID ofName = UUID.nameUUIDFromBytes(topic.getBytes(StandardCharsets.UTF_8));
+        return new Uuid(ofName.getMostSignificantBits(), ofName.getLeastSignificantBits());
     }
 
     /// What a member says it owns, with the same topics as [#partitions].
     public static Assignment owned(ConsumerProtocolSubscription subscription, Topics topics) {
         var partitions = new Assignment.Growing();
         for (var each : subscription.ownedPartitions()) {
-            Uuid id = topics.lastId(each.topic());
-            if (!id.isZero()) partitions.add(id, each.partitions());
+            partitions.add(idOf(each.topic(), topics), each.partitions());
         }
         return partitions.build();
     }
 
     /// What a member of a consumer group says it owns. A name means the topic that the member was given under that
-    /// name, even if the topic has been deleted and another has the name now.
+    /// name, even if the topic has been deleted and another has the name now. Any other name may be that of a topic
+    /// which the member was given and which is gone for good.
     static Assignment owned(ConsumerProtocolSubscription subscription, Held given, Topics topics) {
         var ids = new HashMap<String, Uuid>();
         given.byTopic().keySet().forEach(id -> ids.put(topics.lastName(id), id));
+        List<Uuid> gone = given.byTopic().keySet().stream().filter(id -> topics.lastName(id) == null).toList();
         var partitions = new Assignment.Growing();
         for (var each : subscription.ownedPartitions()) {
             Uuid id = ids.getOrDefault(each.topic(), topics.id(each.topic()));
             if (!id.isZero()) partitions.add(id, each.partitions());
+            if (!ids.containsKey(each.topic())) gone.forEach(other -> partitions.add(other, each.partitions()));
         }
         return partitions.build();
     }

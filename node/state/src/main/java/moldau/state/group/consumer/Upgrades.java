@@ -3,6 +3,7 @@ package moldau.state.group.consumer;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Function;
 import moldau.base.fault.Malformed;
@@ -75,8 +76,9 @@ public final class Upgrades {
         var seen = new HashSet<String>();
         for (Member each : group.members()) {
             for (var topic : assignment(group, each).byTopic().entrySet()) {
+                String name = Objects.toString(topics.lastName(topic.getKey()), topic.getKey().toString());
                 for (int index : topic.getValue()) {
-                    String partition = topics.lastName(topic.getKey()) + "-" + index;
+                    String partition = name + "-" + index;
                     if (!seen.add(partition)) return partition + " is assigned to two members";
                 }
             }
