@@ -79,20 +79,33 @@ public final class ShareGroups {
     ///
     /// @param wanted null for all partitions in which the group has a start offset
     public SortedMap<TopicPartition, Standing> offsets(String group, Collection<TopicPartition> wanted) {
+        var all = new TreeMap<TopicPartition, Standing>();
+        rows(group, wanted, false).forEach((partition, row) ->
+                all.put(partition, new Standing(row.startOffset(), row.leaderEpoch(), row.lag(), row.redeliveries())));
+        return all;
+    }
+
+    /// As [#offsets] for all partitions, with the state of single records where the brokers are Moldau's.
+    public SortedMap<TopicPartition, DescribeShareGroupOffsetsResponse.Partition> states(String group) {
+        return rows(group, null, true);
+    }
+
+    private SortedMap<TopicPartition, DescribeShareGroupOffsetsResponse.Partition> rows(
+            String group, Collection<TopicPartition> wanted, boolean withState) {
         var request = new DescribeShareGroupOffsetsRequest(List.of(new DescribeShareGroupOffsetsRequest.Group(group,
                 wanted == null ? null : byTopic(wanted, TopicPartition::partition,
-                        DescribeShareGroupOffsetsRequest.Topic::new))));
+                        DescribeShareGroupOffsetsRequest.Topic::new), withState)));
         var found = Groups.only(group, ask(group, request, DescribeShareGroupOffsetsResponse.class).groups(),
                 DescribeShareGroupOffsetsResponse.Group::groupId);
         Refused.check(found.errorCode(), "group " + group, found.errorMessage());
-        var all = new TreeMap<TopicPartition, Standing>();
+        var all = new TreeMap<TopicPartition, DescribeShareGroupOffsetsResponse.Partition>();
         for (var topic : found.topics()) {
             for (var row : topic.partitions()) {
                 var partition = new TopicPartition(topic.topicName(), row.partitionIndex());
                 short error = row.errorCode();
                 if (error == Errors.TOPIC_AUTHORIZATION_FAILED || error == Errors.UNKNOWN_TOPIC_OR_PARTITION) continue;
                 Refused.check(error, partition.toString(), row.errorMessage());
-                all.put(partition, new Standing(row.startOffset(), row.leaderEpoch(), row.lag(), row.redeliveries()));
+                all.put(partition, row);
             }
         }
         return all;
@@ -111,9 +124,17 @@ public final class ShareGroups {
     ///
     /// @return the error of each partition that failed
     public SortedMap<TopicPartition, Refused> alterOffsets(String group, Map<TopicPartition, Long> starts) {
-        var request = new AlterShareGroupOffsetsRequest(group, byTopic(starts.keySet(),
-                each -> new AlterShareGroupOffsetsRequest.Partition(each.partition(), starts.get(each)),
-                AlterShareGroupOffsetsRequest.Topic::new));
+        var rows = new TreeMap<TopicPartition, AlterShareGroupOffsetsRequest.Partition>();
+        starts.forEach((each, start) ->
+                rows.put(each, new AlterShareGroupOffsetsRequest.Partition(each.partition(), start)));
+        return alterStates(group, rows);
+    }
+
+    /// As [#alterOffsets], with states that [#states] has returned. That takes `Alter` on the cluster.
+    public SortedMap<TopicPartition, Refused> alterStates(
+            String group, Map<TopicPartition, AlterShareGroupOffsetsRequest.Partition> rows) {
+        var request = new AlterShareGroupOffsetsRequest(
+                group, byTopic(rows.keySet(), rows::get, AlterShareGroupOffsetsRequest.Topic::new));
         var answer = ask(group, request, AlterShareGroupOffsetsResponse.class);
         Refused.check(answer.errorCode(), "group " + group, answer.errorMessage());
         var refusals = new TreeMap<TopicPartition, Refused>();

@@ -162,7 +162,7 @@ final class BrokerSide {
         this.queueRoom = new QueueRoom(settings, world.memory().queueBytes());
         this.refusedTopics = new RefusedTopics(world.clock());
         var locals = new ArrayList<Local>();
-        var markers = new WriteTxnMarkers(this.shards, locals);
+        var markers = new WriteTxnMarkers(node.nodeId(), this.shards, locals);
         this.shareSessions =
                 new ShareSessions(settings.get(ShareGroupSettings.GROUP_SHARE_MAX_SHARE_SESSIONS), world.random(),
                         world.loops().data(0).memoryShares().sessions());

@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import moldau.backup.Manifest.Partition;
 import moldau.backup.Manifest.RecordFile;
 import moldau.backup.Manifest.Topic;
@@ -31,29 +33,27 @@ import moldau.wire.message.MetadataResponse;
 
 /// One backup of a running cluster.
 ///
-/// The order of the steps makes it safe to restore. Group offsets are read first, so none is beyond the records. Then
-/// the transactions that are open end, so that each transaction that was committed before the backup is whole in all
-/// its partitions. Only then are the end offsets read. The schemas come last, so that no record names a missing one.
+/// It copies all partitions up to one [ClusterCut]. The schemas come last, so that no record names a missing one.
 ///
-/// Streams deletes the records of a repartition topic when it has processed them. If that happens before they are
-/// copied, their results lie beyond the end offsets, and the backup would have neither. So these topics come first, and
-/// if a deletion overtakes their copy, another round begins with new end offsets.
+/// Two things remove records below the cut because of what happens after it. Streams deletes the records of a
+/// repartition topic when it has processed them, and compaction removes those that have a newer value. The backup would
+/// have neither them nor what replaced them. So such topics come first, and if their copy is overtaken, another round
+/// takes a later cut and adds what lies between the two.
 public final class Backup {
     /// A quota for this client id limits the rate of backups.
     public static final String CLIENT_ID = "moldau-backup";
 
     static final String SCHEMAS = "_schemas";
     static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
+    private static final String TRANSACTIONS = "__transaction_state";
     /// No backup has these, and metadata tells that a topic is internal only to those who may describe it.
     private static final Set<String> INTERNAL =
-            Set.of("__consumer_offsets", "__transaction_state", "__share_group_state", REMOTE_LOG_METADATA);
+            Set.of("__consumer_offsets", TRANSACTIONS, "__share_group_state", REMOTE_LOG_METADATA);
     /// The names that Streams gives to repartition topics, also to those of foreign-key joins.
     private static final Predicate<String> IS_REPARTITION =
             Pattern.compile("(?i).*-(repartition|subscription-(registration|response)(-\\d+)?-topic)")
                     .asMatchPredicate();
     private static final int ROUNDS_MAX = 10;
-    private static final long TRANSACTIONS_WAIT_MS = 10_000;
-    private static final byte READ_COMMITTED = 1;
 
     private final Admin admin;
     private final BackupStore store;
@@ -63,6 +63,12 @@ public final class Backup {
     private final String id;
     /// The topics that exist and are chosen, and that this backup still does not stand for.
     private final Set<String> leftOut = new HashSet<>();
+    /// What the rounds so far have copied.
+    private final Map<CopyKey, Partition> copies = new ConcurrentHashMap<>();
+    private final Set<RecordFile> verified = ConcurrentHashMap.newKeySet();
+    /// The partitions that have lost records of this round's cut before they were copied.
+    private final Set<TopicPartition> overtaken = new ConcurrentSkipListSet<>();
+    private final List<String> flaws = new ArrayList<>();
     private Checkpoint checkpoint;
     private EarlierCopies earlier;
     private int round = 1;
@@ -76,10 +82,25 @@ public final class Backup {
     public record Options(
             Pattern topics, boolean isFull, int keep, int threads, boolean verifies, boolean allowsUnencrypted) {}
 
+    private record CopyKey(Uuid topicId, int partition) {}
+
+    /// The topics of one round, and where they end.
+    ///
+    /// @param replaced the topics that were deleted and created again while the cut was taken
+    private record Round(List<Source> sources, ClusterCut cut, Set<String> replaced) {}
+
     private record Source(MetadataResponse.Topic topic, int number, List<DescribeConfigsResponse.Config> configs) {
         String config(String key) {
             return configs.stream().filter(each -> each.name().equals(key) && each.value() != null)
                     .map(DescribeConfigsResponse.Config::value).findFirst().orElse("");
+        }
+
+        boolean isSchemas() {
+            return topic.name().equals(SCHEMAS);
+        }
+
+        boolean mayBeOvertaken() {
+            return IS_REPARTITION.test(topic.name()) || compaction() != null;
         }
 
         /// @return null if the topic is not compacted
@@ -94,7 +115,11 @@ public final class Backup {
         this.admin = admin;
         this.store = store;
         this.options = options;
-        this.notes = notes;
+        // Each round finds the same things to say.
+        Set<String> said = ConcurrentHashMap.newKeySet();
+        this.notes = note -> {
+            if (said.add(note)) notes.accept(note);
+        };
         this.startedMs = admin.links().wallMs();
         this.id = BackupStore.idAt(startedMs);
     }
@@ -119,8 +144,8 @@ public final class Backup {
     }
 
     private Manifest copyCluster(Manifest.Summary begun) {
-        List<MetadataResponse.Topic> before = admin.topics();
-        ClusterState state = new StateBackup(admin, notes).read();
+        ClusterState state = new Inventory(admin, notes).readWithoutGroups();
+        List<String> uncopied = new UncopiedState(admin).ofBackup();
         List<MetadataResponse.Topic> all = admin.topics();
         checkHidden(all);
         List<Source> sources = sources(all);
@@ -128,13 +153,20 @@ public final class Backup {
         if (!store.encrypts()) key.checkNotDemanded();
         boolean isExempt = !store.encrypts() && !options.allowsUnencrypted() && key.check(state, tierLeaders(sources));
         earlier = new EarlierCopies(store, checkpoint, begun, options.isFull(), all, notes);
-        List<Topic> topics = copySchemasLast(sources);
+        Round last = copyInRounds(all, sources);
+        var topics = new ArrayList<>(topics(last.sources));
+        topics.addAll(copySchemas(last.cut));
+        topics.sort(Comparator.comparing(Topic::name));
+        flaws.forEach(notes);
+        last.cut.groups().stream().filter(ClusterState.GroupOffsets::lacksState).forEach(each -> notes.accept(
+                "The backup has only the start offsets of share group " + each.group() + "."));
         long bytes = topics.stream().mapToLong(Topic::bytes).sum();
         long newBytes = Manifest.files(topics).stream().filter(this::isOwn).mapToLong(RecordFile::bytes).sum();
         assert newBytes <= bytes : newBytes + " of " + bytes;
         var summary = new Manifest.Summary(id, begun.clusterId(), startedMs, admin.links().wallMs(), topics.size(),
                 bytes, newBytes, selection(), isExempt, begun.keyPair());
-        return new Manifest(summary, topics, state.withoutOffsetsOf(createdAgain(before, all)));
+        return new Manifest(summary, topics, state.with(last.cut.groups()).withoutOffsetsOf(last.replaced),
+                new Manifest.Coverage(last.cut.wallMs(), uncopied, flaws));
     }
 
     /// While a partition has no leader, any broker may become it.
@@ -234,67 +266,77 @@ public final class Backup {
         notes.accept("Topic " + topic.name() + " is left out, because it was deleted during the backup.");
     }
 
-    private List<Topic> copySchemasLast(List<Source> sources) {
-        Map<Boolean, List<Source>> isSchemas =
-                sources.stream().collect(Collectors.partitioningBy(each -> each.topic.name().equals(SCHEMAS)));
-        var topics = new ArrayList<>(copy(isSchemas.get(false)));
-        topics.addAll(copy(isSchemas.get(true)));
-        topics.sort(Comparator.comparing(Topic::name));
-        return topics;
+    /// Copies all topics but the schemas.
+    private Round copyInRounds(List<MetadataResponse.Topic> listed, List<Source> chosen) {
+        List<MetadataResponse.Topic> before = listed;
+        for (;; round++) {
+            var sources = new ArrayList<>(round == 1 ? chosen : sources(before));
+            sources.removeIf(Source::isSchemas);
+            ClusterCut cut = cut(sources, partitions -> ClusterCut.take(admin, store + id, partitions, notes));
+            List<MetadataResponse.Topic> after = admin.topics();
+            boolean lacksPartitions = cut.standing() == CommitPause.Standing.SETTLED && hasGrown(before, after);
+            overtaken.clear();
+            copy(sources.stream().filter(Source::mayBeOvertaken).toList(), cut);
+            if (overtaken.isEmpty() && !lacksPartitions || round == ROUNDS_MAX) {
+                noteFlaws(cut, lacksPartitions);
+                copy(sources.stream().filter(each -> !each.mayBeOvertaken()).toList(), cut);
+                return new Round(sources, cut, createdAgain(before, after));
+            }
+            // The files that the next round replaces are deleted with the checkpoint.
+            checkpoint.save();
+            before = admin.topics();
+        }
+    }
+
+    /// A transaction in the cut may have written to a partition that was created after the topics were listed.
+    private boolean hasGrown(List<MetadataResponse.Topic> before, List<MetadataResponse.Topic> after) {
+        var counts = new HashMap<Uuid, Integer>();
+        before.forEach(each -> counts.put(each.topicId(), each.partitions().size()));
+        return after.stream().filter(each -> !each.isInternal() && isChosen(each.name()))
+                .anyMatch(each -> each.partitions().size() > counts.getOrDefault(each.topicId(), 0));
+    }
+
+    private void noteFlaws(ClusterCut cut, boolean lacksPartitions) {
+        String split = "The backup may have only a part of some transactions, because ";
+        boolean hasTransactions = cut.standing() != CommitPause.Standing.UNSUPPORTED
+                || admin.configured(Admin.TOPIC).contains(TRANSACTIONS);
+        if (hasTransactions) cut.flaw().ifPresent(why -> flaws.add(split + why + "."));
+        if (lacksPartitions) flaws.add(split + "partitions kept being created.");
+        overtaken.stream().findFirst().ifPresent(first -> flaws.add("The backup may lack or repeat results of the"
+                + " records in " + first + ", because their deletion or compaction kept overtaking it."));
+    }
+
+    /// The topic may have been created during the backup. It is a round of its own, for the names of its files.
+    private List<Topic> copySchemas(ClusterCut others) {
+        round++;
+        List<Source> schemas = sources(admin.topics().stream().filter(each -> each.name().equals(SCHEMAS)).toList());
+        ClusterCut cut = cut(schemas, all -> ClusterCut.endingNow(admin, List.of(), all, others.standing()));
+        copy(schemas, cut);
+        return topics(schemas);
     }
 
     /// A request for the offsets of many partitions fails as a whole if one of their topics is deleted.
-    private List<Topic> copy(List<Source> chosen) {
-        List<Source> sources = chosen;
-        while (!sources.isEmpty()) {
-            Map<TopicPartition, Source> owners = owners(sources);
-            Map<TopicPartition, Long> starts;
-            Map<TopicPartition, Long> ends;
+    ///
+    /// @param sources loses the topics that are deleted
+    private ClusterCut cut(List<Source> sources, Function<Set<TopicPartition>, ClusterCut> take) {
+        while (true) {
             try {
-                awaitTransactions(owners.keySet());
-                starts = admin.offsets(owners.keySet(), Admin.EARLIEST);
-                ends = admin.offsets(owners.keySet(), Admin.LATEST);
+                return take.apply(owners(sources).keySet());
             } catch (Refused e) {
-                List<Source> left = e.code() == Errors.UNKNOWN_TOPIC_OR_PARTITION ? withoutDeleted(sources) : sources;
-                if (left.size() == sources.size()) throw e;
-                sources = left;
-                continue;
+                if (e.code() != Errors.UNKNOWN_TOPIC_OR_PARTITION || !removeDeleted(sources)) throw e;
             }
-            Map<TopicPartition, Partition> copied = copy(owners, IS_REPARTITION, starts, ends);
-            if (beginsAnotherRound(copied, starts)) continue;
-            copied.putAll(copy(owners, IS_REPARTITION.negate(), starts, ends));
-            return topics(sources, owners.keySet().stream().map(copied::get).toList());
         }
-        return List.of();
-    }
-
-    private boolean beginsAnotherRound(Map<TopicPartition, Partition> copied, Map<TopicPartition, Long> starts) {
-        TopicPartition overtaken = copied.keySet().stream().filter(each -> copied.get(each).start() > starts.get(each))
-                .sorted().findFirst().orElse(null);
-        if (overtaken == null) return false;
-        if (round == ROUNDS_MAX) {
-            notes.accept("The backup may lack results of the records in " + overtaken + ", because their deletion kept"
-                    + " overtaking it.");
-            return false;
-        }
-        // The next round builds on the checkpoint, and the files that it replaces are deleted with the checkpoint.
-        checkpoint.save();
-        round++;
-        return true;
     }
 
     private Set<Uuid> liveTopicIds() {
         return admin.topics().stream().map(MetadataResponse.Topic::topicId).collect(Collectors.toSet());
     }
 
-    private List<Source> withoutDeleted(List<Source> sources) {
+    private boolean removeDeleted(List<Source> sources) {
         Set<Uuid> live = liveTopicIds();
-        var left = new ArrayList<Source>();
-        for (Source each : sources) {
-            if (live.contains(each.topic.topicId())) left.add(each);
-            else noteDeleted(each.topic);
-        }
-        return left;
+        Predicate<Source> isDeleted = each -> !live.contains(each.topic.topicId());
+        sources.stream().filter(isDeleted).forEach(each -> noteDeleted(each.topic));
+        return sources.removeIf(isDeleted);
     }
 
     private static Map<TopicPartition, Source> owners(List<Source> sources) {
@@ -307,39 +349,41 @@ public final class Backup {
         return owners;
     }
 
-    /// @return the partitions of the wanted topics, without those that are gone
-    private Map<TopicPartition, Partition> copy(Map<TopicPartition, Source> owners, Predicate<String> isWanted,
-            Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+    /// Brings [#copies] up to the cut. A partition that is gone has no copy afterwards.
+    private void copy(List<Source> sources, ClusterCut cut) {
         Set<Uuid> deleted = ConcurrentHashMap.newKeySet();
-        List<TopicPartition> names = owners.keySet().stream().filter(each -> isWanted.test(each.topic())).toList();
-        List<Partition> copies = Workers.map(admin, names, options.threads(), each -> {
+        Map<TopicPartition, Source> owners = owners(sources);
+        Workers.map(admin, List.copyOf(owners.keySet()), options.threads(), each -> {
             Source source = owners.get(each);
-            if (deleted.contains(source.topic.topicId())) return null;
+            var key = new CopyKey(source.topic.topicId(), each.partition());
+            Partition soFar = copies.remove(key);
             try {
-                return copy(source, each, starts.get(each), ends.get(each));
+                if (!deleted.contains(key.topicId)) copies.put(key, copy(source, each, soFar, cut));
             } catch (PartitionLeader.TopicGone _) {
                 // It takes seconds to be sure of a deletion, which must not be spent again on each partition.
                 Set<Uuid> live = liveTopicIds();
-                owners.values().stream().map(it -> it.topic.topicId()).filter(it -> !live.contains(it))
-                        .forEach(deleted::add);
-                return null;
+                sources.stream().map(it -> it.topic.topicId()).filter(it -> !live.contains(it)).forEach(deleted::add);
             }
+            return null;
         });
-        var copied = new HashMap<TopicPartition, Partition>();
-        for (int i = 0; i < names.size(); i++) if (copies.get(i) != null) copied.put(names.get(i), copies.get(i));
-        return copied;
     }
 
-    private Partition copy(Source source, TopicPartition name, long start, long end) {
+    /// @param soFar what an earlier round has copied, or null
+    private Partition copy(Source source, TopicPartition name, Partition soFar, ClusterCut cut) {
         String topicId = source.topic.topicId().toString();
-        Partition before = earlier.toBuildOn(topicId, name, admin.links().wallMs(), source.compaction());
+        Partition before = soFar != null ? soFar
+                : earlier.toBuildOn(topicId, name, admin.links().wallMs(), source.compaction());
         String stem = BackupStore.recordFolder(id) + source.number + "-" + name.partition() + "-"
                 + (round == 1 ? "" : round + "-");
-        Partition copied = new PartitionBackup(store, admin, name, source.topic.topicId(), notes,
-                part -> checkpoint.reached(topicId, name, part)).copy(stem, before, start, end);
+        var backup = new PartitionBackup(store, admin, name, source.topic.topicId(), notes,
+                part -> checkpoint.reached(topicId, name, part));
+        long start = cut.starts().get(name);
+        long end = cut.ends().get(name);
+        Partition copied = backup.copy(stem, before, start, end, source.compaction() != null);
+        if (copied.end() > end || copied.start() > start && IS_REPARTITION.test(name.topic())) overtaken.add(name);
         try {
             for (RecordFile each : copied.files()) {
-                if (options.verifies() && !earlier.has(each)) store.read(each, _ -> {});
+                if (options.verifies() && !earlier.has(each) && verified.add(each)) store.read(each, _ -> {});
             }
         } catch (BackupFailure damaged) {
             checkpoint.forget(topicId, name);
@@ -349,40 +393,21 @@ public final class Backup {
         return copied;
     }
 
-    /// @param copied in the order of `sources`, with null where a topic is gone
-    private List<Topic> topics(List<Source> sources, List<Partition> copied) {
+    /// The topics of which all partitions are copied.
+    private List<Topic> topics(List<Source> sources) {
         var topics = new ArrayList<Topic>();
-        int at = 0;
         for (Source each : sources) {
-            List<Partition> own = copied.subList(at, at += each.topic.partitions().size());
-            if (own.contains(null)) {
-                noteDeleted(each.topic);
-                own.stream().filter(Objects::nonNull).flatMap(it -> it.files().stream()).filter(this::isOwn)
-                        .map(RecordFile::key).forEach(store::delete);
+            List<Partition> own = IntStream.range(0, each.topic.partitions().size())
+                    .mapToObj(i -> copies.get(new CopyKey(each.topic.topicId(), i))).filter(Objects::nonNull).toList();
+            if (own.size() == each.topic.partitions().size()) {
+                topics.add(Inventory.topic(each.topic, each.configs).with(own));
                 continue;
             }
-            int replicas = each.topic.partitions().stream().mapToInt(it -> it.replicaNodes().size()).min().orElse(1);
-            topics.add(new Topic(each.topic.name(), each.topic.topicId().toString(), replicas,
-                    StateBackup.own(each.configs, StateBackup.OF_TOPIC), StateBackup.inherited(each.configs),
-                    List.copyOf(own)));
+            noteDeleted(each.topic);
+            own.stream().flatMap(it -> it.files().stream()).filter(this::isOwn).map(RecordFile::key)
+                    .forEach(store::delete);
         }
-        assert at == copied.size() : at + " of " + copied.size() + " partitions are in a topic";
         return topics;
-    }
-
-    private void awaitTransactions(Set<TopicPartition> partitions) {
-        Map<TopicPartition, Long> open = new TreeMap<>(admin.offsets(partitions, Admin.LATEST));
-        long deadlineMs = admin.links().nowMs() + TRANSACTIONS_WAIT_MS;
-        do {
-            var wanted = new TreeMap<TopicPartition, Long>();
-            open.keySet().forEach(each -> wanted.put(each, Admin.LATEST));
-            admin.offsets(wanted, READ_COMMITTED).forEach((partition, stable) -> {
-                if (stable.offset() >= open.get(partition)) open.remove(partition);
-            });
-        } while (!open.isEmpty() && admin.links().nowMs() < deadlineMs && admin.links().pause());
-        if (open.isEmpty()) return;
-        notes.accept("A transaction is still open in " + open.keySet().iterator().next() + (open.size() == 1 ? ""
-                : " and " + (open.size() - 1) + " more") + ". A restore of this backup aborts it.");
     }
 
     private void tidy(Manifest.Summary written) {

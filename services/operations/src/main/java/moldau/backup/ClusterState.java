@@ -14,6 +14,17 @@ public record ClusterState(
         return new ClusterState(List.of(), List.of(), acls, List.of(), List.of());
     }
 
+    ClusterState with(List<GroupOffsets> others) {
+        return new ClusterState(others, settings, acls, users, quotas);
+    }
+
+    /// Only the settings of these groups.
+    ClusterState settingsOf(Set<String> names) {
+        return new ClusterState(List.of(), settings.stream()
+                .filter(each -> each.group != null && names.contains(each.group)).toList(),
+                List.of(), List.of(), List.of());
+    }
+
     ClusterState withoutOffsetsOf(Set<String> topics) {
         List<GroupOffsets> left = groups.stream().map(group -> new GroupOffsets(group.group, group.isShare,
                 group.offsets.stream().filter(each -> !topics.contains(each.topic)).toList()))
@@ -27,18 +38,37 @@ public record ClusterState(
         List<GroupOffsets> grown = groups.stream().map(group -> {
             if (!group.isShare || group.offsets.stream().noneMatch(each -> each.topic.equals(topic))) return group;
             var offsets = new ArrayList<>(group.offsets);
-            for (int i = oldCount; i < newCount; i++) offsets.add(new Offset(topic, i, 0, ""));
+            for (int i = oldCount; i < newCount; i++) offsets.add(new Offset(topic, i, 0, "", ""));
             return new GroupOffsets(group.group, true, offsets);
         }).toList();
         return new ClusterState(grown, settings, acls, users, quotas);
     }
 
     /// @param isShare whether the offsets are the start offsets of a share group
-    public record GroupOffsets(String group, boolean isShare, List<Offset> offsets) {}
+    public record GroupOffsets(String group, boolean isShare, List<Offset> offsets) {
+        /// Whether it is a share group of which only start offsets are known.
+        boolean lacksState() {
+            return isShare && offsets.stream().anyMatch(each -> each.state == null);
+        }
+    }
 
     /// It has no leader epoch, because a restored partition has epochs of its own. A consumer whose committed epoch is
     /// higher than the partition's would wait forever.
-    public record Offset(String topic, int partition, long offset, String metadata) {}
+    ///
+    /// @param state for a share group, what brokers say of the records beyond `offset`, in Base64; null if not known
+    public record Offset(String topic, int partition, long offset, String metadata, String state) {
+        public Offset(String topic, int partition, long offset, String metadata) {
+            this(topic, partition, offset, metadata, null);
+        }
+
+        Offset in(String otherTopic) {
+            return new Offset(otherTopic, partition, offset, metadata, state);
+        }
+
+        Offset at(long other) {
+            return new Offset(topic, partition, other, metadata, state);
+        }
+    }
 
     /// @param group null for the defaults of all brokers
     public record Settings(String group, Map<String, String> configs) {}

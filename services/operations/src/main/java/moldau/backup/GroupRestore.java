@@ -1,5 +1,6 @@
 package moldau.backup;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,6 +9,7 @@ import java.util.stream.Collectors;
 import moldau.backup.ClusterState.GroupOffsets;
 import moldau.backup.ClusterState.Offset;
 import moldau.client.Admin;
+import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.wire.message.ListGroupsResponse;
 
@@ -22,9 +24,9 @@ record GroupRestore(List<GroupOffsets> idle, List<GroupOffsets> active) {
     static GroupRestore of(Admin admin, List<GroupOffsets> groups, Map<String, String> names) {
         List<GroupOffsets> renamed = groups.stream().map(group -> new GroupOffsets(group.group(), group.isShare(),
                 group.offsets().stream().filter(it -> names.containsKey(it.topic()))
-                        .map(it -> new Offset(names.get(it.topic()), it.partition(), it.offset(), it.metadata()))
+                        .map(it -> it.in(names.get(it.topic())))
                         .toList())).filter(group -> !group.offsets().isEmpty()).toList();
-        Set<String> withMembers = renamed.isEmpty() ? Set.of() : new StateBackup(admin, _ -> {}).listLoadedGroups()
+        Set<String> withMembers = renamed.isEmpty() ? Set.of() : new GroupInventory(admin, _ -> {}).listLoadedGroups()
                 .stream().filter(it -> !WITHOUT_MEMBERS.contains(it.groupState()))
                 .map(ListGroupsResponse.Group::groupId).collect(Collectors.toSet());
         Map<Boolean, List<GroupOffsets>> isActive =
@@ -35,6 +37,8 @@ record GroupRestore(List<GroupOffsets> idle, List<GroupOffsets> active) {
     /// The idle groups, with no offset below the start of its partition. Records may have been deleted since the backup
     /// read the offset, even while it ran. A consumer would reset such an offset, by default to the end.
     List<GroupOffsets> idleFrom(Map<TopicPartition, Long> starts, Consumer<String> notes) {
+        idle.stream().filter(GroupOffsets::lacksState).forEach(each -> notes.accept("Share group " + each.group()
+                + " may get finished records again, because the backup has only its start offsets."));
         return idle.stream().map(group -> raised(group, starts, notes)).toList();
     }
 
@@ -45,8 +49,28 @@ record GroupRestore(List<GroupOffsets> idle, List<GroupOffsets> active) {
             if (each.offset() >= start) return each;
             notes.accept("Group " + group.group() + " was at offset " + each.offset() + " of " + partition
                     + ", and gets the partition's start, " + start + ".");
-            return new Offset(each.topic(), each.partition(), start, each.metadata());
+            return each.at(start);
         }).toList());
+    }
+
+    /// Returns the settings of the idle groups that the cluster lacks, for a restore that leaves its other state alone.
+    /// Without its settings, a queue would hand out delayed jobs at once. A group that has settings keeps them.
+    StateChanges missingSettings(Admin admin, ClusterState backup, Consumer<String> notes) {
+        ClusterState wanted = backup.settingsOf(idle.stream().map(GroupOffsets::group).collect(Collectors.toSet()));
+        var missing = new HashSet<String>();
+        for (ClusterState.Settings each : wanted.settings()) {
+            try {
+                var here = Inventory.own(admin.configs(Admin.GROUP, each.group(), null), Inventory.OF_GROUP);
+                if (here.isEmpty()) {
+                    missing.add(each.group());
+                } else if (!here.equals(each.configs())) {
+                    notes.accept("Group " + each.group() + " keeps its settings. The backup has " + each.configs());
+                }
+            } catch (Refused e) {
+                notes.accept("The settings of group " + each.group() + " are not restored: " + e.getMessage());
+            }
+        }
+        return StateChanges.between(ClusterState.EMPTY, wanted.settingsOf(missing));
     }
 
     /// A line for each group that gets offsets.

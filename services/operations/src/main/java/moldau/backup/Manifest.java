@@ -7,7 +7,35 @@ import java.util.Map;
 
 /// All that one backup holds. Records are in files that later backups share, and everything else is in the manifest.
 /// A manifest lists every file that it needs, so it depends on no other manifest.
-public record Manifest(Summary summary, List<Topic> topics, ClusterState state) {
+public record Manifest(Summary summary, List<Topic> topics, ClusterState state, Coverage coverage) {
+    public Manifest(Summary summary, List<Topic> topics, ClusterState state) {
+        this(summary, topics, state, new Coverage(0, List.of(), List.of()));
+    }
+
+    /// What a backup stands for.
+    ///
+    /// @param cutMs when its end offsets had been read; 0 if that is not known
+    /// @param leftOut a line for each kind of state that the cluster had and the backup lacks
+    /// @param flaws a sentence for each reason why it may not be one consistent cut
+    public record Coverage(long cutMs, List<String> leftOut, List<String> flaws) {
+        /// These texts stand beside the summary, which has to stay small.
+        private static final int CHARS_MAX = 300;
+
+        public Coverage {
+            leftOut = leftOut.stream().map(Coverage::brief).toList();
+            flaws = flaws.stream().map(Coverage::brief).toList();
+        }
+
+        private static String brief(String text) {
+            return text.length() <= CHARS_MAX ? text : text.substring(0, CHARS_MAX - 3) + "...";
+        }
+
+        /// A sentence for each of [#leftOut].
+        public List<String> omissions() {
+            return leftOut.stream().map(each -> "The backup leaves out " + each + ".").toList();
+        }
+    }
+
 
     /// @param id the time of the start in UTC, such as `20260131T020000.000Z`, so ids sort by age
     /// @param bytes of all record files
@@ -45,7 +73,7 @@ public record Manifest(Summary summary, List<Topic> topics, ClusterState state) 
     }
 
     /// @param configs the settings that are set on the topic itself
-    /// @param inherited the settings that decide which records the topic keeps, where they are defaults of the brokers
+    /// @param inherited the `CarriedSettings` that are defaults of the brokers
     public record Topic(String name, String id, int replicas, Map<String, String> configs,
             Map<String, String> inherited, List<Partition> partitions) {
         public long bytes() {

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,8 @@ final class ManifestText {
         line.accept(with("exempt", it.isExempt() ? true : null, PlainJson.object("format", FORMAT, "version", VERSION,
                 "id", it.id(), "clusterId", it.clusterId(), "startedMs", it.startedMs(), "finishedMs", it.finishedMs(),
                 "topicCount", it.topicCount(), "bytes", it.bytes(), "newBytes", it.newBytes(),
-                "selection", it.selection())));
+                "selection", it.selection(), "cutMs", manifest.coverage().cutMs(),
+                "leftOut", manifest.coverage().leftOut(), "flaws", manifest.coverage().flaws())));
         manifest.topics().forEach(each -> line.accept(json(each)));
         json(manifest.state()).forEach(line);
         out.writeBytes(checksumLine(out.toByteArray(), out.size()));
@@ -73,6 +75,11 @@ final class ManifestText {
                         "fullMs", it.fullMs(), "files", map(it.files(), ManifestText::json))));
     }
 
+    private static Object json(Offset at) {
+        return with("state", at.state(), PlainJson.object(
+                "topic", at.topic(), "partition", at.partition(), "offset", at.offset(), "metadata", at.metadata()));
+    }
+
     private static Object json(RecordFile file) {
         return with("secret", file.secret(), PlainJson.object(
                 "key", file.key(), "end", file.end(), "bytes", file.bytes(), "sha256", file.sha256()));
@@ -81,8 +88,7 @@ final class ManifestText {
     private static Stream<Map<String, Object>> json(ClusterState state) {
         return Stream.of(
                 map(state.groups(), it -> PlainJson.object("type", "group", "group", it.group(), "share", it.isShare(),
-                        "offsets", map(it.offsets(), at -> PlainJson.object("topic", at.topic(),
-                                "partition", at.partition(), "offset", at.offset(), "metadata", at.metadata())))),
+                        "offsets", map(it.offsets(), ManifestText::json))),
                 map(state.settings(), it -> PlainJson.object(
                         "type", "settings", "group", it.group(), "configs", it.configs())),
                 map(state.acls(), it -> PlainJson.object("type", "acl", "resourceType", it.resourceType(),
@@ -134,13 +140,17 @@ final class ManifestText {
         var topics = new ArrayList<Topic>();
         var state = new ClusterState(
                 new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        Manifest.Coverage coverage;
         try {
-            new String(bytes, 0, length, StandardCharsets.UTF_8).lines().skip(1)
-                    .forEach(line -> add(JsonFields.read(line), topics, state));
+            String text = new String(bytes, 0, length, StandardCharsets.UTF_8);
+            JsonFields first = JsonFields.read(text.lines().findFirst().orElse(""));
+            coverage = new Manifest.Coverage(first.has("cutMs") ? whole(first, "cutMs") : 0,
+                    sentences(first, "leftOut"), sentences(first, "flaws"));
+            text.lines().skip(1).forEach(line -> add(JsonFields.read(line), topics, state));
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw BackupFailure.damaged(file, "is not a valid manifest: " + e.getMessage());
         }
-        var manifest = new Manifest(summary, topics, state);
+        var manifest = new Manifest(summary, topics, state, coverage);
         if (manifest.isEncryptedAlike()) return manifest;
         throw BackupFailure.damaged(file, "is not a valid manifest: only some of the backup is encrypted");
     }
@@ -151,8 +161,7 @@ final class ManifestText {
                     texts(it.object("configs")), texts(it.object("inherited")),
                     map(it.objects("partitions"), ManifestText::partition)));
             case "group" -> state.groups().add(new GroupOffsets(it.text("group"), it.flag("share"),
-                    map(it.objects("offsets"), at -> new Offset(
-                            at.text("topic"), at.number("partition"), whole(at, "offset"), at.text("metadata", "")))));
+                    map(it.objects("offsets"), ManifestText::offset)));
             case "settings" -> state.settings().add(new Settings(it.text("group", null), texts(it.object("configs"))));
             case "acl" -> state.acls().add(new Acl(it.number("resourceType"), it.text("resourceName"),
                     it.number("patternType"), it.text("principal"), it.text("host"), it.number("operation"),
@@ -167,6 +176,18 @@ final class ManifestText {
             }
             default -> throw new IllegalArgumentException("unknown type " + it.text("type"));
         }
+    }
+
+    private static List<String> sentences(JsonFields it, String name) {
+        return it.all().get(name) instanceof List<?> all ? all.stream().map(String::valueOf).toList() : List.of();
+    }
+
+    private static Offset offset(JsonFields it) {
+        String state = it.text("state", null);
+        // A restore must find a bad state before it has changed anything.
+        if (state != null) Base64.getDecoder().decode(state);
+        return new Offset(
+                it.text("topic"), it.number("partition"), whole(it, "offset"), it.text("metadata", ""), state);
     }
 
     private static Partition partition(JsonFields it) {

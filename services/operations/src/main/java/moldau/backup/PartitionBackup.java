@@ -58,8 +58,8 @@ final class PartitionBackup {
 
     /// @param stem the beginning of the keys of new files
     /// @param before what the last backup has; null to copy everything
-    /// @param leastEnd where the log ended when the backup began
-    Partition copy(String stem, Partition before, long first, long leastEnd) {
+    /// @param leastEnd where the log ended in the backup's cut. Only the copy of a compacted log may end later.
+    Partition copy(String stem, Partition before, long first, long leastEnd, boolean isCompacted) {
         long end = leastEnd;
         start = first;
         position = first;
@@ -72,8 +72,9 @@ final class PartitionBackup {
             lastEpoch = before.lastEpoch();
         }
         try (var writer = new RecordFileWriter(store, stem)) {
-            if (position < end && !takeOverSmallFile(writer)) return copy(stem, null, first, end);
-            end = fetchAllKeys(end, writer);
+            if (position < end && !takeOverSmallFile(writer)) return copy(stem, null, first, end, isCompacted);
+            if (isCompacted) end = fetchAllKeys(end, writer);
+            else fetchUpTo(end, writer);
             assert position >= end && end >= leastEnd : name + " is at " + position + " of " + end + ", " + leastEnd;
             return copied(end, writer);
         }

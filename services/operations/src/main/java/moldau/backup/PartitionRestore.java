@@ -44,6 +44,7 @@ final class PartitionRestore {
     private final Partition partition;
     private final long untilMs;
     private final long earlierEnd;
+    private final TimedRecords timed;
     private final ByteArrayOutputStream unsent = new ByteArrayOutputStream();
     /// The bytes of a batch that the last piece of a file ended in.
     private ByteBuffer rest = ByteBuffer.allocate(0);
@@ -66,7 +67,8 @@ final class PartitionRestore {
     /// @param oldestMs the timestamp of the oldest batch
     /// @param earlyRecordsLeftOut at least so many records after the end have timestamps before the point in time
     /// @param isTruncated whether the later of two backups has other records, so that only the earlier one is restored
-    record Result(long end, int abortedTransactions, long oldestMs, long earlyRecordsLeftOut, boolean isTruncated) {}
+    record Result(long end, int abortedTransactions, long oldestMs, long earlyRecordsLeftOut, boolean isTruncated,
+            TimedRecords timed) {}
 
     /// @param earlierEnd below this offset, no timestamp ends the partition
     PartitionRestore(BackupStore store, Admin admin, TopicPartition name, Uuid topicId, Partition partition,
@@ -79,6 +81,7 @@ final class PartitionRestore {
         this.partition = partition;
         this.untilMs = untilMs;
         this.earlierEnd = earlierEnd;
+        this.timed = new TimedRecords(Math.max(earlierEnd, partition.start()));
         this.position = partition.start();
         this.end = partition.end();
     }
@@ -106,7 +109,8 @@ final class PartitionRestore {
             throw BackupFailure.refused(name + " ends at offset " + confirmed + " instead of " + end
                     + ". Run the restore again");
         }
-        return new Result(end, aborted, oldestMs, earlyRecordsLeftOut, isTruncated);
+        timed.endsAt(end, partition.end());
+        return new Result(end, aborted, oldestMs, earlyRecordsLeftOut, isTruncated, timed);
     }
 
     /// Appends a batch that is not from the backup, after all that is restored.
@@ -219,6 +223,7 @@ final class PartitionRestore {
 
     private void add(Batch batch) {
         assert batch.lastOffset() < end : name + " gets " + batch + ", and ends at " + end;
+        timed.restored(batch);
         if (batch.lastOffset() < confirmed) return;
         if (!batch.isLegacy() && batch.hasProducerId()) {
             batch.patchProducer(batch.producerId() + PRODUCER_ID_SHIFT, batch.producerEpoch(), batch.baseSequence());

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import moldau.backup.Manifest.RecordFile;
 import moldau.backup.Manifest.Topic;
@@ -23,6 +24,7 @@ import moldau.registry.store.ReservedIds;
 import moldau.status.MirrorStatus;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
+import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.message.DescribeClusterResponse;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
@@ -49,6 +51,8 @@ public final class Restore {
     private final List<Target> targets = new ArrayList<>();
     private final StateChanges stateChanges;
     private final GroupRestore groups;
+    /// All of [#stateChanges], or else the settings of the restored groups.
+    private final StateChanges settings;
     /// The files that are left out; null until all files have been read.
     private Set<RecordFile> damaged;
 
@@ -90,6 +94,7 @@ public final class Restore {
         for (Topic each : plan.topics()) consider(each, brokers);
         stateChanges = plan.isWhole() ? considerState() : null;
         groups = GroupRestore.of(admin, plan.state().groups(), names());
+        settings = stateChanges != null ? stateChanges : groups.missingSettings(admin, plan.state(), notes);
         for (ClusterState.GroupOffsets each : groups.active()) {
             notes.accept("Group " + each.group() + " has active members, and gets no offsets. To set them later, stop"
                     + " the group and restore with --only offsets.");
@@ -100,7 +105,7 @@ public final class Restore {
     ///
     /// @return null if the cluster's state is left alone
     private StateChanges considerState() {
-        var changes = StateChanges.between(new StateBackup(admin, _ -> {}).readWithoutGroups(), plan.state());
+        var changes = StateChanges.between(new Inventory(admin, _ -> {}).readWithoutGroups(), plan.state());
         int count = changes.lines().size();
         if (count == 0 || options.includesClusterState() || !isInUse()) {
             changes.keptUsers().forEach(it -> notes.accept("User " + it + " exists and keeps the current password."));
@@ -140,11 +145,16 @@ public final class Restore {
                     + (configs.isEmpty() ? "" : " with the settings " + configs));
             var inherited = new TreeMap<>(each.topic.inherited());
             inherited.keySet().removeAll(configs.keySet());
-            if (inherited.isEmpty()) continue;
-            lines.add("set " + inherited + " for topic " + each.wanted.name() + " where the brokers' defaults differ");
+            // The command cuts a long line short.
+            for (var some : CarriedSettings.OF_RECORDS.stream().gather(Gatherers.windowFixed(3)).toList()) {
+                var line = new TreeMap<>(inherited);
+                line.keySet().retainAll(some);
+                if (line.isEmpty()) continue;
+                lines.add("set " + line + " for topic " + each.wanted.name() + " where the brokers' defaults differ");
+            }
         }
         lines.addAll(groups.lines());
-        if (stateChanges != null) lines.addAll(stateChanges.lines());
+        lines.addAll(settings.lines());
         return lines;
     }
 
@@ -205,7 +215,7 @@ public final class Restore {
     private Found find(Admin.NewTopic wanted) {
         MetadataResponse.Topic existing = admin.topic(wanted.name());
         if (existing == null) return Found.NOTHING;
-        String mark = StateBackup.own(admin.configs(Admin.TOPIC, wanted.name(), null), StateBackup.OF_TOPIC).get(MARK);
+        String mark = Inventory.own(admin.configs(Admin.TOPIC, wanted.name(), null), Inventory.OF_TOPIC).get(MARK);
         boolean isUnchecked = uncheckedMark(wanted).equals(mark);
         if (mark != null && !isUnchecked && !mark.equals(wanted.configs().get(MARK))) {
             // Even --skip-existing must not pass over it, because it is incomplete and refuses producers.
@@ -263,7 +273,7 @@ public final class Restore {
     public Report run(LongConsumer progress) {
         verify(progress);
         var state = new StateRestore(admin);
-        if (stateChanges != null) state.settings(stateChanges);
+        state.settings(settings);
         var jobs = new ArrayList<Job>();
         for (Target each : targets) jobs.addAll(prepare(each));
         targets.forEach(this::keepInherited);
@@ -271,6 +281,7 @@ public final class Restore {
                 job -> atLeader(job, it -> it.run(damaged, progress)));
         var starts = new HashMap<TopicPartition, Long>();
         var ends = new HashMap<TopicPartition, Long>();
+        var timed = new TreeMap<TopicPartition, TimedRecords>();
         var oldestMs = new TreeMap<String, Long>();
         for (int i = 0; i < jobs.size(); i++) {
             TopicPartition name = jobs.get(i).name;
@@ -281,7 +292,9 @@ public final class Restore {
             int aborted = results.get(i).abortedTransactions();
             if (aborted > 0) notes.accept("Open transactions that were aborted at the end of " + name + ": " + aborted);
             noteEnd(name, results.get(i));
+            timed.put(name, results.get(i).timed());
         }
+        if (plan.untilMs() != Long.MAX_VALUE) TimedRecords.notes(timed, plan.base().id()).forEach(notes);
         oldestMs.forEach(this::warnOfRetention);
         int restored = state.groups(groups.idleFrom(starts, notes), ends);
         if (restored < groups.idle().size()) {
@@ -351,10 +364,17 @@ public final class Restore {
                 List.of(new Admin.ConfigOp(MARK, Admin.ConfigOp.DELETE, null)));
     }
 
-    /// With other defaults, this cluster would delete or compact records that the old one kept.
+    /// With other defaults, this cluster would refuse, delete or compact records that the old one kept.
     private void keepInherited(Target target) {
         var kept = new TreeMap<String, String>();
-        StateBackup.inherited(configsOf(target.wanted.name())).forEach((key, here) -> {
+        Map<String, String> defaults = Inventory.inherited(configsOf(target.wanted.name()));
+        List<String> weakened = CarriedSettings.weakened(target.topic.inherited(), defaults);
+        if (!weakened.isEmpty()) {
+            notes.accept("Topic " + target.wanted.name() + " is less safe here. Its old brokers gave it "
+                    + String.join(" and ", weakened) + ".");
+        }
+        defaults.keySet().retainAll(CarriedSettings.OF_RECORDS);
+        defaults.forEach((key, here) -> {
             String there = target.topic.inherited().getOrDefault(key, here);
             if (!there.equals(here) && !target.wanted.configs().containsKey(key)) kept.put(key, there);
         });

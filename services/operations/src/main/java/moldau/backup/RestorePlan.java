@@ -66,12 +66,15 @@ public record RestorePlan(
     private static RestorePlan of(Manifest base, String source, List<Topic> topics, long untilMs, List<Gap> gaps) {
         Manifest.Summary summary = base.summary();
         var ends = new HashMap<TopicPartition, Long>();
-        for (Topic each : summary.finishedMs() <= untilMs ? base.topics() : List.<Topic>of()) {
+        long cutMs = base.coverage().cutMs() > 0 ? base.coverage().cutMs() : summary.finishedMs();
+        for (Topic each : cutMs <= untilMs ? base.topics() : List.<Topic>of()) {
             for (int i = 0; i < each.partitions().size(); i++) {
                 ends.put(new TopicPartition(each.name(), i), each.partitions().get(i).end());
             }
         }
         var all = new ArrayList<>(gaps);
+        base.coverage().flaws().forEach(each -> all.add(new Gap(null, each)));
+        base.coverage().omissions().forEach(each -> all.add(new Gap(OTHER_TOPICS, each)));
         if (summary.isPartial()) {
             all.add(new Gap(OTHER_TOPICS, "Backup " + summary.id() + " has only the topics that match "
                     + summary.selection() + "."));
@@ -87,10 +90,11 @@ public record RestorePlan(
         // The ids tell the times, so a damaged manifest matters only if its backup is needed.
         String last = BackupStore.idAt(Math.min(untilMs, BackupStore.ID_MS_MAX));
         int earlier = (int) ids.stream().filter(each -> each.compareTo(last) <= 0).count();
-        Manifest before = ids.subList(0, earlier).reversed().stream().filter(choice::serves).findFirst()
-                .map(store::manifest).orElse(null);
-        Manifest after = ids.stream().skip(earlier).filter(choice::serves).findFirst().map(store::manifest)
-                .orElse(null);
+        // A backup that began before that time may have read its offsets after it.
+        Manifest before = ids.subList(0, earlier).reversed().stream().filter(choice::serves).map(store::manifest)
+                .filter(each -> each.coverage().cutMs() <= untilMs).findFirst().orElse(null);
+        Manifest after = ids.stream().skip(before == null ? 0 : ids.indexOf(before.summary().id()) + 1)
+                .filter(choice::serves).findFirst().map(store::manifest).orElse(null);
         if (before == null && after == null) before = store.manifest(null);
         return between(before, after, untilMs);
     }
@@ -100,7 +104,11 @@ public record RestorePlan(
     static RestorePlan between(Manifest before, Manifest after, long untilMs) {
         String source = Stream.of(before, after).filter(Objects::nonNull).map(each -> each.summary().id())
                 .collect(Collectors.joining(" and ")) + " until " + Instant.ofEpochMilli(untilMs);
-        if (before == null) return of(after, source, after.topics(), untilMs, List.of());
+        if (before == null) {
+            var gap = new Gap(null, "No backup is from before that time. Whatever was deleted before backup "
+                    + after.summary().id() + " is missing, and offsets and settings are as in that backup.");
+            return of(after, source, after.topics(), untilMs, List.of(gap));
+        }
         if (after == null) {
             var gap = new Gap(null, "No backup began after " + Instant.ofEpochMilli(untilMs)
                     + ", so all topics end as in backup " + before.summary().id() + ".");
@@ -121,8 +129,8 @@ public record RestorePlan(
             int count = topics.get(each.name()).partitions().size();
             state = state.withPartitions(each.name(), each.partitions().size(), count);
         }
-        return of(new Manifest(before.summary(), before.topics(), state), source, List.copyOf(topics.values()), untilMs,
-                gaps);
+        return of(new Manifest(before.summary(), before.topics(), state, before.coverage()), source,
+                List.copyOf(topics.values()), untilMs, gaps);
     }
 
     /// A backup of some topics has the groups' offsets in all topics, but the ids only of its own.

@@ -34,7 +34,7 @@ public final class StateOnlyRestore {
     /// Creates the ACLs that the cluster lacks, and deletes none.
     public static StateOnlyRestore ofAcls(Admin admin, RestorePlan plan, Consumer<String> notes) {
         checkTime(plan);
-        List<Acl> present = new StateBackup(admin, notes).acls();
+        List<Acl> present = new Inventory(admin, notes).acls();
         var changes = StateChanges.between(ClusterState.ofAcls(present), ClusterState.ofAcls(plan.state().acls()));
         int newer = present.size() - (plan.state().acls().size() - changes.acls().size());
         if (newer > 0) notes.accept("ACLs that the backup does not have, and that stay: " + newer);
@@ -75,6 +75,8 @@ public final class StateOnlyRestore {
         }
         offsets.idle().forEach(group -> noteLowered(group, ends, notes));
         List<GroupOffsets> raised = offsets.idleFrom(starts, notes);
+        offsets.missingSettings(admin, plan.state(), notes).settings().forEach(each -> notes.accept(
+                "Group " + each.group() + " has no settings here. The backup has " + each.configs()));
         return new StateOnlyRestore(admin, offsets.lines(), state -> state.groups(raised, ends));
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Gatherers;
 import moldau.backup.ClusterState.Acl;
@@ -17,8 +18,10 @@ import moldau.client.Refused;
 import moldau.client.TopicPartition;
 import moldau.client.consumer.OffsetAndMetadata;
 import moldau.wire.Errors;
+import moldau.wire.inventory.StateKind;
 import moldau.wire.message.AlterClientQuotasRequest;
 import moldau.wire.message.AlterClientQuotasResponse;
+import moldau.wire.message.AlterShareGroupOffsetsRequest;
 import moldau.wire.message.AlterUserScramCredentialsRequest;
 import moldau.wire.message.CreateAclsRequest;
 import moldau.wire.message.CreateAclsResponse;
@@ -46,45 +49,65 @@ final class StateRestore {
         int count = 0;
         var arrival = new TopicArrival(admin.links());
         for (GroupOffsets group : groups) {
-            var offsets = new TreeMap<TopicPartition, OffsetAndMetadata>();
+            var offsets = new TreeMap<TopicPartition, Offset>();
             for (Offset each : group.offsets()) {
                 var partition = new TopicPartition(each.topic(), each.partition());
                 if (!ends.containsKey(partition)) continue;
                 assert ends.get(partition) >= 0 : partition + " has no end";
-                offsets.put(partition,
-                        new OffsetAndMetadata(Math.min(each.offset(), ends.get(partition)), each.metadata()));
+                offsets.put(partition, each.at(Math.min(each.offset(), ends.get(partition))));
             }
             if (offsets.isEmpty()) continue;
-            if (attempt("The offsets of group " + group.group(), () -> arrival.run(() -> commit(group, offsets)))) {
-                count++;
-            }
+            Runnable write = group.isShare() ? () -> share(group.group(), offsets, ends) : () -> commit(group, offsets);
+            if (attempt("The offsets of group " + group.group(), () -> arrival.run(write))) count++;
         }
         return count;
     }
 
-    private void commit(GroupOffsets group, Map<TopicPartition, OffsetAndMetadata> offsets) {
-        if (group.isShare()) {
-            var starts = new TreeMap<TopicPartition, Long>();
-            offsets.forEach((partition, at) -> starts.put(partition, at.offset()));
-            for (Refused each : admin.groups().shares().alterOffsets(group.group(), starts).values()) {
-                if (each != null) throw each;
-            }
-            return;
-        }
+    private void share(String group, Map<TopicPartition, Offset> starts, Map<TopicPartition, Long> ends) {
+        var rows = new TreeMap<TopicPartition, AlterShareGroupOffsetsRequest.Partition>();
+        starts.forEach((at, it) -> rows.put(at, new AlterShareGroupOffsetsRequest.Partition(at.partition(), it.offset(),
+                Base64.getDecoder().decode(Objects.toString(it.state(), "")), ends.get(at))));
+        for (Refused each : admin.groups().shares().alterStates(group, rows).values()) if (each != null) throw each;
+        rows.values().removeIf(each -> each.state().length == 0);
+        if (rows.isEmpty()) return;
+        // A coordinator of an older release takes the start offsets, and passes over the rest without a word.
+        admin.groups().shares().states(group).forEach((at, now) -> {
+            if (!rows.containsKey(at) || now.state() != null) return;
+            failures.add("Group " + group + " will get finished records of " + at + " again, because a broker runs an"
+                    + " older release. Upgrade it, and restore with --only offsets");
+        });
+    }
+
+    private void commit(GroupOffsets group, Map<TopicPartition, Offset> wanted) {
+        var offsets = new TreeMap<TopicPartition, OffsetAndMetadata>();
+        wanted.forEach((at, it) -> offsets.put(at, new OffsetAndMetadata(it.offset(), it.metadata())));
         admin.groups().commitOffsets(group.group(), offsets).forEach((partition, error) -> Refused.check(error,
                 "partition " + partition, error == Errors.UNKNOWN_MEMBER_ID ? "the group has active members" : null));
     }
 
     /// The defaults of brokers come before the records, because they may say how long records are kept.
     void settings(StateChanges state) {
-        state.settings().forEach(this::settings);
+        for (StateKind each : StateKind.values()) if (each.compareTo(StateKind.TOPICS) < 0) writer(each, state).run();
     }
 
-    /// ACLs come last, because they may take permissions from the user who restores.
+    /// Writes the kinds that come after the records.
     void access(StateChanges state) {
-        users(state.users());
-        for (Quota each : state.quotas()) attempt("The quota of " + each.entity(), () -> quota(each));
-        if (!state.acls().isEmpty()) attempt("The ACLs", () -> acls(state.acls()));
+        for (StateKind each : StateKind.values()) if (each.compareTo(StateKind.TOPICS) > 0) writer(each, state).run();
+    }
+
+    private Runnable writer(StateKind kind, StateChanges state) {
+        return switch (kind) {
+            case BROKER_DEFAULTS ->
+                    () -> state.settings().stream().filter(it -> it.group() == null).forEach(this::settings);
+            case GROUP_SETTINGS ->
+                    () -> state.settings().stream().filter(it -> it.group() != null).forEach(this::settings);
+            case USERS -> () -> users(state.users());
+            case QUOTAS -> () -> state.quotas().forEach(it -> attempt("The quota of " + it.entity(), () -> quota(it)));
+            case ACLS -> () -> attempt("The ACLs", () -> acls(state.acls()));
+            // The first three are restored topic by topic, and a backup has none of the others.
+            case TOPICS, SCHEMAS, GROUPS, BROKER_SETTINGS, PASSWORDS, CLIENT_METRICS, DELEGATION_TOKENS, DELETED_TOPICS,
+                    MIRRORS, SESSIONS, NODES -> () -> {};
+        };
     }
 
     private void settings(Settings settings) {

@@ -2,7 +2,7 @@
 /// the commands and a node's schedule share it.
 ///
 /// ```text
-///   Backup:   cluster ─► ClusterState, PartitionBackup ─► BackupStore: record files, then the Manifest
+///   Backup:   cluster ─► Inventory, ClusterCut, PartitionBackup ─► BackupStore: record files, then the Manifest
 ///   Restore:  BackupStore ─► RestorePlan ─► checks ─► PartitionRestore, ClusterState ─► cluster
 /// ```
 ///

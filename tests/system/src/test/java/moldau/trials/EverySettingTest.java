@@ -63,7 +63,10 @@ class EverySettingTest {
         ofTopics.add(BalancePolicy.PINNED);
         // The controller and the commands share the format of a mirrored topic's settings, and read them by their keys.
         ofTopics.addAll(List.of(TopicMirror.NAME, TopicMirror.SOURCE_ID, TopicMirror.SINCE_MS, TopicMirror.STARTS,
-                TopicMirror.CLOSING, TopicMirror.ACCEPTED, TopicMirror.PROMOTED_AT, TopicMirror.EPOCH_MIN));
+                TopicMirror.CLOSING, TopicMirror.ACCEPTED, TopicMirror.PROMOTED_AT, TopicMirror.EPOCH_MIN,
+                TopicMirror.MOVED_TO));
+        // A backup is a client too.
+        ofBrokers.add(BrokerSettings.MOLDAU_BACKUP_REQUIRE_ENCRYPTION.key());
         check(BrokerSettings.TABLE, this::isObeyed, WithoutEffect.BROKER);
         check(TopicSettings.TABLE, key -> ofTopics.contains(key) || OTHERWISE.contains(key), WithoutEffect.TOPIC);
         check(GroupSettings.TABLE, ofGroups::contains, WithoutEffect.GROUP);

@@ -16,13 +16,10 @@ import moldau.base.audit.Actor;
 import moldau.base.audit.AuditEntry;
 import moldau.base.audit.Outcome;
 import moldau.base.audit.Resource;
-import moldau.base.settings.Secret;
 import moldau.cli.terminal.Exit;
-import moldau.client.Admin;
 import moldau.server.Server;
 import moldau.server.audit.AuditLine;
 import moldau.server.audit.AuditReader;
-import moldau.wire.ScramMechanism;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -140,11 +137,8 @@ class AuditedCommandsTest {
     void aBackupHasAnEntryWithItsOutcome() throws Exception {
         Path to = dir.resolve("backups");
         String id = ok("", "backup " + to + " --topics _schemas").out().split(" ")[2];
-        try (Admin admin = Admin.open(Map.of("bootstrap.servers", server.bootstrapServers()))) {
-            admin.users().set("ann", ScramMechanism.SHA_512, 4096, new Secret("sesame"));
-            while (!say("", "user ls").out().contains("ann")) Thread.sleep(5);
-        }
-        assertEquals(Exit.FAILED, say("", "backup " + to).exit(), "users are not backed up without a key");
+        Files.writeString(to.resolve("backups/29990101T000000.000Z.jsonl"), "{}");
+        assertEquals(Exit.FAILED, say("", "backup " + to).exit(), "the location has a backup from the future");
 
         String written = "User:ANONYMOUS kafka Backup success topics=1 location=" + to + " reported_by=client";
         assertEquals(List.of(written), changes("backup:" + id));

@@ -14,7 +14,8 @@ import java.util.function.UnaryOperator;
 /// @param sinceMs when the mirror took up the topic, by the wall clock; 0 in a failback
 /// @param isClosing whether the leaders end what the source left open. Nothing is copied or written meanwhile.
 /// @param accepted the remedies that an operator has accepted, each as `partition:remedy`
-/// @param starts the first offset of each partition at the source when the mirror took up the topic
+/// @param starts the first offset of each partition at the source when the mirror took up the topic, and then
+///     `partition:end` for those that had records
 public record TopicMirror(
         String name, String sourceId, long sinceMs, boolean isClosing, List<String> accepted, List<String> starts) {
     public static final String NAME = "moldau.mirror";
@@ -25,6 +26,8 @@ public record TopicMirror(
     public static final String ACCEPTED = "moldau.mirror.accepted";
     /// `epoch:partitions`: the first leader epoch of this cluster's own records, and the partitions that had one.
     public static final String PROMOTED_AT = "moldau.mirror.promoted.at";
+    /// On a topic of the source: the id of the cluster in which its copy was promoted. Producers are refused then.
+    public static final String MOVED_TO = "moldau.mirror.moved.to";
     /// Setting it raises the leader epochs of the topic's partitions to at least its value.
     public static final String EPOCH_MIN = "moldau.leader.epoch.min";
     /// The highest value of [#EPOCH_MIN], which leaves room for all later elections.
@@ -70,6 +73,14 @@ public record TopicMirror(
     public long start(int partition) {
         String text = partition < starts.size() ? starts.get(partition) : "";
         return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+    }
+
+    /// Returns where the source's partition ended when the mirror took up the topic; 0 if that is not known. A copy
+    /// that ends before it is still a first copy.
+    public long firstEnd(int partition) {
+        String prefix = partition + ":";
+        return starts.stream().filter(each -> each.startsWith(prefix)).map(each -> each.substring(prefix.length()))
+                .filter(each -> each.matches("\\d{1,18}")).mapToLong(Long::parseLong).findFirst().orElse(0);
     }
 
     public boolean accepts(int partition, String remedy) {

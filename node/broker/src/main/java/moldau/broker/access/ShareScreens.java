@@ -113,6 +113,13 @@ final class ShareScreens {
         if (!access.mayGroup(AclOperation.READ, question.groupId())) {
             return Screened.refused(AlterShareGroupOffsetsResponse.DEFAULT.withErrorCode(REFUSED));
         }
+        // Only a restore or a mirror may write the state of single records, which leaders trust.
+        boolean hasState = question.topics().stream().flatMap(topic -> topic.partitions().stream())
+                .anyMatch(row -> row.state().length > 0);
+        if (hasState && !access.may(AclOperation.ALTER)) {
+            return Screened.refused(
+                    AlterShareGroupOffsetsResponse.DEFAULT.withErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED));
+        }
         var refused = new ArrayList<AlterShareGroupOffsetsResponse.Topic>(0);
         var rest = Access.sift(question.topics(), topic -> access.mayTopic(AclOperation.READ, topic.topicName()),
                 topic -> new AlterShareGroupOffsetsResponse.Topic(topic.topicName(), Uuid.ZERO,

@@ -106,7 +106,9 @@ final class TransactionScreens {
     /// Coordinators ask, and tools that end what hangs.
     static Screened writeMarkers(Access access, WriteTxnMarkersRequest question) {
         if (access.sees(AclOperation.ALTER) || access.may(AclOperation.CLUSTER_ACTION)) return Screened.all(question);
-        return Screened.refused(WriteTxnMarkersResponse.DEFAULT.withRestored(question.restores().stream()
+        WriteTxnMarkersResponse refusal = WriteTxnMarkersResponse.DEFAULT.withPaused(question.pause() == null ? null
+                : WriteTxnMarkersResponse.Paused.DEFAULT.withErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED));
+        return Screened.refused(refusal.withRestored(question.restores().stream()
                 .map(_ -> WriteTxnMarkersResponse.Restored.DEFAULT.withErrorCode(Errors.CLUSTER_AUTHORIZATION_FAILED))
                 .toList()).withMarkers(question.markers().stream()
                 .map(marker -> new WriteTxnMarkersResponse.Marker(marker.producerId(), marker.topics().stream()

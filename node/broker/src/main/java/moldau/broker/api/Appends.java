@@ -2,12 +2,14 @@ package moldau.broker.api;
 
 import java.nio.ByteBuffer;
 import moldau.base.Buffers;
+import moldau.base.Printable;
 import moldau.broker.logging.Refused;
 import moldau.broker.partition.LeaderCheck;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.log.Appended;
 import moldau.log.Origin;
+import moldau.state.cluster.ProducerIdRange;
 import moldau.state.cluster.TopicImage;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
@@ -15,6 +17,7 @@ import moldau.wire.batch.ConditionalBatch;
 import moldau.wire.batch.ProducerStamp;
 import moldau.wire.batch.Validated;
 import moldau.wire.batch.Validation;
+import moldau.wire.mirror.TopicMirror;
 
 /// Appends produced batches to the partitions of one shard: leadership, validation, the log, and the
 /// error code for each way this can end. On the shard's loop.
@@ -51,6 +54,11 @@ final class Appends {
             // A topic that is closing will be writable in a moment, so its producers get an error that they retry.
             short code = partition.mirror().isClosing() ? Errors.NOT_ENOUGH_REPLICAS : Errors.POLICY_VIOLATION;
             refuse(part, partition, code, partition.mirror().refusal());
+            return;
+        }
+        if (!partition.movedTo().isEmpty()) {
+            refuse(part, partition, Errors.POLICY_VIOLATION, "The topic has moved to cluster "
+                    + Printable.escape(partition.movedTo()) + ". Write there, or remove " + TopicMirror.MOVED_TO + ".");
             return;
         }
         if (partition.isRestoring()) {
@@ -168,7 +176,11 @@ final class Appends {
                     Appended appended = overtakes(part, partition, batch)
                             ? new Appended.OutOfOrder(0, part.stamp().sequence())
                             : partition.append(batch, Origin.CLIENT);
-                    outcome(part, partition, appended, bytes);
+                    if (appended instanceof Appended.Duplicate same && isOfAnotherProducer(same, batch, yes)) {
+                        part.refuse(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, "a producer of another cluster has this id");
+                    } else {
+                        outcome(part, partition, appended, bytes);
+                    }
                 } catch (RuntimeException | Error failure) {
                     shard.broken(partition, failure);
                     part.refuse(Errors.KAFKA_STORAGE_ERROR, failure.getMessage());
@@ -177,6 +189,15 @@ final class Appends {
                 if (yes.rebuilt()) shard.writeGathered();
             }
         }
+    }
+
+    /// A producer that follows a mirror keeps its id, which one of this cluster may have got before the first mirror. A
+    /// retry has the timestamps of its original, so a batch with others is new and must not be dropped as a duplicate.
+    private boolean isOfAnotherProducer(Appended.Duplicate same, ByteBuffer buffer, Validated.Accepted at) {
+        if (!ProducerIdRange.hasMoved(shard.image())) return false;
+        Batch batch = new Batch().wrap(buffer.slice(at.position(), at.size()));
+        return ProducerIdRange.mayCollide(shard.image(), batch.producerId()) && !batch.isTransactional()
+                && !batch.isAppendTime() && batch.maxTimestamp() != same.timestampMs();
     }
 
     /// Whether a producer that the log does not know sends a later batch although its first is known to be missing.

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import moldau.base.fault.Malformed;
 import moldau.broker.connection.Request;
 import moldau.broker.connection.Responder;
 import moldau.broker.coordinator.GroupCoordinators;
@@ -18,6 +19,7 @@ import moldau.state.group.share.ShareErrands;
 import moldau.state.group.share.ShareOffsets.Leave;
 import moldau.state.share.SharePartitionKey;
 import moldau.state.share.ShareProgress;
+import moldau.state.share.ShareStateCopy;
 import moldau.state.share.StateAnswer;
 import moldau.state.share.StateQuestion;
 import moldau.wire.Errors;
@@ -92,7 +94,7 @@ final class ShareGroupOffsets {
                     all -> slot.put(new DescribeShareGroupOffsetsResponse.Topic(name, id, List.copyOf(all))));
             for (int index : indexes) {
                 var key = new SharePartitionKey(asked.groupId(), id, index);
-                if (begun.contains(key)) summarize(request, key, rows.slot()::put);
+                if (begun.contains(key)) summarize(request, key, asked.includeState(), rows.slot()::put);
                 else rows.slot().put(row(key, StateAnswer.DONE, ShareProgress.UNKNOWN));
             }
             rows.allAsked();
@@ -100,13 +102,19 @@ final class ShareGroupOffsets {
         topics.allAsked();
     }
 
-    private void summarize(
-            Request request, SharePartitionKey key, Consumer<DescribeShareGroupOffsetsResponse.Partition> answer) {
+    private void summarize(Request request, SharePartitionKey key, boolean withState,
+            Consumer<DescribeShareGroupOffsetsResponse.Partition> answer) {
         ShareLoop loop = loops[request.loop().index()];
-        loop.states().ask(new StateQuestion.Summarize(key), request, summary -> {
+        loop.states().ask(new StateQuestion.Summarize(key, withState), request, summary -> {
             if (summary.progress().start() < 0) answer.accept(row(key, summary, ShareProgress.UNKNOWN));
-            else loop.ends().ask(key.topicId(), key.partition(), end -> answer.accept(row(key, summary, end)));
+            else loop.ends().ask(key.topicId(), key.partition(),
+                    end -> answer.accept(row(key, summary, end).withState(withState ? state(summary) : null)));
         });
+    }
+
+    /// @return null if the share coordinator has only counted the records, as Apache Kafka's does
+    private static byte[] state(StateAnswer summary) {
+        return summary.roomBytes() == StateAnswer.NO_BITMAPS ? null : ShareStateCopy.write(summary.progress());
     }
 
     private static DescribeShareGroupOffsetsResponse.Partition row(SharePartitionKey key, StateAnswer it, long end) {
@@ -117,12 +125,12 @@ final class ShareGroupOffsets {
     void alter(Request request, Responder responder) {
         AlterShareGroupOffsetsRequest body = Bodies.read(request, AlterShareGroupOffsetsRequest::read);
         ClusterImage image = image(request);
-        var starts = new TreeMap<SharePartitionKey, Long>();
+        var starts = new TreeMap<SharePartitionKey, ShareProgress>();
         for (AlterShareGroupOffsetsRequest.Topic topic : body.topics()) {
             for (AlterShareGroupOffsetsRequest.Partition row : topic.partitions()) {
                 if (check(image, topic.topicName(), row).isRefusal()) continue;
                 starts.put(new SharePartitionKey(body.groupId(), id(image, topic.topicName()), row.partitionIndex()),
-                        row.startOffset());
+                        ShareStateCopy.read(row.state(), row.startOffset(), row.stateEnd()));
             }
         }
         change(request, body.groupId(),
@@ -137,6 +145,11 @@ final class ShareGroupOffsets {
         if (topic == null || topic.partition(row.partitionIndex()) == null) {
             return StateAnswer.refusal(Errors.UNKNOWN_TOPIC_OR_PARTITION,
                     Errors.message(Errors.UNKNOWN_TOPIC_OR_PARTITION));
+        }
+        try {
+            ShareStateCopy.read(row.state(), row.startOffset(), row.stateEnd());
+        } catch (Malformed wrong) {
+            return StateAnswer.refusal(Errors.INVALID_REQUEST, "The state is not valid: " + wrong.getMessage());
         }
         return row.startOffset() < ShareProgress.UNKNOWN
                 ? StateAnswer.refusal(Errors.INVALID_REQUEST, "Offset " + row.startOffset() + " is not valid.")

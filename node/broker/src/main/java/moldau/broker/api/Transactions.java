@@ -74,11 +74,9 @@ final class Transactions {
         String id = body.transactionalId();
         Consumer<Short> refused = code -> responder.send(EndTxnResponse.DEFAULT.withErrorCode(code)::write);
         routing.to(request, id, (shard, partition) -> coordinators[shard.loop().index()]
-                        .<EndTxnResponse>ask(partition, Routing.backTo(request,
+                        .end(partition, body, request.version(), Routing.backTo(request,
                                 answer -> responder.send(answer::write),
-                                why -> refused.accept(TransactionErrors.code(why))),
-                                coordinator -> coordinator.needsNextProducerId(id),
-                                (coordinator, freshId) -> coordinator.end(body, request.version(), freshId)),
+                                why -> refused.accept(TransactionErrors.code(why)))),
                 why -> refused.accept(TransactionErrors.code(why)));
     }
 

@@ -35,11 +35,13 @@ public final class WriteTxnMarkers implements Handler {
     /// Since this version of transactions each ends with a new epoch (KIP-890, KIP-1228).
     private static final int EPOCH_EACH_SINCE = 2;
 
+    private final int nodeId;
     private final Shards shards;
     private final List<Local> locals;
 
     /// @param locals of all shards, whole before the first request
-    public WriteTxnMarkers(Shards shards, List<Local> locals) {
+    public WriteTxnMarkers(int nodeId, Shards shards, List<Local> locals) {
+        this.nodeId = nodeId;
         this.shards = shards;
         this.locals = locals;
     }
@@ -47,7 +49,10 @@ public final class WriteTxnMarkers implements Handler {
     @Override
     public void handle(Request request, Responder responder) {
         WriteTxnMarkersRequest body = Bodies.read(request, WriteTxnMarkersRequest::read);
-        if (body.restores().isEmpty()) {
+        if (body.pause() != null && body.markers().isEmpty() && body.restores().isEmpty()) {
+            PauseCommits.handle(nodeId, shards, locals, body.pause(), request,
+                    paused -> responder.send(WriteTxnMarkersResponse.DEFAULT.withPaused(paused)::write));
+        } else if (body.restores().isEmpty()) {
             write(body, request, answer -> responder.send(answer::write));
         } else {
             RestoredBatches.append(shards, body.restores(), request,

@@ -173,13 +173,16 @@ public final class TopicSettings {
                     .note("When the mirror began to copy the topic. The mirror sets it."));
     public static final Setting<String> MOLDAU_MIRROR_STARTS =
             TABLE.add(ofString(TopicMirror.STARTS, "").internal()
-                    .note("The source's log start offsets when the mirror began. The mirror sets it."));
+                    .note("The source's start and end offsets when the mirror began. The mirror sets it."));
     public static final Setting<Boolean> MOLDAU_MIRROR_CLOSING =
             TABLE.add(ofBoolean(TopicMirror.CLOSING, false).internal()
                     .note("Whether the mirrored topic is being made writable. The mirror sets it."));
     public static final Setting<String> MOLDAU_MIRROR_ACCEPTED =
             TABLE.add(ofString(TopicMirror.ACCEPTED, "").internal()
                     .note("The losses and truncations that an operator accepted with `moldau mirror resume`."));
+    public static final Setting<String> MOLDAU_MIRROR_MOVED_TO =
+            TABLE.add(ofString(TopicMirror.MOVED_TO, "").internal()
+                    .note("The cluster that the topic has moved to. While it is set, producers are refused."));
     public static final Setting<String> MOLDAU_MIRROR_PROMOTED_AT =
             TABLE.add(ofString(TopicMirror.PROMOTED_AT, "").internal()
                     .note("The leader epoch and the partition count at the topic's promotion, for a failback."));

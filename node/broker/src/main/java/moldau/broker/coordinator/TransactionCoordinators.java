@@ -2,6 +2,7 @@ package moldau.broker.coordinator;
 
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import moldau.base.metrics.Durations;
 import moldau.broker.partition.Component;
@@ -19,6 +20,8 @@ import moldau.wire.Errors;
 import moldau.wire.WireWriter;
 import moldau.wire.message.AddPartitionsToTxnRequest;
 import moldau.wire.message.AddPartitionsToTxnResponse;
+import moldau.wire.message.EndTxnRequest;
+import moldau.wire.message.EndTxnResponse;
 
 /// The transaction coordinators of one shard: one for each partition of `__transaction_state` that we
 /// lead there. On the shard's loop.
@@ -30,6 +33,7 @@ public final class TransactionCoordinators implements Component {
     private final Shard shard;
     private final ProducerIds producerIds;
     private final MarkerSender markers;
+    private final CommitPauses pauses;
     private final Coordinators<TransactionRecord, TransactionCoordinator> coordinators;
 
     /// Asks one coordinator.
@@ -52,6 +56,11 @@ public final class TransactionCoordinators implements Component {
             machine.calendar(shard.clock().nowMs(), shard.clock().wallMs());
             return machine;
         }, COMMIT_TIMEOUT_MS, cannotLoad);
+        this.pauses = new CommitPauses(shard, coordinators);
+    }
+
+    public CommitPauses pauses() {
+        return pauses;
     }
 
     @Override
@@ -79,12 +88,25 @@ public final class TransactionCoordinators implements Component {
     /// @param needsId whether this one does, as things are
     public <A> void ask(
             int partition, Reply<A> reply, Predicate<TransactionCoordinator> needsId, Question<A> question) {
+        withFreshId(partition, needsId, id -> ask(partition, reply, question, id));
+    }
+
+    /// Commits or aborts a transaction. A commit waits for the end of any [CommitPauses].
+    public void end(int partition, EndTxnRequest request, int version, Reply<EndTxnResponse> reply) {
+        withFreshId(partition, it -> it.needsNextProducerId(request.transactionalId()), id -> {
+            Runnable decide = () -> ask(partition, reply, (it, freshId) -> it.end(request, version, freshId), id);
+            if (request.committed()) pauses.admit(decide);
+            else decide.run();
+        });
+    }
+
+    private void withFreshId(int partition, Predicate<TransactionCoordinator> needsId, LongConsumer then) {
         var hosted = coordinators.at(partition);
         if (hosted == null || !hosted.isActive() || !needsId.test(hosted.machine())) {
-            ask(partition, reply, question, NO_ID);
+            then.accept(NO_ID);
             return;
         }
-        producerIds.next((id, error) -> ask(partition, reply, question, error == Errors.NONE ? id : NO_ID));
+        producerIds.next((id, error) -> then.accept(error == Errors.NONE ? id : NO_ID));
     }
 
     /// Makes partitions part of a transaction, or verifies that they are. Unknown ones are refused, here where

@@ -33,7 +33,8 @@ interface BrokerCalls {
 
             @Override
             public void unanswered(Silence why) {
-                future.completeExceptionally(new MirrorFailure(Printable.escape(why.why())));
+                future.completeExceptionally(
+                        new MirrorFailure(Printable.escape(why.why()), why.cause() == Silence.Cause.UNSUPPORTED));
             }
         });
         return future;

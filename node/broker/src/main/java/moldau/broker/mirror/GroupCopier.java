@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
@@ -38,6 +39,7 @@ final class GroupCopier {
 
     private final TargetCluster target;
     private final Clock clock;
+    private final GroupSettingsCopier settings;
     /// What needs no second commit, by group.
     private final Map<String, Map<TopicPartition, Committed>> copied = new HashMap<>();
     /// The highest offsets that this manager may have committed and has not replaced since, by group. They are kept as
@@ -50,6 +52,7 @@ final class GroupCopier {
     GroupCopier(TargetCluster target, Clock clock) {
         this.target = target;
         this.clock = clock;
+        this.settings = new GroupSettingsCopier(target);
     }
 
     CompletableFuture<Void> copy(MirrorDefinition mirror, SourceCluster source, MirrorNotes notes) {
@@ -61,13 +64,28 @@ final class GroupCopier {
             forgetsMs = clock.nowMs() + REMEMBERED_MS;
         }
         CompletableFuture<Void> tidied = forgets && !sent.isEmpty() ? forgetExpiredGroups() : Steps.done();
-        return tidied.thenCompose(_ -> read(mirror, source, false, notes)).thenCompose(groups -> {
-            if (groups.isEmpty()) return Steps.done();
-            return target.progress(mirror.name(), notes::problem).thenCompose(progress -> {
-                groups.replaceAll((_, offsets) -> withinLogs(offsets, progress));
-                groups.entrySet().removeIf(each -> each.getValue().equals(copied.get(each.getKey())));
-                return write(mirror, groups, notes);
-            });
+        return tidied.thenCompose(_ -> read(mirror, source, false, notes)).thenCompose(groups ->
+                copySettings(mirror, source, groups.keySet(), notes).thenCompose(_ -> commit(mirror, groups, notes)));
+    }
+
+    /// @param readers the groups that have offsets in the mirror's topics
+    private CompletableFuture<Void> copySettings(
+            MirrorDefinition mirror, SourceCluster source, Set<String> readers, MirrorNotes notes) {
+        if (!mirror.copies().contains("groups")) return Steps.done();
+        return Steps.noting(settings.copy(mirror, source, readers, notes), notes::problem);
+    }
+
+    private CompletableFuture<Void> commit(
+            MirrorDefinition mirror, Map<String, Map<TopicPartition, Committed>> groups, MirrorNotes notes) {
+        if (groups.isEmpty()) return Steps.done();
+        groups.forEach((group, offsets) -> {
+            if (offsets.values().stream().noneMatch(each -> each.isShare() && each.state() == null)) return;
+            notes.notCopied(ShareStarts.withoutState(group));
+        });
+        return target.progress(mirror.name(), notes::problem).thenCompose(progress -> {
+            groups.replaceAll((_, offsets) -> withinLogs(offsets, progress));
+            groups.entrySet().removeIf(each -> each.getValue().equals(copied.get(each.getKey())));
+            return write(mirror, groups, notes);
         });
     }
 
@@ -107,8 +125,7 @@ final class GroupCopier {
         offsets.forEach((partition, committed) -> {
             MirrorProgress here = progress.get(partition);
             if (here == null || here.state() == MirrorProgress.State.STOPPED) return;
-            boolean fits = committed.offset() <= here.end();
-            within.put(partition, fits ? committed.withoutEpoch() : committed.movedTo(here.end()));
+            within.put(partition, committed.within(0, here.end()));
         });
         return within;
     }
@@ -159,13 +176,14 @@ final class GroupCopier {
         return GroupOffsetReader.of(target, at.nodeId(), group, _ -> true, false).thenCompose(present -> {
             var topics = new TreeMap<String, List<OffsetCommitRequest.Partition>>();
             wanted.forEach((partition, next) -> {
-                if (next.equals(present.get(partition))) renewed.add(partition);
+                if (next.isSameAs(present.get(partition))) renewed.add(partition);
                 else if (stays.test(partition, present.get(partition))) return;
                 topics.computeIfAbsent(partition.topic(), _ -> new ArrayList<>()).add(new OffsetCommitRequest.Partition(
                         partition.partition(), next.offset(), next.leaderEpoch(), next.metadata()));
             });
             if (topics.isEmpty()) return CompletableFuture.completedFuture(OffsetCommitResponse.DEFAULT);
             var request = OffsetCommitRequest.DEFAULT.withGroupId(group).withMemberId(MirrorCommits.memberId(mirror))
+                    .withIsMirrored(true)
                     .withTopics(topics.entrySet().stream().map(each -> OffsetCommitRequest.Topic.DEFAULT
                             .withName(each.getKey()).withPartitions(each.getValue())).toList());
             return target.ask(at.nodeId(), request, BY_NAME, OffsetCommitResponse.class);
@@ -184,11 +202,12 @@ final class GroupCopier {
         });
     }
 
-    /// Whether a consumer of this cluster has got further than the group at the source. An offset is a consumer's if it
-    /// has a leader epoch, or is beyond all that the mirror has sent. Otherwise the source's group has gone back. In a
-    /// failback, a consumer's offset is from before the failover and may name another record.
+    /// Whether a consumer of this cluster has got further than the group at the source. Otherwise the source's group
+    /// has gone back. Older coordinators do not mark a mirror's offsets, so one without the mark is a consumer's only
+    /// if it has a leader epoch, or is beyond all that this manager has sent. In a failback, a consumer's offset is
+    /// from before the failover and may name another record.
     private static boolean hasMovedOn(MirrorDefinition mirror, Committed present, Committed wanted, long highestSent) {
-        return present != null && present.offset() > wanted.offset()
+        return present != null && !present.isMirrored() && present.offset() > wanted.offset()
                 && (present.leaderEpoch() >= 0 || present.offset() > highestSent)
                 && !mirror.isFailback() && !mirror.phase().isOver();
     }

@@ -9,6 +9,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import moldau.base.Printable;
 import moldau.log.TopicPartition;
+import moldau.state.share.ShareProgress;
+import moldau.state.share.ShareStateCopy;
+import moldau.wire.WireReader;
 import moldau.wire.batch.Batch;
 import moldau.wire.message.ListGroupsRequest;
 import moldau.wire.message.ListGroupsResponse;
@@ -24,14 +27,26 @@ final class GroupOffsetReader {
     private GroupOffsetReader() {}
 
     /// @param isShare whether it is the start offset of a share group
-    record Committed(long offset, int leaderEpoch, String metadata, boolean isShare) {
-        /// Returns another offset for the same kind of group.
-        Committed movedTo(long other) {
-            return new Committed(other, Batch.NO_LEADER_EPOCH, "", isShare);
+    /// @param state of a share group's records from `offset` on; null if it is not known
+    /// @param isMirrored whether a mirror has set it, and not a consumer or an operator
+    record Committed(
+            long offset, int leaderEpoch, String metadata, boolean isShare, ShareProgress state, boolean isMirrored) {
+        /// Returns what a mirror commits for it in a log that has the offsets from `start` to before `end`.
+        Committed within(long start, long end) {
+            long inside = Math.clamp(offset, start, end);
+            ShareProgress kept = state == null ? null : ShareStateCopy.read(stateBytes(), inside, end);
+            return new Committed(kept == null ? inside : kept.start(), Batch.NO_LEADER_EPOCH,
+                    inside == offset ? metadata : "", isShare, kept, true);
         }
 
-        Committed withoutEpoch() {
-            return new Committed(offset, Batch.NO_LEADER_EPOCH, metadata, isShare);
+        byte[] stateBytes() {
+            return state == null ? WireReader.NO_BYTES : ShareStateCopy.write(state);
+        }
+
+        /// Whether a consumer finds no difference between the two.
+        boolean isSameAs(Committed other) {
+            return other != null && offset == other.offset && leaderEpoch == other.leaderEpoch
+                    && metadata.equals(other.metadata);
         }
     }
 
@@ -62,7 +77,8 @@ final class GroupOffsetReader {
 
     static CompletableFuture<Map<TopicPartition, Committed>> of(
             BrokerCalls cluster, int coordinator, String group, Predicate<String> isWanted, boolean isStable) {
-        var request = OffsetFetchRequest.DEFAULT.withGroupId(group).withTopics(null).withRequireStable(isStable);
+        var request = OffsetFetchRequest.DEFAULT.withGroupId(group).withTopics(null).withRequireStable(isStable)
+                .withMarksMirrored(cluster instanceof TargetCluster);
         return cluster.ask(coordinator, request, ONE_GROUP, OffsetFetchResponse.class).thenApply(answer -> {
             String what = "the offsets of group " + Printable.escape(group);
             MirrorFailure.check(answer.errorCode(), what);
@@ -74,7 +90,7 @@ final class GroupOffsetReader {
                     if (row.committedOffset() < 0) continue;
                     offsets.put(new TopicPartition(topic.name(), row.partitionIndex()), new Committed(
                             row.committedOffset(), row.committedLeaderEpoch(), Objects.toString(row.metadata(), ""),
-                            false));
+                            false, null, row.isMirrored()));
                 }
             }
             return offsets;

@@ -7,7 +7,7 @@ import moldau.wire.mirror.TopicMirror;
 /// for them as a client, so that a dry run decides by the very rules of the real one.
 public interface LocalTopics {
     /// @param highestEpoch among the leader epochs of the topic's partitions
-    record Outline(String id, int partitions, int highestEpoch) {}
+    record Outline(String id, int partitions, int replicas, int highestEpoch) {}
 
     Collection<String> names();
 

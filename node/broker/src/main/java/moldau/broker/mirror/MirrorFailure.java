@@ -1,5 +1,6 @@
 package moldau.broker.mirror;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import moldau.base.Printable;
 import moldau.wire.Errors;
@@ -8,8 +9,22 @@ import moldau.wire.Errors;
 final class MirrorFailure extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    private final boolean isUnsupported;
+
     MirrorFailure(String message) {
+        this(message, false);
+    }
+
+    /// @param isUnsupported whether the other broker has no such request
+    MirrorFailure(String message, boolean isUnsupported) {
         super(message, null, false, false);
+        this.isUnsupported = isUnsupported;
+    }
+
+    /// Returns a future that gives `otherwise` where the other broker has no such request.
+    static <A> CompletableFuture<A> ifSupported(CompletableFuture<A> asked, A otherwise) {
+        return asked.exceptionallyCompose(failure -> failure instanceof MirrorFailure it && it.isUnsupported
+                ? CompletableFuture.completedFuture(otherwise) : CompletableFuture.failedFuture(failure));
     }
 
     static void check(short error, String what) {

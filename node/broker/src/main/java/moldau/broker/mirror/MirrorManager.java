@@ -8,6 +8,7 @@ import java.util.function.Function;
 import moldau.base.Guard;
 import moldau.base.settings.Settings;
 import moldau.broker.config.AccessSettings;
+import moldau.broker.config.BrokerSettings;
 import moldau.broker.config.TierStoreSettings;
 import moldau.broker.logging.Seldom;
 import moldau.broker.partition.Shard;
@@ -60,7 +61,8 @@ final class MirrorManager {
         this.guard = guard;
         this.connector = connector;
         this.topics = new TopicCopier(target, shard.clock(),
-                TierStoreSettings.place(node) != TierStoreSettings.Place.NOWHERE);
+                TierStoreSettings.place(node) != TierStoreSettings.Place.NOWHERE,
+                node.get(BrokerSettings.DEFAULT_REPLICATION_FACTOR));
         this.groups = new GroupCopier(target, shard.clock());
         this.access = new AccessCopier(target, node.get(AccessSettings.AUTHORIZER_CLASS_NAME));
         this.promotion = new Promotion(target, groups, shard.clock());
@@ -130,6 +132,7 @@ final class MirrorManager {
 
     private CompletableFuture<Void> promote(MirrorDefinition mirror, MirrorNotes said) {
         if (isUnfinished(SOURCE) || isUnfinished(TOPICS)) said.waiting("not all topics are copied");
+        if (isUnfinished(GROUPS)) said.waiting("not all groups are copied");
         if (isUnfinished(ACCESS)) {
             said.waiting("not all ACLs, quotas and schemas are copied");
             settingsDueMs = Long.MIN_VALUE;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import moldau.base.Printable;
 import moldau.wire.mirror.MirrorReport;
 
@@ -17,6 +18,7 @@ public final class MirrorNotes {
 
     private final Map<MirrorReport.Kind, Set<String>> kept = new TreeMap<>();
     private final Map<MirrorReport.Kind, Integer> dropped = new TreeMap<>();
+    private final Map<String, Set<String>> byTopics = new TreeMap<>();
 
     public void problem(String text) {
         add(MirrorReport.Kind.PROBLEM, text);
@@ -24,6 +26,11 @@ public final class MirrorNotes {
 
     public void notCopied(String text) {
         add(MirrorReport.Kind.NOT_COPIED, text);
+    }
+
+    /// As [#notCopied], with one note for all topics that lack the same.
+    public void notCopiedOf(String what, String topic) {
+        byTopics.computeIfAbsent(what, _ -> new TreeSet<>()).add(topic);
     }
 
     public void leftOut(String text) {
@@ -51,6 +58,7 @@ public final class MirrorNotes {
 
     /// Adds what `earlier` says is not copied or is left out.
     void addMissing(MirrorNotes earlier) {
+        earlier.byTopics.forEach(byTopics::putIfAbsent);
         earlier.kept.forEach((kind, texts) -> {
             if (kind.isMissing()) texts.forEach(each -> add(kind, each));
         });
@@ -68,6 +76,8 @@ public final class MirrorNotes {
             if (!dropped.containsKey(kind)) return;
             all.add(new MirrorReport.Note(mirror, kind, "and " + dropped.get(kind) + " more"));
         });
+        byTopics.forEach((what, topics) ->
+                all.add(new MirrorReport.Note(mirror, MirrorReport.Kind.NOT_COPIED, what + " of " + some(topics))));
         return all;
     }
 

@@ -363,6 +363,8 @@ final class MirroredPartition {
         String skip = MirrorProgress.SKIP + end;
         // Streams deletes the records of a repartition topic as soon as it has processed them.
         boolean isNoLoss = start <= partition.mirror().start(index()) || topic().endsWith("-repartition");
+        // A first copy that goes on from there has all that a mirror would get if it were created now.
+        isNoLoss |= end < partition.mirror().firstEnd(index());
         if (isNoLoss || partition.mirror().accepts(index(), skip)) {
             LOG.info("Mirror {} moves {} from offset {} to the source's log start offset {}",
                     partition.mirror().name(), partition, end, start);

@@ -1,6 +1,7 @@
 package moldau.broker.mirror;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,8 +13,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import moldau.base.Printable;
+import moldau.base.fault.Malformed;
 import moldau.broker.mirror.GroupOffsetReader.Committed;
 import moldau.log.TopicPartition;
+import moldau.state.share.ShareProgress;
+import moldau.state.share.ShareStateCopy;
 import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 import moldau.wire.message.AlterShareGroupOffsetsRequest;
@@ -24,15 +28,22 @@ import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 /// Reads and sets the start offsets of share groups. Without them, a share group would begin at the end of a promoted
 /// topic, and skip the records that were waiting for it.
 ///
-/// The protocol reveals no acknowledgements beyond the start offset, so those records are delivered again. The request
-/// that sets an offset cannot carry the mirror's version. A late one can only make records be delivered again, too.
-final class ShareStarts {
+/// Moldau also tells the state of the records beyond the start offset. From other brokers, those that are finished are
+/// delivered again. The request that sets an offset cannot carry the mirror's version. A late one can only make records
+/// be delivered again, too.
+public final class ShareStarts {
     private ShareStarts() {}
+
+    /// Says what is not copied of a group whose source tells only start offsets.
+    public static String withoutState(String group) {
+        return "which records share group " + Printable.escape(group) + " has finished beyond its start offsets,"
+                + " because the source does not tell. They are delivered again.";
+    }
 
     static CompletableFuture<Map<TopicPartition, Committed>> read(
             BrokerCalls cluster, int coordinator, String group, Predicate<String> isWanted) {
         var request = new DescribeShareGroupOffsetsRequest(
-                List.of(new DescribeShareGroupOffsetsRequest.Group(group, null)));
+                List.of(new DescribeShareGroupOffsetsRequest.Group(group, null, true)));
         return cluster.ask(coordinator, request, DescribeShareGroupOffsetsResponse.class).thenApply(answer -> {
             var starts = new LinkedHashMap<TopicPartition, Committed>();
             for (var each : answer.groups()) collect(cluster, each, isWanted, starts);
@@ -48,7 +59,8 @@ final class ShareStarts {
         for (DescribeShareGroupOffsetsResponse.Topic topic : group.topics()) {
             if (!isWanted.test(topic.topicName())) continue;
             for (int each : added(cluster, topic)) {
-                to.put(new TopicPartition(topic.topicName(), each), new Committed(0, Batch.NO_LEADER_EPOCH, "", true));
+                to.put(new TopicPartition(topic.topicName(), each),
+                        new Committed(0, Batch.NO_LEADER_EPOCH, "", true, ShareProgress.startingAt(0), true));
             }
             for (DescribeShareGroupOffsetsResponse.Partition row : topic.partitions()) {
                 MirrorFailure.check(row.errorCode(), what);
@@ -56,9 +68,23 @@ final class ShareStarts {
                 // The epoch is 0 until a member has read the partition, and a mirrored partition's epoch is higher.
                 int epoch = row.leaderEpoch() > 0 ? row.leaderEpoch() : Batch.NO_LEADER_EPOCH;
                 to.put(new TopicPartition(topic.topicName(), row.partitionIndex()),
-                        new Committed(row.startOffset(), epoch, "", true));
+                        new Committed(row.startOffset(), epoch, "", true, state(row, what), epoch < 0));
             }
         }
+    }
+
+    private static ShareProgress state(DescribeShareGroupOffsetsResponse.Partition row, String what) {
+        try {
+            return row.state() == null ? null : ShareStateCopy.read(row.state(), row.startOffset(), Long.MAX_VALUE);
+        } catch (Malformed wrong) {
+            throw new MirrorFailure(what + " cannot be read: " + wrong.getMessage());
+        }
+    }
+
+    /// What workers have finished here stays, unless the source has something to say about single records.
+    private static boolean isLevel(Committed here, Committed next) {
+        return here != null && here.offset() == next.offset() && (Arrays.equals(here.stateBytes(), next.stateBytes())
+                || !here.isMirrored() && next.stateBytes().length == 0);
     }
 
     /// Returns the partitions that the topic has gained while the group had no members. The group will read them from
@@ -81,9 +107,10 @@ final class ShareStarts {
             var topics = new TreeMap<String, List<AlterShareGroupOffsetsRequest.Partition>>();
             wanted.forEach((partition, next) -> {
                 Committed here = present.get(partition);
-                if (here != null && here.offset() == next.offset() || stays.test(partition, here)) return;
+                if (isLevel(here, next) || stays.test(partition, here)) return;
                 topics.computeIfAbsent(partition.topic(), _ -> new ArrayList<>())
-                        .add(new AlterShareGroupOffsetsRequest.Partition(partition.partition(), next.offset()));
+                        .add(new AlterShareGroupOffsetsRequest.Partition(
+                                partition.partition(), next.offset(), next.stateBytes(), Long.MAX_VALUE));
             });
             if (topics.isEmpty()) return CompletableFuture.completedFuture(true);
             var request = new AlterShareGroupOffsetsRequest(group, topics.entrySet().stream()

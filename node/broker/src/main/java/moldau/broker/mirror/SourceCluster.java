@@ -25,6 +25,7 @@ import moldau.log.TopicPartition;
 import moldau.wire.Errors;
 import moldau.wire.acl.AclOperation;
 import moldau.wire.conversation.Link;
+import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.message.ListOffsetsRequest;
 import moldau.wire.message.ListOffsetsResponse;
 import moldau.wire.message.MetadataRequest;
@@ -61,13 +62,14 @@ final class SourceCluster implements BrokerCalls {
     /// @param id empty if the source has no topic ids
     /// @param misses how many answers in a row did not have the topic
     /// @param error why they did not
-    record Topic(String name, String id, boolean isInternal, Map<Integer, Leader> leaders, int misses, short error) {
+    record Topic(String name, String id, boolean isInternal, Map<Integer, Leader> leaders, int replicas, int misses,
+            short error) {
         boolean isGone() {
             return misses >= MISSES_MAX;
         }
 
         TopicChoice.Offer offer() {
-            return new TopicChoice.Offer(name, id, isInternal, leaders.size());
+            return new TopicChoice.Offer(name, id, isInternal, leaders.size(), replicas);
         }
     }
 
@@ -210,12 +212,13 @@ final class SourceCluster implements BrokerCalls {
             leaders.merge(each.partitionIndex(), new Leader(each.leaderId(), each.leaderEpoch()),
                     (was, now) -> now.epoch() >= was.epoch() ? now : was);
         }
-        topics.put(heard.name(), new Topic(heard.name(), id, heard.isInternal(), leaders, 0, Errors.NONE));
+        topics.put(heard.name(), new Topic(heard.name(), id, heard.isInternal(), leaders,
+                CarriedSettings.replicationFactor(heard), 0, Errors.NONE));
     }
 
     private void missed(String name, short error) {
-        Topic known = topics.getOrDefault(name, new Topic(name, "", false, new TreeMap<>(), 0, error));
-        topics.put(name, new Topic(name, known.id(), known.isInternal(), known.leaders(),
+        Topic known = topics.getOrDefault(name, new Topic(name, "", false, new TreeMap<>(), 0, 0, error));
+        topics.put(name, new Topic(name, known.id(), known.isInternal(), known.leaders(), known.replicas(),
                 Math.min(MISSES_MAX, known.misses() + 1), error));
     }
 

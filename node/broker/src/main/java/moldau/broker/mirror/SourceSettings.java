@@ -10,15 +10,14 @@ import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.broker.config.TopicSettings;
 import moldau.wire.batch.ConditionalBatch;
+import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.mirror.TopicMirror;
 
 /// The settings of one topic at the source, and which of them its copy gets.
 public final class SourceSettings {
-    /// These decide which records a topic has, so they are copied even where they are defaults of the source.
-    private static final List<String> ALWAYS = List.of("cleanup.policy", "retention.ms", "retention.bytes",
-            "delete.retention.ms", "min.compaction.lag.ms", "max.compaction.lag.ms", "max.message.bytes",
-            "message.timestamp.type");
+    /// These are copied even where they are defaults of the source.
+    private static final List<String> ALWAYS = CarriedSettings.OF_RECORDS;
     /// These are copied where the topic sets them. All others, such as `min.insync.replicas`, belong to the cluster.
     private static final List<String> IF_SET = List.of("compression.type", "compression.gzip.level",
             "compression.lz4.level", "compression.zstd.level", "segment.bytes", "segment.ms", "segment.jitter.ms",
@@ -75,6 +74,7 @@ public final class SourceSettings {
     /// Returns the settings, each as `key=value`, that the copy still lacks after `changes`.
     public List<String> uncopied(LocalTopics local, Map<String, String> changes) {
         return theirs.keySet().stream().filter(key -> !TopicMirror.isMirrorSetting(key))
+                .filter(key -> !key.equals(TopicMirror.MOVED_TO))
                 .filter(key -> !theirs.get(key).equals(changes.getOrDefault(key, local.setting(topic, key))))
                 .map(key -> key + '=' + theirs.get(key)).toList();
     }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import moldau.base.Endpoint;
 import moldau.broker.controller.ControllerChannel;
 import moldau.broker.coordinator.Brokers;
@@ -70,7 +71,10 @@ final class TargetCluster implements BrokerCalls, LocalTopics {
     @Override
     public Outline outline(String topic) {
         TopicImage it = image().topic(topic);
-        return it == null ? null : new Outline(it.id().toString(), it.partitionCount(), TopicRelease.highestEpoch(it));
+        if (it == null) return null;
+        int replicas = IntStream.range(0, it.partitionCount()).map(i -> it.partition(i).replicas().size()).min()
+                .orElse(0);
+        return new Outline(it.id().toString(), it.partitionCount(), replicas, TopicRelease.highestEpoch(it));
     }
 
     @Override
@@ -122,7 +126,8 @@ final class TargetCluster implements BrokerCalls, LocalTopics {
         return askController(request, IncrementalAlterConfigsResponse.class).thenAccept(answer -> {
             for (var each : answer.responses()) {
                 if (each.errorCode() == Errors.NONE) continue;
-                String what = resource.name().isEmpty() ? "the mirror" : "topic " + resource.name();
+                String what = resource.name().isEmpty() ? "the mirror"
+                        : resource.type() == ConfigResource.GROUP ? "them here" : "topic " + resource.name();
                 throw new MirrorFailure(
                         MirrorFailure.text(each.errorCode(), "cannot change " + what, each.errorMessage()));
             }

@@ -20,7 +20,13 @@ public final class TopicChoice {
     /// A topic of the source.
     ///
     /// @param id empty if the source has no topic ids
-    public record Offer(String name, String id, boolean isInternal, int partitions) {}
+    public record Offer(String name, String id, boolean isInternal, int partitions, int replicas) {
+        /// Returns the replication factor of its copy: the source's as far as there are brokers, or the default of this
+        /// cluster if that is higher.
+        public int replicasHere(int brokers, int byDefault) {
+            return Math.max(byDefault, Math.min(replicas, brokers));
+        }
+    }
 
     public TopicChoice(MirrorDefinition mirror, LocalTopics local) {
         this.mirror = mirror;
@@ -65,6 +71,7 @@ public final class TopicChoice {
         boolean isSchemas = topic.name().equals(ConditionalBatch.TOPIC);
         if (here != null && here.name().equals(mirror.name())) {
             notePartitions(topic, notes);
+            noteReplicas(topic, local.outline(topic.name()).replicas(), notes);
         } else if (!selects(topic)) {
             if (isSchemas && mirror.registry() == null) noteSchemas(topic, notes);
         } else if (here != null) {
@@ -81,6 +88,12 @@ public final class TopicChoice {
     /// Without topic ids, nothing shows that another mirror has the same source.
     private static boolean isCopyOf(TopicMirror here, Offer topic) {
         return !topic.id().isEmpty() && topic.id().equals(here.sourceId());
+    }
+
+    /// @param here the replication factor of the copy
+    public static void noteReplicas(Offer topic, int here, MirrorNotes notes) {
+        if (here >= topic.replicas()) return;
+        notes.notCopiedOf("replication factor " + topic.replicas() + " (" + here + " here)", topic.name());
     }
 
     /// Release 0.4.0 let anybody add partitions to a mirrored topic.

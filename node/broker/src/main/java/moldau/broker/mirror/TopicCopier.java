@@ -30,10 +30,12 @@ final class TopicCopier {
     private final TargetCluster target;
     private final Clock clock;
     private final boolean hasRemoteStorage;
+    private final int defaultReplicas;
     /// The settings that each topic has at the source and not here, as of the last time that they were read.
     private final Map<String, List<String>> uncopied = new TreeMap<>();
 
-    TopicCopier(TargetCluster target, Clock clock, boolean hasRemoteStorage) {
+    TopicCopier(TargetCluster target, Clock clock, boolean hasRemoteStorage, int defaultReplicas) {
+        this.defaultReplicas = defaultReplicas;
         this.target = target;
         this.clock = clock;
         this.hasRemoteStorage = hasRemoteStorage;
@@ -114,23 +116,21 @@ final class TopicCopier {
         return new TreeMap<>(Map.of(TopicMirror.NAME, mirror, TopicMirror.SOURCE_ID, sourceId));
     }
 
-    /// Notes where the source's partitions start, so that a later start is known to be a loss.
+    /// Notes where the source's partitions start and end, so that leaders know which deletions are a loss.
     private CompletableFuture<Void> create(
             MirrorDefinition mirror, SourceCluster source, SourceCluster.Topic topic, Map<String, String> settings) {
         List<TopicPartition> partitions = IntStream.range(0, topic.leaders().size())
                 .mapToObj(i -> new TopicPartition(topic.name(), i)).toList();
         var problems = new ArrayList<String>();
-        return source.offsets(partitions, SourceCluster.EARLIEST, problems::add).thenCompose(starts -> {
+        var starts = source.offsets(partitions, SourceCluster.EARLIEST, problems::add);
+        var ends = source.offsets(partitions, SourceCluster.LATEST, problems::add);
+        return starts.thenCombine(ends, (first, last) -> ranges(partitions, first, last)).thenCompose(ranges -> {
             if (!problems.isEmpty()) throw new MirrorFailure(problems.getFirst());
-            var text = new StringBuilder();
-            for (TopicPartition each : partitions) {
-                if (text.length() < STARTS_CHARS_MAX) text.append(starts.getOrDefault(each, 0L)).append(',');
-            }
             settings.putAll(marks(mirror.name(), topic.id()));
             settings.put(TopicMirror.SINCE_MS, Long.toString(clock.wallMs()));
-            if (starts.values().stream().anyMatch(each -> each > 0)) settings.put(TopicMirror.STARTS, text.toString());
+            if (!ranges.isEmpty()) settings.put(TopicMirror.STARTS, ranges);
             var wish = CreateTopicsRequest.Topic.DEFAULT.withName(topic.name()).withNumPartitions(partitions.size())
-                    .withReplicationFactor((short) -1).withConfigs(settings.entrySet().stream()
+                    .withReplicationFactor(replicas(topic)).withConfigs(settings.entrySet().stream()
                             .map(each -> new CreateTopicsRequest.Config(each.getKey(), each.getValue())).toList());
             return target.askController(
                     CreateTopicsRequest.DEFAULT.withTopics(List.of(wish)), CreateTopicsResponse.class);
@@ -140,6 +140,28 @@ final class TopicCopier {
             throw new MirrorFailure(
                     MirrorFailure.text(result.errorCode(), "cannot create " + topic.name(), result.errorMessage()));
         });
+    }
+
+    /// Returns the value of [TopicMirror#STARTS]; empty for a topic that has never had a record.
+    private static String ranges(
+            List<TopicPartition> partitions, Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {
+        List<TopicPartition> used = partitions.stream().filter(each -> ends.getOrDefault(each, 0L) > 0).toList();
+        if (used.isEmpty()) return "";
+        var text = new StringBuilder();
+        for (TopicPartition each : partitions) {
+            if (text.length() < STARTS_CHARS_MAX) text.append(starts.getOrDefault(each, 0L)).append(',');
+        }
+        for (TopicPartition each : used) {
+            if (text.length() >= STARTS_CHARS_MAX) break;
+            text.append(each.partition()).append(':').append(ends.get(each)).append(',');
+        }
+        return text.toString();
+    }
+
+    /// @return -1 for the controller's default
+    private short replicas(SourceCluster.Topic topic) {
+        int replicas = topic.offer().replicasHere(target.brokers().size(), defaultReplicas);
+        return (short) (replicas == defaultReplicas ? -1 : replicas);
     }
 
     private CompletableFuture<Void> grow(SourceCluster.Topic topic) {
@@ -154,7 +176,9 @@ final class TopicCopier {
         String obstacle = new TopicChoice(mirror, target).whyNotContinued(topic.name(), theirs);
         if (!obstacle.isEmpty()) throw new MirrorFailure(obstacle);
         int epoch = TopicMirror.firstOwnEpoch(theirs.get(TopicMirror.PROMOTED_AT));
-        return target.alter(ConfigResource.topic(topic.name()), failbackChanges(mirror.name(), topic.id(), epoch));
+        Map<String, String> changes = failbackChanges(mirror.name(), topic.id(), epoch);
+        if (target.setting(topic.name(), TopicMirror.MOVED_TO) != null) changes.put(TopicMirror.MOVED_TO, null);
+        return target.alter(ConfigResource.topic(topic.name()), changes);
     }
 
     /// The topic has been behind since the failover, and the source may have compacted tombstones away meanwhile. So

@@ -3,6 +3,7 @@ package moldau.broker.mirror;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -108,9 +109,9 @@ final class TopicRelease {
             var outside = new TreeMap<String, Map<TopicPartition, Committed>>();
             all.forEach((group, offsets) -> offsets.forEach((partition, committed) -> {
                 MirrorProgress log = progress.get(partition);
-                long offset = log == null ? committed.offset() : Math.clamp(committed.offset(), log.start(), log.end());
-                if (offset == committed.offset()) return;
-                outside.computeIfAbsent(group, _ -> new LinkedHashMap<>()).put(partition, committed.movedTo(offset));
+                Committed inside = log == null ? committed : committed.within(log.start(), log.end());
+                if (inside.offset() == committed.offset() && Objects.equals(inside.state(), committed.state())) return;
+                outside.computeIfAbsent(group, _ -> new LinkedHashMap<>()).put(partition, inside);
             }));
             return groups.write(mirror, outside, said);
         }), said::problem).thenApply(_ -> {

@@ -19,7 +19,6 @@ import moldau.state.cluster.Ids;
 import moldau.state.cluster.PartitionImage;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
-import moldau.wire.batch.Batches;
 import moldau.wire.batch.Rules;
 import moldau.wire.mirror.TopicMirror;
 
@@ -66,6 +65,7 @@ public final class Partition {
     /// Null unless the topic is mirrored. It is current only while this broker leads.
     private TopicMirror mirror;
     private boolean isRestoring;
+    private String movedTo = "";
 
     public Partition(TopicPartition name, Uuid topicId, LogDir directory, Log log, Rules rules, Shard shard) {
         this.name = name;
@@ -329,6 +329,15 @@ public final class Partition {
     /// Whether `moldau restore` is filling the topic. It is current only while this broker leads.
     public boolean isRestoring() {
         return isRestoring;
+    }
+
+    /// The value of [TopicMirror#MOVED_TO]; empty unless the topic has moved. It is current while this broker leads.
+    public String movedTo() {
+        return movedTo;
+    }
+
+    public void movedTo(String cluster) {
+        movedTo = cluster == null ? "" : cluster.strip();
     }
 
     public void restoring(boolean isRestoring) {

@@ -11,6 +11,7 @@ import moldau.state.share.OffsetSet;
 import moldau.state.share.ShareCoordinator;
 import moldau.state.share.SharePartitionKey;
 import moldau.state.share.ShareProgress;
+import moldau.state.share.ShareStateCopy;
 import moldau.state.share.StateAnswer;
 import moldau.state.share.StateBatch;
 import moldau.state.share.StateQuestion;
@@ -40,15 +41,16 @@ public final class ShareStateMessages {
         return switch (question) {
             case StateQuestion.Initialize it -> new InitializeShareGroupStateRequest(group, List.of(
                     new InitializeShareGroupStateRequest.Topic(topic, List.of(
-                            new InitializeShareGroupStateRequest.Partition(index, it.stateEpoch(), it.start())))));
+                            new InitializeShareGroupStateRequest.Partition(
+                                    index, it.stateEpoch(), it.start(), ShareStateCopy.write(it.progress()))))));
             case StateQuestion.Read it -> new ReadShareGroupStateRequest(group, List.of(
                     new ReadShareGroupStateRequest.Topic(topic, List.of(
                             new ReadShareGroupStateRequest.Partition(index, it.leaderEpoch())))));
             case StateQuestion.Write it -> new WriteShareGroupStateRequest(group, List.of(
                     new WriteShareGroupStateRequest.Topic(topic, List.of(written(it)))));
-            case StateQuestion.Summarize _ -> new ReadShareGroupStateSummaryRequest(group, List.of(
+            case StateQuestion.Summarize it -> new ReadShareGroupStateSummaryRequest(group, List.of(
                     new ReadShareGroupStateSummaryRequest.Topic(topic, List.of(
-                            new ReadShareGroupStateSummaryRequest.Partition(index, 0)))));
+                            new ReadShareGroupStateSummaryRequest.Partition(index, 0)))), it.includesState());
             case StateQuestion.Delete _ -> new DeleteShareGroupStateRequest(group, List.of(
                     new DeleteShareGroupStateRequest.Topic(topic, List.of(
                             new DeleteShareGroupStateRequest.Partition(index)))));
@@ -70,9 +72,9 @@ public final class ShareStateMessages {
                             row.roomBytes()));
             case ReadShareGroupStateSummaryResponse it -> it.results().stream().flatMap(t -> t.partitions().stream())
                     .map(row -> new StateAnswer(row.errorCode(), row.errorMessage(), row.stateEpoch(),
-                            row.leaderEpoch(),
-                            new ShareProgress(row.startOffset(), row.deliveryCompleteCount(), List.of()),
-                            StateAnswer.NO_BITMAPS, row.redeliveries()));
+                            row.leaderEpoch(), summarized(row),
+                            row.state() == null ? StateAnswer.NO_BITMAPS : ShareCoordinator.STATE_BYTES_MAX,
+                            row.redeliveries()));
             case null, default -> Stream.empty();
         };
         try {
@@ -91,7 +93,7 @@ public final class ShareStateMessages {
         switch (request) {
             case InitializeShareGroupStateRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
                     all.add(new StateQuestion.Initialize(key(it.groupId(), topic.topicId(), row.partition()),
-                            row.stateEpoch(), row.startOffset()))));
+                            row.stateEpoch(), ShareStateCopy.read(row.state(), row.startOffset(), Long.MAX_VALUE)))));
             case ReadShareGroupStateRequest it -> it.topics().forEach(topic -> topic.partitions().forEach(row ->
                     all.add(new StateQuestion.Read(key(it.groupId(), topic.topicId(), row.partition()),
                             row.leaderEpoch()))));
@@ -129,7 +131,8 @@ public final class ShareStateMessages {
                             rows(topic.partitions(), answers, (row, answer) -> whole(row.partition(), answer)))));
             case ReadShareGroupStateSummaryRequest it -> new ReadShareGroupStateSummaryResponse(map(it.topics(),
                     topic -> new ReadShareGroupStateSummaryResponse.Topic(topic.topicId(),
-                            rows(topic.partitions(), answers, (row, answer) -> summary(row.partition(), answer)))));
+                            rows(topic.partitions(), answers,
+                                    (row, answer) -> summary(row.partition(), answer, it.includeState())))));
             default -> throw new AssertionError(request.api());
         };
     }
@@ -164,9 +167,15 @@ public final class ShareStateMessages {
                 batches, it.roomBytes(), stored.bitmap().toBytes());
     }
 
-    private static ReadShareGroupStateSummaryResponse.Partition summary(int index, StateAnswer it) {
+    private static ShareProgress summarized(ReadShareGroupStateSummaryResponse.Partition row) {
+        return row.state() != null ? ShareStateCopy.read(row.state(), row.startOffset(), Long.MAX_VALUE)
+                : new ShareProgress(row.startOffset(), row.deliveryCompleteCount(), List.of());
+    }
+
+    private static ReadShareGroupStateSummaryResponse.Partition summary(int index, StateAnswer it, boolean withState) {
         return new ReadShareGroupStateSummaryResponse.Partition(index, it.error(), it.why(), it.stateEpoch(),
-                it.leaderEpoch(), it.progress().start(), it.progress().finished(), it.redeliveries());
+                it.leaderEpoch(), it.progress().start(), it.progress().finished(), it.redeliveries(),
+                withState ? ShareStateCopy.write(it.progress()) : null);
     }
 
     private static SharePartitionKey key(String group, Uuid topicId, int partition) {

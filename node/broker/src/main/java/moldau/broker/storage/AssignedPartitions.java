@@ -333,6 +333,7 @@ public final class AssignedPartitions {
         var replicas = new Replicas(nodeId, now.replicas().toArray(), now.isr().toArray(), of.minIsr(),
                 now.partitionEpoch());
         partition.mirror(TopicMirror.of(image.config(ConfigResource.topic(partition.name().topic()))::get));
+        partition.movedTo(image.config(ConfigResource.topic(partition.name().topic())).get(TopicMirror.MOVED_TO));
         partition.restoring(partition.mirror() == null && image.config(ConfigResource.topic(partition.name().topic()))
                 .has(TopicSettings.MOLDAU_RESTORE_FROM.key()));
         long nowMs = shard.clock().nowMs();

@@ -55,7 +55,7 @@ class LateMarkerTest {
 
         var answers = new ArrayList<WriteTxnMarkersResponse>();
         broker.on(shard.loop(),
-                () -> new WriteTxnMarkers(broker.shards, List.of())
+                () -> new WriteTxnMarkers(1, broker.shards, List.of())
                         .write(sent.getFirst(), Requester.on(shard.loop(), bug -> fail(bug)), answers::add));
         await(() -> !answers.isEmpty());
 
@@ -75,7 +75,8 @@ class LateMarkerTest {
         var ends = new ArrayList<Long>();
 
         broker.on(owner.loop(), () -> {
-            new WriteTxnMarkers(broker.shards, List.of(local, local)).write(new WriteTxnMarkersRequest(List.of(marker)),
+            new WriteTxnMarkers(1, broker.shards, List.of(local, local)).write(
+                    new WriteTxnMarkersRequest(List.of(marker)),
                     Requester.on(owner.loop(), bug -> fail(bug)), _ -> {});
             owner.partition(TwoLoops.TOPIC, 0).log().expireProducers(0, Long.MAX_VALUE);
             ends.add(owner.partition(TwoLoops.TOPIC, 0).log().endOffset());

@@ -31,7 +31,7 @@ class AclChangesTest {
     private record Named(Collection<String> names) implements LocalTopics {
         @Override
         public Outline outline(String topic) {
-            return names.contains(topic) ? new Outline("id", 1, 0) : null;
+            return names.contains(topic) ? new Outline("id", 1, 1, 0) : null;
         }
 
         @Override

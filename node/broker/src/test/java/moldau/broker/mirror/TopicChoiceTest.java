@@ -20,7 +20,7 @@ class TopicChoiceTest {
 
         @Override
         public Outline outline(String topic) {
-            return topic.equals(name) ? new Outline("here", 1, 0) : null;
+            return topic.equals(name) ? new Outline("here", 1, 1, 0) : null;
         }
 
         @Override
@@ -35,7 +35,7 @@ class TopicChoiceTest {
                 "second", Map.of("source", "other:9092", "state", "1 running", "topics", "orders"));
         var notes = new MirrorNotes();
         new TopicChoice(second, new Copied(topic, firstId))
-                .note(new TopicChoice.Offer(topic, secondId, false, 1), notes);
+                .note(new TopicChoice.Offer(topic, secondId, false, 1, 1), notes);
         return notes.hasLeftOut();
     }
 

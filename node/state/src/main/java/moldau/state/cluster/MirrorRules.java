@@ -61,7 +61,7 @@ public final class MirrorRules {
         boolean isMirrored = isTopic && TopicMirror.of(before::get) != null;
         before.forEach((key, value) -> {
             boolean stays = isTopic
-                    ? TopicMirror.LASTING.contains(key) || key.equals(RESTORE_FROM)
+                    ? TopicMirror.LASTING.contains(key) || key.equals(RESTORE_FROM) || key.equals(TopicMirror.MOVED_TO)
                             || isMirrored && TopicMirror.MANAGED.contains(key)
                     : resource.equals(ConfigResource.ALL_BROKERS) && key.startsWith(MirrorDefinition.PREFIX);
             if (stays) after.putIfAbsent(key, value);

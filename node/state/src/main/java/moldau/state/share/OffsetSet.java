@@ -143,6 +143,15 @@ public final class OffsetSet {
         words.clearBefore(word);
     }
 
+    void removeFrom(long offset) {
+        if (offset >= end()) return;
+        long word = offset >> WORD_SHIFT;
+        long endWord = words.position(words.size() - 1);
+        count = count(0, offset);
+        words.fill(word, word + 1, wordOf(offset) & ~(ALL_BITS << offset));
+        words.fill(word + 1, endWord, 0);
+    }
+
     /// How many unbroken ranges the members form.
     long rangeCount() {
         long ranges = 0;

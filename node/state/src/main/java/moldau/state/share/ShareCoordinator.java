@@ -111,7 +111,7 @@ public final class ShareCoordinator implements Machine<ShareStateRecord> {
         }
         return Decision.of(List.of(new Snapshot(asked.key(), before == null ? 0 : before.snapshotEpoch() + 1,
                 asked.stateEpoch(), before == null ? UNREAD : before.leaderEpoch(),
-                ShareProgress.startingAt(asked.start()), wall, wall)), StateAnswer.DONE);
+                asked.progress().stored(stateBytesMax(asked.key())), wall, wall)), StateAnswer.DONE);
     }
 
     private Decision<ShareStateRecord, StateAnswer> read(StateQuestion.Read asked, Kept known, long wallMs) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +15,7 @@ import moldau.client.TopicPartition;
 import moldau.state.cluster.ConfigResource;
 import moldau.wire.Errors;
 import moldau.wire.Uuid;
+import moldau.wire.batch.BatchBuilder;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.Head;
 import moldau.wire.message.CreatePartitionsRequest;
@@ -24,6 +26,8 @@ import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
 import moldau.wire.message.InitProducerIdRequest;
 import moldau.wire.message.InitProducerIdResponse;
+import moldau.wire.message.ProduceRequest;
+import moldau.wire.message.ProduceResponse;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress.State;
@@ -158,6 +162,54 @@ class MirrorMovesTest {
         assertEquals(List.of("copied", "local"), values());
         assertEquals(2, recordsOfAllBatches());
         assertNotEquals(theirNext, producerId(east), "the broker drops the rest of its block");
+    }
+
+    @Test
+    void aRecordOfAProducerWithASharedIdIsNotTakenForADuplicate() {
+        long shared = producerId(east);
+        west.create(ORDERS.topic(), 1, Map.of());
+        east.createMirror(west.site, AT_ONCE);
+        finish(MirrorPhase.PROMOTING);
+
+        assertEquals(Errors.NONE, sendFirst(shared, 1_000, "local"));
+        assertEquals(Errors.NONE, sendFirst(shared, 1_000, "local"), "a retry");
+        assertEquals(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, sendFirst(shared, 1_001, "moved"));
+        assertEquals(1, east.offset(ORDERS, -1, false));
+    }
+
+    private short sendFirst(long producerId, long timestampMs, String value) {
+        var builder = new BatchBuilder();
+        builder.append(timestampMs, null, value.getBytes(StandardCharsets.UTF_8));
+        var row = new ProduceRequest.Partition(0, builder.build(Head.DEFAULT.withProducer(producerId, (short) 0, 0)));
+        var request = new ProduceRequest(null, (short) -1, 5_000,
+                List.of(ProduceRequest.Topic.DEFAULT.withName(ORDERS.topic()).withPartitionData(List.of(row))));
+        return east.call(() -> east.site.leader(ORDERS), request, 12, ProduceResponse.class, _ -> true)
+                .responses().getFirst().partitionResponses().getFirst().errorCode();
+    }
+
+    @Test
+    void aGroupThatIsResetWhileTheManagerIsDownGoesBackHereToo() {
+        copyGroupAt(6);
+        east.site.host(1).kill();
+        west.commit(ORDERS, 2);
+        universe.after(1, () -> east.site.start(1));
+
+        finish(MirrorPhase.PROMOTING);
+
+        assertEquals(2, committedHere());
+    }
+
+    @Test
+    void aFirstCopyGoesOnWhereTheRetentionOfTheSourceHasOvertakenIt() {
+        west.create(ORDERS.topic(), 1, Map.of());
+        for (int i = 0; i < 20; i++) west.write(ORDERS, "k", "v".repeat(1_000));
+        east.createMirror(west.site, Map.of(MirrorDefinition.THROTTLE, "1000"));
+        east.until("it has begun", () -> east.has(ORDERS, each -> each.end() > 0));
+
+        west.deleteRecords(ORDERS, 17);
+
+        awaitCopy();
+        assertEquals(west.read(ORDERS, false), east.read(ORDERS, false));
     }
 
     @Test

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// A share group skips no record when it moves to another cluster, although only its start offsets go with it.
+/// A share group skips no record when it moves to another cluster.
 @Tag("long")
 @Tag("services")
 class MirroredQueuesTest {

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import moldau.base.sim.RemoteService;
 import moldau.log.tier.ObjectStore;
@@ -19,6 +20,7 @@ final class MemoryBucket implements ObjectStore, ObjectStore.Buckets, RemoteServ
     private final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
     private volatile Predicate<String> refuses = _ -> false;
     private volatile Predicate<String> garbles = _ -> false;
+    private volatile Consumer<String> beforeUse = _ -> {};
 
     /// @param keys is asked at the end of each upload
     void refuse(Predicate<String> keys) {
@@ -28,6 +30,11 @@ final class MemoryBucket implements ObjectStore, ObjectStore.Buckets, RemoteServ
     /// Lets uploads succeed, and store something else.
     void garble(Predicate<String> keys) {
         garbles = keys;
+    }
+
+    /// @param delay gets the key of each upload and each read, and may let time pass
+    void beforeEachUse(Consumer<String> delay) {
+        beforeUse = delay;
     }
 
     List<String> keys(String prefix) {
@@ -46,6 +53,7 @@ final class MemoryBucket implements ObjectStore, ObjectStore.Buckets, RemoteServ
 
     @Override
     public Upload upload(String key) {
+        beforeUse.accept(key);
         var bytes = new ByteArrayOutputStream();
         return new Upload() {
             @Override
@@ -69,6 +77,7 @@ final class MemoryBucket implements ObjectStore, ObjectStore.Buckets, RemoteServ
 
     @Override
     public ByteBuffer read(String key, long position, int count) {
+        beforeUse.accept(key);
         byte[] bytes = objects.get(key);
         if (bytes == null) throw new StoreFault("there is no " + key, null);
         int from = (int) Math.min(position, bytes.length);

@@ -14,6 +14,7 @@ import moldau.base.sim.SimWorld;
 import moldau.base.sim.Universe;
 import moldau.broker.Node;
 import moldau.broker.config.NodeSettings;
+import moldau.broker.coordinator.CoordinatorTopics;
 import moldau.broker.metadata.Directories;
 import moldau.broker.metadata.Format;
 import moldau.client.Admin;
@@ -26,6 +27,8 @@ final class OperatedSite {
     static final int OPEN_PORT = 9092;
     static final int LOGIN_PORT = 9094;
 
+    /// The partitions of each internal topic.
+    private static final int COORDINATORS = 2;
     private static final LogDir DIR = new LogDir("/data");
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final long START_NANOS = 30_000_000_000L;
@@ -37,9 +40,16 @@ final class OperatedSite {
 
     private final Universe universe;
     private final int brokers;
+    private final Map<String, String> overrides;
     private final List<Node> nodes;
 
     OperatedSite(Universe universe, String name, int brokers) {
+        this(universe, name, brokers, Map.of());
+    }
+
+    /// @param overrides settings of all its nodes
+    OperatedSite(Universe universe, String name, int brokers, Map<String, String> overrides) {
+        this.overrides = overrides;
         this.universe = universe;
         this.name = name;
         this.brokers = brokers;
@@ -66,6 +76,15 @@ final class OperatedSite {
 
     Endpoint leader(String topic, int partition) {
         return new Endpoint(name + nodes.getFirst().image().topic(topic).partition(partition).leader(), OPEN_PORT);
+    }
+
+    boolean has(String topic) {
+        return nodes.getFirst().image().topic(topic) != null;
+    }
+
+    /// @param key a group or a transactional id
+    Endpoint coordinator(String topic, String key) {
+        return leader(topic, CoordinatorTopics.partitionOf(key, COORDINATORS));
     }
 
     private Node launch(int id) {
@@ -99,7 +118,14 @@ final class OperatedSite {
         all.put("moldau.topic.undelete.hours", "24");
         all.put("default.replication.factor", "" + brokers);
         all.put("offsets.topic.replication.factor", "" + brokers);
-        all.put("offsets.topic.num.partitions", "2");
+        all.put("offsets.topic.num.partitions", "" + COORDINATORS);
+        for (String each : List.of("transaction.state.log", "share.coordinator.state.topic")) {
+            all.putAll(Map.of(each + ".replication.factor", "" + brokers, each + ".min.isr", "1",
+                    each + ".num.partitions", "" + COORDINATORS));
+        }
+        all.putAll(Map.of("log.cleaner.backoff.ms", "500", "log.initial.task.delay.ms", "500",
+                "log.cleaner.dedupe.buffer.size", "2097152"));
+        all.putAll(overrides);
         return switch (NodeSettings.read(all)) {
             case NodeSettings.Read.Good good -> good.node();
             case NodeSettings.Read.Bad bad -> throw new IllegalArgumentException(bad.message());

@@ -59,6 +59,7 @@ public final class BackupCommand {
                 var backup = new Backup(admin, store, options, Location.notes(terminal));
                 Manifest done = BackupReport.around(backup, admin.links(), store.toString(), Location.notes(terminal));
                 Manifest.Summary it = done.summary();
+                if (!it.isPartial()) done.coverage().omissions().forEach(Location.notes(terminal));
                 if (given.has("--topics") && done.topics().stream().noneMatch(
                         each -> options.topics().matcher(each.name()).matches())) {
                     Location.notes(terminal).accept("No topic matches " + options.topics() + ".");
@@ -144,6 +145,8 @@ public final class BackupCommand {
             try (var line = new ProgressLine(terminal, manifest.summary().bytes())) {
                 store.verify(manifest.files(), Location.progress(line));
             }
+            manifest.coverage().omissions().forEach(Location.notes(terminal));
+            manifest.coverage().flaws().forEach(Location.notes(terminal));
             terminal.out().println("backup " + manifest.summary().id() + " is intact: " + contents(manifest) + "; "
                     + ProgressLine.size(manifest.summary().bytes()) + " in "
                     + Location.count(manifest.files().size(), "file") + encryption(manifest.summary()));

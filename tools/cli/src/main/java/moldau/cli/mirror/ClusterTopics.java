@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import moldau.broker.mirror.LocalTopics;
 import moldau.client.Admin;
+import moldau.wire.inventory.CarriedSettings;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.mirror.TopicMirror;
@@ -18,19 +19,20 @@ final class ClusterTopics implements LocalTopics {
 
     private final Map<String, Outline> outlines = new TreeMap<>();
     private final Map<String, Map<String, String>> settings = new HashMap<>();
-    private final Map<String, String> policies = new HashMap<>();
+    private final Map<String, Map<String, String>> inEffect = new HashMap<>();
 
     ClusterTopics(Admin admin) {
         for (MetadataResponse.Topic each : admin.topics()) {
             int epoch = each.partitions().stream().mapToInt(MetadataResponse.Partition::leaderEpoch).max().orElse(0);
-            outlines.put(each.name(), new Outline(each.topicId().toString(), each.partitions().size(), epoch));
+            outlines.put(each.name(), new Outline(each.topicId().toString(), each.partitions().size(),
+                    CarriedSettings.replicationFactor(each), epoch));
             settings.put(each.name(), new HashMap<>());
         }
         describe(admin, List.copyOf(outlines.keySet())).forEach((topic, described) -> {
             for (DescribeConfigsResponse.Config each : described) {
                 if (each.configSource() == SET_ON_TOPIC) settings.get(topic).put(each.name(), each.value());
-                if (each.name().equals("cleanup.policy")) policies.put(topic, each.value());
             }
+            inEffect.put(topic, CarriedSettings.values(described));
         });
     }
 
@@ -50,7 +52,12 @@ final class ClusterTopics implements LocalTopics {
     }
 
     boolean isCompacted(String topic) {
-        return policies.getOrDefault(topic, "").contains("compact");
+        return inEffect(topic).getOrDefault("cleanup.policy", "").contains("compact");
+    }
+
+    /// Returns all settings of a topic, also those that it inherits; none if they are not known.
+    Map<String, String> inEffect(String topic) {
+        return inEffect.getOrDefault(topic, Map.of());
     }
 
     /// Returns the value of [TopicMirror#PROMOTED_AT] for each topic that has one.

@@ -6,10 +6,14 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import moldau.broker.mirror.ShareStarts;
 import moldau.client.Admin;
 import moldau.client.Groups;
 import moldau.client.TopicPartition;
+import moldau.state.share.ShareProgress;
+import moldau.state.share.ShareStateCopy;
 import moldau.wire.acl.AclOperation;
+import moldau.wire.message.DescribeShareGroupOffsetsResponse;
 import moldau.wire.message.ListGroupsResponse;
 import moldau.wire.mirror.MirrorDefinition;
 
@@ -64,6 +68,7 @@ record GroupPlan(Admin source, Admin target, MirrorDefinition mirror, PlanFindin
     private void compare(ListGroupsResponse.Group group, ListGroupsResponse.Group listed, Set<String> topics) {
         SortedMap<TopicPartition, Long> theirs = offsets(source, group, topics);
         if (theirs.isEmpty()) return;
+        if (group.groupType().equalsIgnoreCase("share")) compareFinished(group.groupId(), theirs.keySet());
         Map<TopicPartition, Long> ours = offsets(target, group, topics);
         theirs.entrySet().removeIf(each -> each.getValue().equals(ours.get(each.getKey())));
         if (theirs.isEmpty()) return;
@@ -72,6 +77,26 @@ record GroupPlan(Admin source, Admin target, MirrorDefinition mirror, PlanFindin
         boolean hasMembers = listed != null && hasMembers(listed);
         theirs.forEach((partition, there) -> compare(
                 group.groupId(), partition, there, ours.getOrDefault(partition, -1L), hasMembers));
+    }
+
+    private void compareFinished(String group, Set<TopicPartition> partitions) {
+        var ours = target.groups().shares().states(group);
+        source.groups().shares().states(group).forEach((partition, there) -> {
+            if (!partitions.contains(partition)) return;
+            if (there.state() == null) found.notes.notCopied(ShareStarts.withoutState(group));
+            long repeated = ShareStateCopy.repeated(progress(there), progress(ours.get(partition)));
+            if (repeated == 0) return;
+            String records = repeated + " records of " + partition;
+            found.change("mark " + records + " as finished for group " + group,
+                    "group " + group + " has finished " + records + " only at the source");
+        });
+    }
+
+    /// @param row null if the group has not begun the partition
+    private static ShareProgress progress(DescribeShareGroupOffsetsResponse.Partition row) {
+        if (row == null) return ShareProgress.NONE;
+        return row.state() == null ? ShareProgress.startingAt(row.startOffset())
+                : ShareStateCopy.read(row.state(), row.startOffset(), Long.MAX_VALUE);
     }
 
     /// @param here -1 if the group has no offset here

@@ -93,6 +93,10 @@ final class MirrorComparison {
     }
 
     /// Returns the topics that the mirror copies, or has copied until its promotion.
+    SortedSet<String> topics(MirrorStatus status) {
+        return topics(status, new ClusterTopics(target));
+    }
+
     private SortedSet<String> topics(MirrorStatus status, ClusterTopics local) {
         MirrorDefinition mirror = status.definition();
         var topics = new TreeSet<>(local.names());

@@ -49,6 +49,7 @@ final class MirrorFailover {
                 MirrorStatus.move(admin, status.definition(), MirrorPhase.CLOSING);
             }
             MirrorSwitch.await(terminal, admin, status, MirrorSwitch.TIMEOUT_MS);
+            say(terminal, MirrorSwitch.SOURCE_IS_WRITABLE);
             return Exit.OK;
         });
     }

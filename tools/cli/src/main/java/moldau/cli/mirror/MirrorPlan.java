@@ -2,12 +2,14 @@ package moldau.cli.mirror;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import moldau.backup.UncopiedState;
 import moldau.broker.mirror.AccessScope;
 import moldau.broker.mirror.HiddenTopics;
 import moldau.broker.mirror.SourceSettings;
@@ -19,6 +21,8 @@ import moldau.registry.rest.RemoteRegistry;
 import moldau.registry.rest.SchemaImport;
 import moldau.registry.rule.RegistryError;
 import moldau.registry.store.SchemaStore;
+import moldau.wire.inventory.CarriedSettings;
+import moldau.wire.inventory.StateKind;
 import moldau.wire.message.DescribeConfigsResponse;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.mirror.MirrorDefinition;
@@ -27,16 +31,23 @@ import moldau.wire.mirror.MirrorDefinition;
 ///
 /// Before a mirror exists, the result is what it would do. After its promotion, it is what was left behind.
 final class MirrorPlan {
+    /// The order of a dry run's lines, which scripts may rely on.
+    private static final List<StateKind> LISTED_FIRST =
+            List.of(StateKind.GROUPS, StateKind.ACLS, StateKind.QUOTAS, StateKind.SCHEMAS);
+
     private final Admin source;
     private final Admin target;
     private final MirrorDefinition mirror;
     private final ClusterTopics local;
     private final TopicChoice choice;
     private final PlanFindings found;
+    private final UncopiedState uncopiedThere;
+    private final UncopiedState uncopiedHere;
     /// The topics that the mirror copies or is about to copy.
     private final Set<String> copied = new TreeSet<>();
     /// The settings of one broker here, read when they are first needed.
     private Map<String, String> broker;
+    private int brokerCount;
 
     private MirrorPlan(Admin source, Admin target, MirrorDefinition mirror, ClusterTopics local) {
         this.source = source;
@@ -45,28 +56,56 @@ final class MirrorPlan {
         this.local = local;
         this.choice = new TopicChoice(mirror, local);
         this.found = new PlanFindings(mirror);
+        this.uncopiedThere = new UncopiedState(source);
+        this.uncopiedHere = new UncopiedState(target);
     }
 
     /// @param registry the URL of the source's schema registry; null if none is known
     static PlanFindings of(Admin source, Admin target, MirrorDefinition mirror, ClusterTopics local, String registry) {
         var plan = new MirrorPlan(source, target, mirror, local);
-        PlanFindings found = plan.found;
-        found.attempt("the topics", plan::topics);
-        if (mirror.copies().contains("groups")) {
-            found.attempt("the groups", () -> new GroupPlan(source, target, mirror, found).compare(plan.copied));
+        // What belongs to the mirror follows from its topics.
+        plan.found.attempt("the topics", plan::topics);
+        var kinds = new LinkedHashSet<>(LISTED_FIRST);
+        kinds.addAll(List.of(StateKind.values()));
+        for (StateKind each : kinds) plan.found.attempt("the " + each, plan.comparison(each, registry));
+        return plan.found;
+    }
+
+    private Runnable comparison(StateKind kind, String registry) {
+        if (kind.inMirror() == StateKind.Fate.NAMED) {
+            return () -> uncopiedThere.lackingIn(uncopiedHere, kind).ifPresent(found.notes::notCopied);
         }
         var access = new AccessPlan(source, target, mirror, local, found);
-        if (mirror.copies().contains("acls")) {
-            found.attempt("the ACLs", () -> access.acls(plan.coming(), plan.brokerSetting("authorizer.class.name")));
-        }
-        if (mirror.copies().contains("quotas")) found.attempt("the quotas", access::quotas);
-        if (registry != null || mirror.registry() != null) found.attempt("the schemas", () -> plan.schemas(registry));
-        return found;
+        return switch (kind) {
+            case GROUPS -> ifCopied("groups", kind, () -> new GroupPlan(source, target, mirror, found).compare(copied));
+            case GROUP_SETTINGS -> ifCopied("groups", kind,
+                    () -> new GroupSettingsPlan(source, target, mirror, local, found).compare(copied));
+            case ACLS -> ifCopied("acls", kind, () -> access.acls(coming(), brokerSetting("authorizer.class.name")));
+            case QUOTAS -> ifCopied("quotas", kind, access::quotas);
+            case SCHEMAS -> registry == null && mirror.registry() == null ? () -> {} : () -> schemas(registry);
+            case TOPICS -> this::compareSafety;
+            case SESSIONS, NODES -> () -> {};
+            case BROKER_DEFAULTS, USERS, BROKER_SETTINGS, PASSWORDS, CLIENT_METRICS, DELEGATION_TOKENS, DELETED_TOPICS,
+                    MIRRORS -> throw new AssertionError("nothing compares " + kind);
+        };
+    }
+
+    private Runnable ifCopied(String word, StateKind kind, Runnable comparison) {
+        return mirror.copies().contains(word) ? comparison
+                : () -> found.notes.notCopied(kind + ", because --copy does not name " + word);
+    }
+
+    private void compareSafety() {
+        ClusterTopics.describe(source, List.copyOf(copied)).forEach((topic, described) -> {
+            for (String each : CarriedSettings.weakened(CarriedSettings.values(described), local.inEffect(topic))) {
+                found.notes.notCopiedOf(each, topic);
+            }
+        });
     }
 
     static TopicChoice.Offer offer(MetadataResponse.Topic topic) {
         return new TopicChoice.Offer(topic.name(), topic.topicId().isZero() ? "" : topic.topicId().toString(),
-                topic.isInternal(), topic.partitions().size());
+                topic.isInternal(), topic.partitions().size(), CarriedSettings.replicationFactor(topic));
     }
 
     private List<String> coming() {
@@ -75,7 +114,9 @@ final class MirrorPlan {
 
     private String brokerSetting(String key) {
         if (broker == null) {
-            int id = target.links().metadata(List.of(), false).brokers().stream()
+            List<MetadataResponse.Broker> all = target.links().metadata(List.of(), false).brokers();
+            brokerCount = all.size();
+            int id = all.stream()
                     .mapToInt(MetadataResponse.Broker::nodeId).min().orElseThrow(() -> new Unreachable("no broker"));
             List<DescribeConfigsResponse.Config> described = target.configs(Admin.BROKER, Integer.toString(id), null);
             broker = new HashMap<>();
@@ -124,8 +165,12 @@ final class MirrorPlan {
 
     private void create(TopicChoice.Offer topic, Map<String, String> settings) {
         copied.add(topic.name());
+        String byDefault = brokerSetting("default.replication.factor");
+        int replicas = topic.replicasHere(brokerCount, byDefault.isEmpty() ? 1 : Integer.parseInt(byDefault.strip()));
+        TopicChoice.noteReplicas(topic, replicas, found.notes);
         String all = "partitions=" + topic.partitions()
-                + settings.entrySet().stream().map(each -> ", " + each).collect(Collectors.joining());
+                + settings.entrySet().stream().map(each -> ", " + each).collect(Collectors.joining())
+                + ", replicas=" + replicas;
         found.newTopic(topic.name(), "create topic " + topic.name() + " and copy its records: " + all);
     }
 

@@ -12,10 +12,12 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Admin;
 import moldau.client.Refused;
+import moldau.client.Unreachable;
 import moldau.status.MirrorStatus;
 import moldau.wire.mirror.MirrorDefinition;
 import moldau.wire.mirror.MirrorPhase;
 import moldau.wire.mirror.MirrorProgress;
+import moldau.wire.mirror.TopicMirror;
 
 /// `moldau mirror promote`.
 ///
@@ -50,6 +52,7 @@ final class MirrorPromote {
         Arguments given = Session.read(terminal, Session.grammar("moldau mirror promote NAME [--dry-run]")
                 .value("--still", "duration", "how long the source must stand still (default: 5s)")
                 .flag(ACCEPT_LEFT_OUT, "promote although the status lists something as left out")
+                .flag(SourceFence.OPTION, "make the topics refuse producers at the source, which must run Moldau")
                 .flag(SKIP_RECORDS, "compare only where the logs end, and do not read the records")
                 .value(SOURCE_CONFIG, "file", "a properties file with the source's TLS and SASL settings")
                 .value(MirrorComparison.SCHEMAS_FROM, "url", MirrorComparison.SCHEMAS_FROM_HELP)
@@ -66,6 +69,8 @@ final class MirrorPromote {
         try (Admin source = connect(status.definition())) {
             MirrorComparison comparison = source == null ? null
                     : new MirrorComparison(source, admin, given, !given.has(SKIP_RECORDS));
+            SourceFence fence = given.has(SourceFence.OPTION) ? new SourceFence(source, admin) : null;
+            if (fence != null) fence.check(comparison.topics(status));
             if (given.has(MirrorCommand.DRY_RUN)) return dryRun(status, comparison);
             if (!status.definition().phase().isOver() && comparison != null) {
                 MirrorComparison.Outcome outcome = comparison.beforePromotion(status);
@@ -73,16 +78,38 @@ final class MirrorPromote {
                 status = MirrorCommand.status(admin, name);
                 if (!status.definition().phase().isOver()) refuseDifferences(status.definition(), outcome);
             }
-            if (!status.definition().phase().isOver()) begin(status.definition());
-            status = MirrorSwitch.await(terminal, admin, status, timeoutMs);
+            status = fence == null ? promote(status) : promoteBehind(fence, comparison, status);
+            say(terminal, fence == null ? MirrorSwitch.SOURCE_IS_WRITABLE
+                    : "The source refuses their producers, while they have " + TopicMirror.MOVED_TO + " there.");
             if (comparison == null) requireLevelEnd(status.definition());
             else confirm(status.definition(), comparison.everything(status));
             return Exit.OK;
         }
     }
 
+    private MirrorStatus promote(MirrorStatus status) {
+        if (!status.definition().phase().isOver()) begin(status.definition());
+        return MirrorSwitch.await(terminal, admin, status, timeoutMs);
+    }
+
+    /// The fence comes first, so that the brokers copy every record that the source has acknowledged.
+    private MirrorStatus promoteBehind(SourceFence fence, MirrorComparison comparison, MirrorStatus status) {
+        try {
+            fence.raise(comparison.topics(status));
+            MirrorStatus promoted = promote(status);
+            // The mirror may have gained topics meanwhile.
+            fence.raise(comparison.topics(promoted));
+            return promoted;
+        } catch (Failure | Refused | Unreachable e) {
+            MirrorPhase phase = MirrorCommand.status(admin, name).definition().phase();
+            if (phase == MirrorPhase.RUNNING || phase == MirrorPhase.PAUSED) fence.lift();
+            throw e;
+        }
+    }
+
     /// @return null if only the brokers can reach the source
     private Admin connect(MirrorDefinition mirror) {
+        boolean needsSource = given.has(MirrorCommand.DRY_RUN) || given.has(SourceFence.OPTION);
         String why = "add " + SOURCE_CONFIG + " with the settings for the source";
         try {
             boolean isOpen = !mirror.client().containsKey(SourceOptions.PROTOCOL) && !mirror.hasCredentialsFile();
@@ -90,10 +117,10 @@ final class MirrorPromote {
                 return SourceOptions.open(admin, mirror.sourceText(), SourceOptions.client(given, SOURCE_CONFIG));
             }
         } catch (Failure unreachable) {
-            if (given.has(SOURCE_CONFIG) || given.has(MirrorCommand.DRY_RUN)) throw unreachable;
+            if (given.has(SOURCE_CONFIG) || needsSource) throw unreachable;
             why = unreachable.getMessage();
         }
-        if (given.has(MirrorCommand.DRY_RUN)) throw given.grammar().misused("cannot read the source: " + why);
+        if (needsSource) throw given.grammar().misused("cannot read the source: " + why);
         say(terminal, "not compared: the records: " + why);
         return null;
     }
@@ -103,6 +130,9 @@ final class MirrorPromote {
         var changes = new ArrayList<>(outcome.rest().changes());
         for (MirrorProgress each : status.partitions()) {
             if (each.lag() > 0) changes.add("copy the last " + each.lag() + " offsets of " + each.name());
+        }
+        if (given.has(SourceFence.OPTION)) {
+            comparison.topics(status).forEach(each -> changes.add("refuse the source's producers of " + each));
         }
         changes.addAll(ReleasePlan.of(admin, status));
         MirrorCommand.printDryRun(terminal, changes);

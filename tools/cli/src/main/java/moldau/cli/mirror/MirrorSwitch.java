@@ -22,6 +22,8 @@ import moldau.wire.mirror.MirrorReport;
 /// Watches the brokers follow a change of a mirror's phase.
 final class MirrorSwitch {
     static final long TIMEOUT_MS = 600_000;
+    static final String SOURCE_IS_WRITABLE =
+            "Nothing stops the source from accepting writes. Keep its applications stopped.";
 
     private static final long LOOK_MS = 300;
     private static final long TELL_MS = 5_000;
@@ -71,7 +73,6 @@ final class MirrorSwitch {
         printMissing(terminal, last);
         if (!topics.isEmpty()) say(terminal, "topics: " + String.join(" ", topics));
         say(terminal, "mirror " + name + " is promoted: its topics are writable here");
-        say(terminal, "Nothing stops the source from accepting writes. Keep its applications stopped.");
         return now;
     }
 

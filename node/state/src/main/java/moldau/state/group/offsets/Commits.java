@@ -105,6 +105,7 @@ public final class Commits {
                 OffsetCommitValue value = OffsetCommitValue.DEFAULT
                         .withOffset(each.committedOffset())
                         .withLeaderEpoch(each.committedLeaderEpoch())
+                        .withIsMirrored(request.isMirrored())
                         .withMetadata(note(each.committedMetadata()))
                         .withCommitTimestamp(caller.wallMs())
                         .withExpireTimestamp(expireWallMs)

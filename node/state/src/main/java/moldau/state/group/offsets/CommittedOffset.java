@@ -7,6 +7,7 @@ import moldau.wire.record.OffsetCommitValue;
 ///
 /// @param offset of the next record to read
 /// @param leaderEpoch of the last record read, -1 if unknown
+/// @param isMirrored whether a mirror has committed it, and may therefore take it back
 /// @param metadata the committer's own note
 /// @param commitWallMs when it was committed
 /// @param expireWallMs when it ends, as old clients could demand; -1: by the broker's retention
@@ -15,6 +16,7 @@ import moldau.wire.record.OffsetCommitValue;
 record CommittedOffset(
         long offset,
         int leaderEpoch,
+        boolean isMirrored,
         String metadata,
         long commitWallMs,
         long expireWallMs,
@@ -25,6 +27,7 @@ record CommittedOffset(
         return new CommittedOffset(
                 value.offset(),
                 value.leaderEpoch(),
+                value.isMirrored(),
                 value.metadata(),
                 value.commitTimestamp(),
                 value.expireTimestamp(),
@@ -34,6 +37,7 @@ record CommittedOffset(
 
     OffsetCommitValue value() {
         return OffsetCommitValue.DEFAULT.withOffset(offset).withLeaderEpoch(leaderEpoch).withMetadata(metadata)
+                .withIsMirrored(isMirrored)
                 .withCommitTimestamp(commitWallMs).withTopicId(topicId);
     }
 

@@ -68,12 +68,19 @@ public final class Fetches {
                         .withPartitionIndex(each.partitionIndex())
                         .withCommittedOffset(each.committedOffset())
                         .withCommittedLeaderEpoch(each.committedLeaderEpoch())
+                        .withIsMirrored(request.marksMirrored() && isMirrored(request.groupId(), topic, each))
                         .withMetadata(each.metadata())
                         .withErrorCode(each.errorCode()));
             }
             answered.add(new OffsetFetchResponse.Topic(topic.name(), partitions));
         }
         return OffsetFetchResponse.DEFAULT.withTopics(answered).withErrorCode(answer.errorCode());
+    }
+
+    private boolean isMirrored(
+            String group, OffsetFetchResponse.GroupTopic topic, OffsetFetchResponse.GroupPartition row) {
+        CommittedOffset committed = offsets.get(group, new Partition(topic.name(), row.partitionIndex()));
+        return committed != null && committed.isMirrored();
     }
 
     private OffsetFetchResponse.Group fetch(

@@ -61,7 +61,7 @@ public final class ShareOffsets {
     ///
     /// @param starts of partitions that exist
     public Decision<GroupRecord, ShareErrands<Leave>> alter(
-            Caller caller, String id, Map<SharePartitionKey, Long> starts) {
+            Caller caller, String id, Map<SharePartitionKey, ShareProgress> starts) {
         if (id.isBlank()) return refuse(Errors.INVALID_GROUP_ID, "A share group needs an id.");
         Group found = groups.get(id);
         if (found != null && !(found instanceof ShareGroup)) return notFound(id);

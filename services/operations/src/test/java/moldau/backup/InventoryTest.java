@@ -15,7 +15,7 @@ import moldau.wire.message.DescribeConfigsResponse.Config;
 import moldau.wire.message.MetadataResponse;
 import org.junit.jupiter.api.Test;
 
-class StateBackupTest {
+class InventoryTest {
     @Test
     void offsetsOfATopicThatWasCreatedAgainMeanwhileAreDropped() {
         Set<String> again = Backup.createdAgain(List.of(topic("same", 1), topic("again", 2)),
@@ -30,12 +30,12 @@ class StateBackupTest {
 
     @Test
     void aListOfGroupsCountsOnlyIfEveryCoordinatorLedThroughout() {
-        var led = Map.of(0, new StateBackup.Lead(1, 0), 1, new StateBackup.Lead(2, 0));
-        var offline = Map.of(0, new StateBackup.Lead(1, 0), 1, new StateBackup.Lead(-1, 1));
+        var led = Map.of(0, new GroupInventory.Lead(1, 0), 1, new GroupInventory.Lead(2, 0));
+        var offline = Map.of(0, new GroupInventory.Lead(1, 0), 1, new GroupInventory.Lead(-1, 1));
 
-        assertNull(StateBackup.whyIncomplete(led, led));
-        assertEquals("__consumer_offsets-1 has no leader", StateBackup.whyIncomplete(offline, offline));
-        assertEquals("the leaders of __consumer_offsets keep changing", StateBackup.whyIncomplete(offline, led));
+        assertNull(GroupInventory.whyIncomplete(led, led));
+        assertEquals("__consumer_offsets-1 has no leader", GroupInventory.whyIncomplete(offline, offline));
+        assertEquals("the leaders of __consumer_offsets keep changing", GroupInventory.whyIncomplete(offline, led));
     }
 
     private static MetadataResponse.Topic topic(String name, int id) {
@@ -48,6 +48,6 @@ class StateBackupTest {
         var configs = Stream.of(BalancePolicy.DRAINED, BalancePolicy.REMOVED, BalancePolicy.MOVES_PER_BROKER)
                 .map(key -> Config.DEFAULT.withName(key).withValue("2").withConfigSource(source)).toList();
 
-        assertEquals(Map.of(BalancePolicy.MOVES_PER_BROKER, "2"), StateBackup.own(configs, source));
+        assertEquals(Map.of(BalancePolicy.MOVES_PER_BROKER, "2"), Inventory.own(configs, source));
     }
 }

@@ -1,0 +1,114 @@
+package moldau.backup;
+
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.client.TopicTrash;
+import moldau.client.Unreachable;
+import moldau.status.MirrorStatus;
+import moldau.wire.Errors;
+import moldau.wire.inventory.StateKind;
+import moldau.wire.message.DescribeConfigsResponse.Config;
+import moldau.wire.message.MetadataResponse;
+import moldau.wire.mirror.MirrorDefinition;
+
+/// Names what a cluster has of the [StateKind]s that a backup or a mirror does not copy.
+public final class UncopiedState {
+    private static final int NAMES_MAX = 5;
+    /// Sources of a setting, as DescribeConfigs numbers them.
+    private static final byte OF_ONE_BROKER = 2;
+    private static final byte BUILT_IN = 5;
+    private static final String TOKEN_KEY = "delegation.token.secret.key";
+
+    private final Admin admin;
+    /// The settings of each broker, read when they are first needed.
+    private Map<Integer, List<Config>> brokers;
+
+    public UncopiedState(Admin admin) {
+        this.admin = admin;
+    }
+
+    /// A line for each kind of which a backup lacks something.
+    List<String> ofBackup() {
+        return Stream.of(StateKind.values()).filter(each -> each.inBackup() == StateKind.Fate.NAMED)
+                .flatMap(each -> line(each, () -> items(each)).stream()).toList();
+    }
+
+    /// Names the items of one kind that `copy` does not have too.
+    public Optional<String> lackingIn(UncopiedState copy, StateKind kind) {
+        return line(kind, () -> {
+            var lacking = new LinkedHashSet<>(items(kind));
+            boolean isComparable = kind == StateKind.USERS || kind == StateKind.BROKER_DEFAULTS
+                    || kind == StateKind.CLIENT_METRICS;
+            if (isComparable && !lacking.isEmpty()) copy.items(kind).forEach(lacking::remove);
+            return lacking;
+        });
+    }
+
+    /// No copy depends on these lists, so one that cannot be read is reported and stops nothing.
+    private static Optional<String> line(StateKind kind, Supplier<Collection<String>> list) {
+        try {
+            Collection<String> items = list.get();
+            return items.isEmpty() ? Optional.empty() : Optional.of(kind + ": " + some(items));
+        } catch (Refused | Unreachable e) {
+            boolean lacksFeature = e instanceof Refused it && it.code() == Errors.UNSUPPORTED_VERSION;
+            return lacksFeature ? Optional.empty() : Optional.of(kind + ", if there are any: " + e.getMessage());
+        }
+    }
+
+    /// The first few of `names`, for a sentence.
+    static String some(Collection<String> names) {
+        return names.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
+                + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "");
+    }
+
+    private Collection<String> items(StateKind kind) {
+        return switch (kind) {
+            case BROKER_DEFAULTS -> Inventory.own(defaults(), Inventory.OF_ALL_BROKERS).entrySet().stream()
+                    .map(Object::toString).toList();
+            case USERS -> admin.users().describe(List.of()).keySet();
+            case BROKER_SETTINGS -> brokers().entrySet().stream().flatMap(broker -> names(broker.getValue(),
+                    it -> it.configSource() == OF_ONE_BROKER).map(it -> it + " of broker " + broker.getKey())).toList();
+            case PASSWORDS ->
+                    names(defaults(), it -> it.configSource() == Inventory.OF_ALL_BROKERS && it.isSensitive()).toList();
+            case CLIENT_METRICS -> admin.configured(Admin.CLIENT_METRICS);
+            // Brokers list only some tokens to a user, and send their secrets along.
+            case DELEGATION_TOKENS -> brokers().values().stream().flatMap(List::stream)
+                    .anyMatch(it -> it.name().equals(TOKEN_KEY) && it.configSource() != BUILT_IN)
+                    ? List.of("all that were issued") : List.of();
+            case DELETED_TOPICS -> new TopicTrash(admin).list().stream().map(each -> each.name()).distinct().toList();
+            case MIRRORS -> MirrorDefinition.all(MirrorStatus.settings(admin)).values().stream()
+                    .filter(each -> !each.phase().isOver()).map(MirrorDefinition::name).toList();
+            case TOPICS, SCHEMAS, GROUPS, GROUP_SETTINGS, QUOTAS, ACLS, SESSIONS, NODES ->
+                    throw new IllegalArgumentException("no copy leaves out " + kind);
+        };
+    }
+
+    private static Stream<String> names(List<Config> configs, Predicate<Config> which) {
+        return configs.stream().filter(which).map(Config::name)
+                .filter(Inventory.OF_THIS_CLUSTER.asMatchPredicate().negate());
+    }
+
+    private List<Config> defaults() {
+        return admin.configs(Admin.BROKER, "", null);
+    }
+
+    private Map<Integer, List<Config>> brokers() {
+        if (brokers != null) return brokers;
+        var read = new TreeMap<Integer, List<Config>>();
+        for (MetadataResponse.Broker each : admin.links().metadata(List.of(), false).brokers()) {
+            read.put(each.nodeId(), admin.configs(Admin.BROKER, Integer.toString(each.nodeId()), null));
+        }
+        brokers = read;
+        return read;
+    }
+}

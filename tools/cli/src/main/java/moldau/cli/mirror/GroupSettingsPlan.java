@@ -1,0 +1,60 @@
+package moldau.cli.mirror;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import moldau.broker.mirror.GroupSettingChanges;
+import moldau.client.Admin;
+import moldau.client.Refused;
+import moldau.wire.Errors;
+import moldau.wire.message.DescribeConfigsResponse;
+import moldau.wire.message.ListConfigResourcesResponse;
+import moldau.wire.message.ListGroupsResponse;
+import moldau.wire.mirror.MirrorDefinition;
+
+/// The part of a [MirrorPlan] that compares the settings of groups.
+record GroupSettingsPlan(Admin source, Admin target, MirrorDefinition mirror, ClusterTopics local, PlanFindings found) {
+    /// @param topics those of the mirror
+    void compare(Set<String> topics) {
+        ListConfigResourcesResponse listed = configured();
+        if (listed.errorCode() == Errors.NONE && listed.configResources().isEmpty()) return;
+        var rules = new GroupSettingChanges(mirror, local, readers(source, topics), found.notes);
+        Set<String> inUse = readers(target, local.names().stream()
+                .filter(each -> local.mirrorOf(each) == null && !topics.contains(each)).collect(Collectors.toSet()));
+        var request = GroupSettingChanges.describe(rules.groups(listed));
+        for (var each : source.links().askAny(request, DescribeConfigsResponse.class).results()) {
+            Map<String, String> theirs = rules.theirs(each);
+            if (theirs != null) compare(rules, each.resourceName(), theirs, inUse.contains(each.resourceName()));
+        }
+    }
+
+    private ListConfigResourcesResponse configured() {
+        try {
+            return source.links().askAny(GroupSettingChanges.CONFIGURED, ListConfigResourcesResponse.class);
+        } catch (Refused e) {
+            if (e.code() != Errors.UNSUPPORTED_VERSION) throw e;
+            return ListConfigResourcesResponse.DEFAULT;
+        }
+    }
+
+    private static Set<String> readers(Admin cluster, Set<String> topics) {
+        return cluster.groups().list(List.of(), List.of()).stream()
+                .filter(each -> !GroupPlan.offsets(cluster, each, topics).isEmpty())
+                .map(ListGroupsResponse.Group::groupId).collect(Collectors.toSet());
+    }
+
+    private void compare(GroupSettingChanges rules, String group, Map<String, String> theirs, boolean isInUse) {
+        Map<String, String> ours = GroupSettingChanges.own(target.configs(Admin.GROUP, group, null));
+        Map<String, String> changes = GroupSettingChanges.differences(theirs, ours, Set.of());
+        // After a promotion, another value is this cluster's own business.
+        if (mirror.phase().isOver()) changes.keySet().removeAll(ours.keySet());
+        if (changes.isEmpty() || !rules.mayChange(group, isInUse)) return;
+        changes.forEach((key, value) -> {
+            String setting = key + '=' + value + " of group " + group;
+            if (rules.readers().contains(group)) found.change("set " + setting, setting);
+            else if (mirror.phase().isOver()) found.notes.notCopied(setting);
+            else found.change("set " + setting);
+        });
+    }
+}
