@@ -31,7 +31,7 @@ enum NamedShape {
     FILLING(2, seed -> Shape.focused(Focus.FILLING, seed)),
     FAILOVER(3, seed -> Shape.focused(Focus.FAILOVER, seed)),
     JITTERY(2, seed -> Shape.focused(Focus.JITTERY, seed)),
-    /// It runs each seed twice, and has no [Plan] either.
+    /// It compares two runs of a seed, and has no [Plan] either.
     TWINS(3, null),
     WILD(22, seed -> Shape.focused(Focus.WILD, seed)),
     OLD(12, seed -> Shape.focused(Focus.OLD, seed));

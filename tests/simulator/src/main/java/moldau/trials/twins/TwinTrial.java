@@ -7,7 +7,12 @@ import moldau.base.sim.Universe;
 
 /// Checks for one seed that what Kafka's timeouts sit out without harm costs no record, no membership and no replica
 /// with fast failover (I100).
+///
+/// The run without fast failover can change the verdict only if the other has cost something. Otherwise it is made for
+/// a sample of seeds, which shows in a swarm's summary whether the stories are still harmless by themselves.
 public final class TwinTrial {
+    private static final int SAMPLE_ONE_IN = 8;
+
     private TwinTrial() {}
 
     /// @param invariant the one that broke; empty if all held
@@ -23,18 +28,19 @@ public final class TwinTrial {
     /// @param observer is shown the universe with fast failover before anything happens in it
     public static Comparison run(long seed, Consumer<Universe> observer) {
         TwinStory story = TwinStory.drawn(seed);
-        var slow = new TwinRun(seed, story, false);
         var fast = new TwinRun(seed, story, true);
         observer.accept(fast.universe);
         var reached = new TreeMap<String, Integer>();
-        Map<String, Integer> anyway = slow.costs();
         Map<String, Integer> costs = fast.costs();
-        anyway.keySet().forEach(each -> reached.put(each + " without fast failover", 1));
         fast.tell(reached);
-        costs.keySet().removeAll(anyway.keySet());
+        if (!costs.isEmpty() || seed % SAMPLE_ONE_IN == 0) {
+            for (String each : new TwinRun(seed, story, false).costs().keySet()) {
+                reached.put(each + " without fast failover", 1);
+                costs.remove(each);
+            }
+        }
         return new Comparison(costs.isEmpty() ? "" : "I100",
                 costs.isEmpty() ? "" : "only fast failover has cost " + costs + " in " + story,
-                slow.universe.nowNanos() + fast.universe.nowNanos(), slow.universe.events() + fast.universe.events(),
-                slow.universe.fingerprint() ^ fast.universe.fingerprint(), reached);
+                fast.universe.nowNanos(), fast.universe.events(), fast.universe.fingerprint(), reached);
     }
 }
