@@ -42,14 +42,11 @@ public interface Loop {
         return 0;
     }
 
-    /// A number that rises with each piece of work that this loop completes. It tells a loop with much to do from one
-    /// that hangs. Callable from any thread.
-    default long steps() {
+    /// The processor time that this loop has used, which tells a loop with much to do from one that is blocked. It
+    /// stays 0 where it cannot be measured. Callable from any thread.
+    default long cpuNanos() {
         return 0;
     }
-
-    /// Counts a piece of a task that may take long among the [#steps]. Called on this loop only.
-    default void stepped() {}
 
     /// Stable number of this loop in its node, from 0.
     int index();

@@ -2,6 +2,8 @@ package moldau.base.os;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.SelectionKey;
@@ -12,7 +14,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import moldau.base.Buffers;
@@ -49,7 +50,6 @@ final class OsLoop implements Loop {
     /// What was insisted on while the mailbox was full.
     private final ConcurrentLinkedQueue<Task> overflow = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean awake = new AtomicBoolean(true);
-    private final AtomicLong steps = new AtomicLong();
     private final Timers timers = new Timers();
     private final Buffers buffers;
     private final Buffers replicationBuffers;
@@ -217,13 +217,10 @@ final class OsLoop implements Loop {
     }
 
     @Override
-    public long steps() {
-        return steps.getOpaque();
-    }
-
-    @Override
-    public void stepped() {
-        steps.setOpaque(steps.getPlain() + 1);
+    @SuppressWarnings("deprecation") // Java 17 has no other way to get a thread's id.
+    public long cpuNanos() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        return threads.isThreadCpuTimeSupported() ? Math.max(0, threads.getThreadCpuTime(thread.getId())) : 0;
     }
 
     @Override
@@ -333,7 +330,6 @@ final class OsLoop implements Loop {
         } catch (Throwable e) {
             failed(ready, e);
         }
-        stepped();
     }
 
     private void failed(Ready ready, Throwable e) {
@@ -399,7 +395,6 @@ final class OsLoop implements Loop {
             } catch (Throwable e) {
                 failed(connection, e);
             }
-            stepped();
         }
         connections.clear();
         // Closing while sending tells `onClosed` in the same turn.
@@ -412,7 +407,6 @@ final class OsLoop implements Loop {
         } catch (Throwable e) {
             bug(e);
         }
-        stepped();
     }
 
     /// Ends the thread after its current turn; channels are closed. Callable from any thread.

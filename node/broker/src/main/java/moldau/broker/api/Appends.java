@@ -156,8 +156,6 @@ final class Appends {
     private void admitted(Producing.Part part, Partition partition, ByteBuffer records) {
         int bytes = records.remaining();
         take(part, partition, records, bytes);
-        // One task may have to compress hundreds of batches again.
-        shard.loop().stepped();
         if (part.error == Errors.NONE) return;
         boolean isTooLarge = part.error == Errors.MESSAGE_TOO_LARGE || part.error == Errors.RECORD_LIST_TOO_LARGE;
         shard.traffic().refused(partition.name().topic(), isTooLarge ? bytes : 0);

@@ -22,6 +22,10 @@ public final class OwnWatch {
     private static final int FLUSH_CHECK_MS = 400;
     /// A busy event loop explains late writes for so long, since complaints outlast their cause.
     private static final int BUSY_MS = 6_000;
+    /// Even on a crowded machine, a loop that is working gets so much processor time between two pulses.
+    private static final long WORKING_NANOS_MIN = 2_000_000;
+    /// A loop that works for so long without a look at its mailbox is taken to be spinning.
+    private static final int ENDLESS_MS = 60_000;
 
     private final Clock clock;
     private final List<Probe> probes = new ArrayList<>();
@@ -46,7 +50,8 @@ public final class OwnWatch {
         final Supplier<Stall> flushes;
         /// When the probe was posted, or the loop was last found working its way towards it.
         long movedMs;
-        long steps;
+        long postedMs;
+        long cpuNanos;
         long flushesCheckedMs = Long.MIN_VALUE;
         Stall lastStall;
         volatile boolean isPosted;
@@ -62,14 +67,19 @@ public final class OwnWatch {
             boolean hasEnded = lastStall != null && (stall == null || stall.sinceMs != lastStall.sinceMs);
             if (hasEnded && isWarm(lastStall)) delays.saw((nowMs - lastStall.sinceMs) / PATIENCE_FACTOR, nowMs);
             lastStall = stall;
-            long before = steps;
-            steps = loop.steps();
-            if (isPosted && steps == before) return;
-            movedMs = nowMs;
-            if (isPosted) {
+            long beforeNanos = cpuNanos;
+            cpuNanos = loop.cpuNanos();
+            if (!isPosted) {
+                post(nowMs);
+            } else if (cpuNanos - beforeNanos >= WORKING_NANOS_MIN && nowMs - postedMs < ENDLESS_MS) {
+                movedMs = nowMs;
                 behindMs = nowMs;
-                return;
             }
+        }
+
+        private void post(long nowMs) {
+            postedMs = nowMs;
+            movedMs = nowMs;
             isPosted = true;
             loop.insist(this::check);
         }

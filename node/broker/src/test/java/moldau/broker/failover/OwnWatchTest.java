@@ -60,8 +60,8 @@ class OwnWatchTest {
 
     /// A real event loop works through one long task, as when it compresses many batches again.
     @Test
-    void aBusyEventLoopIsNeitherStalledNorASlowLeaderUntilItStopsMakingProgress() {
-        int steps = 80;
+    void aBusyEventLoopIsNeitherStalledNorASlowLeaderUntilItBlocks() {
+        int steps = 60;
         var mayStep = new Semaphore(0);
         var hasStepped = new Semaphore(0);
         try (var world = new OsWorld(OsWorld.Options.standard().withLoops(1))) {
@@ -71,7 +71,8 @@ class OwnWatchTest {
             loop.insist(() -> {
                 for (int i = 0; i <= steps; i++) {
                     mayStep.acquireUninterruptibly();
-                    loop.stepped();
+                    long untilNanos = loop.cpuNanos() + 3 * MS;
+                    while (loop.cpuNanos() < untilNanos) Thread.onSpinWait();
                     hasStepped.release();
                 }
             });
@@ -82,7 +83,7 @@ class OwnWatchTest {
                     hasStepped.acquireUninterruptibly();
                     assertEquals(Symptom.LATE, after(PULSE_MS));
                 }
-                assertEquals(Symptom.STALLED, after(2_000));
+                assertEquals(Symptom.STALLED, after(2_500));
             } finally {
                 mayStep.release(steps + 1);
             }
