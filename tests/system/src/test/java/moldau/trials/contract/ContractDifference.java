@@ -11,6 +11,7 @@ record ContractDifference(String situation, String choice, String observation) {
     static final List<ContractDifference> ALL = List.of(
             of("plug-ins when a client closes", "(admin .* close: [2-4] => 1|(producer|trans).* close: \\d\\d => 5)"),
             of("`listGroups` finds", "admin .*Groups..: later KafkaException => later (IllegalState|Timeout)Exception"),
+            of("`close` follows `commitAsync`", "consumer .*, commitAsync.* onCommit: - => 1"),
             of("`partitionsFor` of a closed", ".* closed, partitionsFor.*: KafkaException => TimeoutException"),
             of("`send` in a transaction that",
                     "transactional (new|ready|without a cluster), send\\(.*(serialize|partition|onAck\\w+): .*"),
