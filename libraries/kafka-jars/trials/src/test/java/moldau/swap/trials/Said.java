@@ -32,6 +32,11 @@ record Said(List<String> out, List<String> err) {
     }
 
     static Said by(ProcessBuilder program, Path folder, int minutesMax) throws Exception {
+        return by(program, folder, minutesMax, 0);
+    }
+
+    /// @param status with which the process must end
+    static Said by(ProcessBuilder program, Path folder, int minutesMax, int status) throws Exception {
         Path out = folder.resolve("out");
         Path err = folder.resolve("err");
         Process process = program.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
@@ -41,7 +46,7 @@ record Said(List<String> out, List<String> err) {
         } finally {
             process.destroyForcibly();
         }
-        assertEquals(0, process.exitValue(), Files.readString(out) + Files.readString(err));
+        assertEquals(status, process.exitValue(), Files.readString(out) + Files.readString(err));
         return new Said(Files.readAllLines(out), Files.readAllLines(err));
     }
 }
