@@ -19,8 +19,9 @@ import tools.jackson.core.json.JsonFactory;
 /// @param step the name of a custom event, such as `Paid`; empty if the page was only viewed
 /// @param cents the revenue of a custom event; negative for a refund
 /// @param isBot whether a program read the page
-public record PageView(
-        String site, long atMs, String page, String step, long cents, Origin origin, Profile profile, boolean isBot) {
+/// @param isFromLog whether it is a line of an access log, which the script may have reported too
+public record PageView(String site, long atMs, String page, String step, long cents, Origin origin, Profile profile,
+        boolean isBot, boolean isFromLog) {
     /// Longer texts are cut, so that no sender decides how much memory a page view takes.
     public static final int TEXT_LENGTH_MAX = 300;
     /// The largest revenue or refund of one event. Sums of such amounts do not overflow.
@@ -57,6 +58,11 @@ public record PageView(
         step = cut(step);
     }
 
+    public PageView(String site, long atMs, String page, String step, long cents, Origin origin, Profile profile,
+            boolean isBot) {
+        this(site, atMs, page, step, cents, origin, profile, isBot, false);
+    }
+
     static String cut(String text) {
         if (text.length() <= TEXT_LENGTH_MAX) return text;
         boolean splitsPair = Character.isHighSurrogate(text.charAt(TEXT_LENGTH_MAX - 1));
@@ -68,11 +74,15 @@ public record PageView(
     }
 
     PageView on(String otherSite) {
-        return new PageView(otherSite, atMs, page, step, cents, origin, profile, isBot);
+        return new PageView(otherSite, atMs, page, step, cents, origin, profile, isBot, isFromLog);
     }
 
     PageView at(long ms) {
-        return new PageView(site, ms, page, step, cents, origin, profile, isBot);
+        return new PageView(site, ms, page, step, cents, origin, profile, isBot, isFromLog);
+    }
+
+    public PageView fromLog() {
+        return new PageView(site, atMs, page, step, cents, origin, profile, isBot, true);
     }
 
     public byte[] json() {
@@ -90,6 +100,7 @@ public record PageView(
             write(json, "step", step);
             if (cents != 0) json.writeNumberProperty("cents", cents);
             if (isBot) json.writeBooleanProperty("bot", true);
+            if (isFromLog) json.writeBooleanProperty("log", true);
             write(json, "site", site);
             if (atMs != 0) json.writeNumberProperty("at", atMs);
             json.writeEndObject();
@@ -108,6 +119,7 @@ public record PageView(
         long atMs = 0;
         long cents = 0;
         boolean isBot = false;
+        boolean isFromLog = false;
         try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), bytes)) {
             if (json.nextToken() != JsonToken.START_OBJECT) throw new SerializationException("expected a JSON object");
             while (json.nextToken() == JsonToken.PROPERTY_NAME) {
@@ -117,6 +129,7 @@ public record PageView(
                     case "at" -> atMs = number(json, 0, AT_MS_MAX);
                     case "cents" -> cents = number(json, -CENTS_MAX, CENTS_MAX);
                     case "bot" -> isBot = json.getBooleanValue();
+                    case "log" -> isFromLog = json.skipChildren().currentToken() == JsonToken.VALUE_TRUE;
                     case "site", "page", "step", "source", "medium", "campaign", "country", "device", "browser",
                          "system" -> texts.put(name, text(json));
                     default -> json.skipChildren();
@@ -133,7 +146,7 @@ public record PageView(
         var profile = new Profile(texts.getOrDefault("country", "").toUpperCase(Locale.ROOT),
                 texts.getOrDefault("device", ""), texts.getOrDefault("browser", ""), texts.getOrDefault("system", ""));
         return new PageView(texts.getOrDefault("site", defaultSite).toLowerCase(Locale.ROOT), atMs, page,
-                texts.getOrDefault("step", ""), cents, origin, profile, isBot);
+                texts.getOrDefault("step", ""), cents, origin, profile, isBot, isFromLog);
     }
 
     private static String text(JsonParser json) {

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
@@ -87,6 +88,33 @@ public final class StoreQueries {
     /// The same for one of those days. No visitor belongs to two days, so days can be read in parallel.
     public void forEachVisitor(
             String site, LocalDate day, long fromMs, long toMs, BiConsumer<String, List<PageView>> to) {
+        List<VisitorDay> visitors =
+                visitors(site, day, fromMs - DoubleViews.APART_MS_MAX, toMs + DoubleViews.APART_MS_MAX);
+        long all = 0;
+        long fromLog = 0;
+        for (VisitorDay visitor : visitors) {
+            for (Trail part : visitor.parts) {
+                all += part.size();
+                fromLog += part.countFromLog();
+            }
+        }
+        BiConsumer<String, List<PageView>> ifInPeriod = (visitor, views) -> {
+            if (views.isEmpty() || views.getLast().atMs() < fromMs || views.getFirst().atMs() >= toMs) return;
+            to.accept(visitor, views);
+        };
+        // Only a day that has both an access log and the script needs all its page views in memory at once.
+        if (fromLog == 0 || fromLog == all) {
+            for (VisitorDay each : visitors) ifInPeriod.accept(each.visitor, each.views(site));
+            return;
+        }
+        var views = new LinkedHashMap<String, List<PageView>>();
+        for (VisitorDay each : visitors) views.put(each.visitor, each.views(site));
+        DoubleViews.removeFrom(views);
+        views.forEach(ifInPeriod);
+    }
+
+    private List<VisitorDay> visitors(String site, LocalDate day, long fromMs, long toMs) {
+        var visitors = new ArrayList<VisitorDay>();
         String firstKey = Trail.keyPrefix(site, day);
         String lastKey = Trail.keyPrefix(site, day.plusDays(1));
         var parts = new ArrayList<Trail>();
@@ -95,36 +123,43 @@ public final class StoreQueries {
             while (entries.hasNext()) {
                 var entry = entries.next();
                 if (parts.isEmpty() || !entry.key.startsWith(key)) {
-                    join(site, key, parts, fromMs, toMs, to);
+                    addIfOverlapping(key, parts, fromMs, toMs, visitors);
                     parts.clear();
                     key = entry.key.substring(0, entry.key.lastIndexOf(Trail.SEPARATOR) + 1);
                 }
                 parts.add(entry.value);
             }
         }
-        join(site, key, parts, fromMs, toMs, to);
+        addIfOverlapping(key, parts, fromMs, toMs, visitors);
         // A store that was closed during the scan may have ended it early. This call then throws.
         store(SiteAnalytics.TRAILS);
+        return visitors;
     }
 
     private LocalDate day(long ms) {
         return LocalDate.ofInstant(Instant.ofEpochMilli(ms), program.zone());
     }
 
-    private static void join(String site, String key, List<Trail> parts, long fromMs, long toMs,
-            BiConsumer<String, List<PageView>> to) {
+    private static void addIfOverlapping(String key, List<Trail> parts, long fromMs, long toMs, List<VisitorDay> to) {
         boolean overlaps = false;
         for (Trail part : parts) overlaps |= part.lastMs() >= fromMs && part.firstMs() < toMs;
         if (!overlaps) return;
-        // The part that still grows sorts first, but its page views arrived last.
-        List<PageView> views = parts.getFirst().views(site);
-        if (parts.size() > 1) {
-            var earlier = new ArrayList<PageView>();
-            for (Trail part : parts.subList(1, parts.size())) earlier.addAll(part.views(site));
-            views.addAll(0, earlier);
-        }
-        views.sort(BY_TIME);
         int end = key.length() - 1;
-        to.accept(key.substring(key.lastIndexOf(Trail.SEPARATOR, end - 1) + 1, end), views);
+        to.add(new VisitorDay(key.substring(key.lastIndexOf(Trail.SEPARATOR, end - 1) + 1, end), List.copyOf(parts)));
+    }
+
+    private record VisitorDay(String visitor, List<Trail> parts) {
+        /// In order of time.
+        List<PageView> views(String site) {
+            // The part that still grows sorts first, but its page views arrived last.
+            List<PageView> views = parts.getFirst().views(site);
+            if (parts.size() > 1) {
+                var earlier = new ArrayList<PageView>();
+                for (Trail part : parts.subList(1, parts.size())) earlier.addAll(part.views(site));
+                views.addAll(0, earlier);
+            }
+            views.sort(BY_TIME);
+            return views;
+        }
     }
 }

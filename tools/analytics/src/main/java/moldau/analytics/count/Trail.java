@@ -31,6 +31,7 @@ final class Trail {
     private static final int HEADER_BYTES = 18;
     private static final int TEXTS = 9;
     private static final int HAS_CENTS = 1 << TEXTS;
+    private static final int IS_FROM_LOG = HAS_CENTS << 1;
     private static final int ORIGIN_TEXTS = 0b000011100;
     private static final int PROFILE_TEXTS = 0b111100000;
     private static final RecentTexts RECENT = new RecentTexts();
@@ -66,7 +67,7 @@ final class Trail {
         String[] before = emptyTexts();
         for (PageView view : views) {
             String[] texts = texts(view);
-            int changed = view.cents() == 0 ? 0 : HAS_CENTS;
+            int changed = (view.cents() == 0 ? 0 : HAS_CENTS) | (view.isFromLog() ? IS_FROM_LOG : 0);
             for (int i = 0; i < TEXTS; i++) if (!texts[i].equals(before[i])) changed |= 1 << i;
             out.putInt(Math.toIntExact(view.atMs() - firstMs)).putShort((short) changed);
             for (int i = 0; i < TEXTS; i++) {
@@ -105,6 +106,25 @@ final class Trail {
         return ByteBuffer.wrap(bytes).getLong(LAST_AT);
     }
 
+    int size() {
+        return bytes[COUNT_AT];
+    }
+
+    /// How many of the page views are lines of an access log. No text is decoded for this.
+    int countFromLog() {
+        int count = 0;
+        for (ByteBuffer in = ByteBuffer.wrap(bytes).position(HEADER_BYTES); in.hasRemaining(); ) {
+            int changed = in.position(in.position() + Integer.BYTES).getShort();
+            for (int texts = Integer.bitCount(changed & HAS_CENTS - 1); texts > 0; texts--) {
+                int length = in.getShort();
+                in.position(in.position() + length);
+            }
+            if ((changed & HAS_CENTS) != 0) in.getLong();
+            if ((changed & IS_FROM_LOG) != 0) count++;
+        }
+        return count;
+    }
+
     /// The page views in the order of their arrival, in a list that the caller may change.
     List<PageView> views(String site) {
         var views = new ArrayList<PageView>(bytes[COUNT_AT] + 1);
@@ -127,7 +147,8 @@ final class Trail {
             if ((changed & PROFILE_TEXTS) != 0 || profile == null) {
                 profile = new PageView.Profile(texts[5], texts[6], texts[7], texts[8]);
             }
-            views.add(new PageView(site, atMs, texts[0], texts[1], cents, origin, profile, false));
+            views.add(new PageView(site, atMs, texts[0], texts[1], cents, origin, profile, false,
+                    (changed & IS_FROM_LOG) != 0));
         }
         assert views.size() == bytes[COUNT_AT] : "the header counts the page views";
         return views;

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import moldau.analytics.collect.PageAddress;
 import moldau.analytics.collect.UserAgent;
 
-/// One request in the log format `combined`, `common` or `vhost_combined`.
+/// One request in the log format `combined`, `common` or `vhost_combined`, or in Caddy's JSON.
 ///
 /// @param host the virtual host; empty if the format has none
 /// @param userAgent null if the format has none
@@ -38,22 +38,26 @@ record AccessLogLine(String host, String address, long atMs, String method, Page
 
     /// @throws IllegalArgumentException with a reason that does not quote the line, which holds an address
     static AccessLogLine parse(String line) {
+        if (line.stripLeading().startsWith("{")) return CaddyLogLine.parse(line);
         Matcher fields = FORMAT.matcher(line.strip());
         if (!fields.matches()) throw new IllegalArgumentException("it is not in the log format combined or common");
         // A request that the server could not parse is logged too, with anything in this field.
         String[] request = unescape(fields.group(4)).split(" ");
-        String forwarded = fields.group(8);
         return new AccessLogLine(
                 fields.group(1) == null ? "" : PageAddress.parse("http://" + fields.group(1)).host(),
                 fields.group(2), timeMs(fields.group(3)), request.length < 2 ? "" : request[0],
                 PageAddress.parse(request.length < 2 ? "" : request[1]), Integer.parseInt(fields.group(5)),
                 fields.group(6) == null ? "" : unescape(fields.group(6)),
-                fields.group(7) == null ? null : unescape(fields.group(7)),
-                forwarded == null || !ADDRESSES.matcher(forwarded).matches() ? List.of()
-                        : Stream.of(forwarded.split(",")).map(String::strip).toList());
+                fields.group(7) == null ? null : unescape(fields.group(7)), addresses(fields.group(8)));
     }
 
-    private static long timeMs(String text) {
+    /// @param forwarded null, or a field that may hold `X-Forwarded-For`
+    static List<String> addresses(String forwarded) {
+        return forwarded == null || !ADDRESSES.matcher(forwarded).matches() ? List.of()
+                : Stream.of(forwarded.split(",")).map(String::strip).toList();
+    }
+
+    static long timeMs(String text) {
         try {
             OffsetDateTime time = text.contains("/") ? OffsetDateTime.parse(text, TIME) : OffsetDateTime.parse(text);
             if (time.getYear() > 1970 && time.getYear() < 2200) return time.toInstant().toEpochMilli();

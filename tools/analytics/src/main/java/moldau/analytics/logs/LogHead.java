@@ -53,8 +53,8 @@ final class LogHead {
             }
         }
         if (head.firstRequest != null) return head;
-        if (problem != null) throw new IOException("this is not an access log of nginx or Apache httpd; " + problem);
-        return null;
+        if (problem == null) return null;
+        throw new IOException("this is not an access log of nginx, Apache httpd or Caddy; " + problem);
     }
 
     private boolean wantsMore(long chars) {

@@ -189,7 +189,7 @@ public final class LogImport implements AutoCloseable {
             return;
         }
         Anonymizer.Identified event = target.anonymizer.anonymize(wanted);
-        checkpoint.add(event.visitor(), event.view().json());
+        checkpoint.add(event.visitor(), event.view().fromLog().json());
         if (event.view().isBot()) summary.bots++;
         else summary.pageViews++;
         summary.earliestMs = Math.min(summary.earliestMs, request.atMs());

@@ -104,6 +104,26 @@ class SiteAnalyticsTest {
     }
 
     @Test
+    void aPageViewThatBothTheScriptAndALogHaveCountsOnce() {
+        String phone = ",'device':'Phone'";
+        String logged = ",'log':true";
+        view("ann", "30T06:00", "/", phone + logged);
+        view("ann", "30T06:00", "/", phone);
+        view("ann", "30T06:00", "/", phone + ",'step':'Paid','cents':5");
+        view("ann", "30T06:05", "/", phone + logged);
+        view("blocks-scripts", "30T06:00", "/", phone + logged);
+        view("bob", "30T07:00", "/", phone);
+        view("bob-by-a-later-salt", "30T07:00", "/", phone + logged);
+        view("eve", "30T08:00", "/", phone);
+        view("eve-in-format-common", "30T08:00", "/", logged);
+        view("reloads", "30T09:00", "/", phone);
+        view("reloads", "30T09:00", "/", phone);
+        view("another-device", "30T09:00", "/", ",'device':'Tablet'" + logged);
+
+        assertHas(report("today", Map.of()), "total:{visitors:6,visits:6,views:8,events:1,");
+    }
+
+    @Test
     void aProgramMayNameASiteAsItsOwnerDoes() {
         for (String site : List.of("www.a.example", "shop.a.example", "https://A.example/", "b.example", "no site")) {
             view("ann", "30T08:00", "/", ",'step':'Paid','cents':100,'site':'" + site + "'");

@@ -19,6 +19,20 @@ class AccessLogLineTest {
     private static final String COMBINED = COMMON + " \"https://b.example/\" \"Mozilla/5.0\"";
 
     @Test
+    void caddysJsonSaysWhatTheCombinedFormatSays() {
+        String caddy = """
+                {"level":"info","ts":1772618400.0004,"request":{"remote_ip":"10.0.0.1","client_ip":"192.0.2.7",\
+                "method":"GET","host":"a.example:8443","uri":"/tea?p=1","headers":{"User-Agent":["Mozilla/5.0"],\
+                "Referer":["https://b.example/"]}},"status":200}""";
+
+        assertEquals(AccessLogLine.parse("a.example:8443 192.0.2.7 - - [04/Mar/2026:10:00:00 +0000]"
+                + " \"GET /tea?p=1 HTTP/2\" 200 5 \"https://b.example/\" \"Mozilla/5.0\""), AccessLogLine.parse(caddy));
+        for (String each : List.of(caddy.substring(0, 90), caddy.replace("400.", "400000."), "{\"msg\":\"started\"}")) {
+            assertThrows(IllegalArgumentException.class, () -> AccessLogLine.parse(each), each);
+        }
+    }
+
+    @Test
     void theFormatsOfNginxAndApacheAreRead() {
         var expected = new AccessLogLine("", "192.0.2.7", Instant.parse("2026-01-31T22:59:00Z").toEpochMilli(), "GET",
                 new PageAddress("", "/a", "b=c"), 200, "https://b.example/", "Mozilla/5.0", List.of());
