@@ -52,6 +52,13 @@ assert.equal(download.suggestedFilename(), `${topic}.partial.csv`)
 assert.equal(readFileSync(await download.path(), 'utf8').replace(/^20[^,]*/gm, 'TIME'),
   '\ufeff_timestamp,_partition,_offset,_key,country,total\r\nTIME,0,0,,DE,120.5\r\nTIME,0,4,,DE,30\r\n')
 
+const nested = await records.evaluate(async () => {
+  const { line } = await import(new URL('record.js', document.querySelector('script[type=module][src]').src))
+  const parts = line({ key: null, value: '{"id":1,"after":{"mag":4.10,"at":[1,2]},"items":[{"n":3}]}' })
+  return parts.map(each => each.textContent ?? each).join('')
+})
+assert.equal(nested, 'id 1  after.mag 4.10  .at [1,2]  items.0.n 3  ')
+
 const chart = await open('&tab=chart')
 await legend(chart, 'All records3')
 await chart.getByLabel('Measure').selectOption('sum')

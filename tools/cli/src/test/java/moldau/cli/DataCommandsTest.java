@@ -253,8 +253,8 @@ class DataCommandsTest extends CommandsOnNode {
         Said cut = say("", "sql", "select max(seen)::date d, max(n) n, sum(big) b from precise", "-o", "csv");
 
         assertEquals("seen\n2026-03-01 12:00:00.123456789+00\n", sql("select seen from precise where big > 1"));
-        assertEquals("d,n,b\n2026-03-01,9007199254740992.0,18446744073709551616\n", cut.out(), cut.err());
-        assertTrue(cut.err().contains("\"seen\" is cut to microseconds") && cut.err().contains("\"n\" is DOUBLE"));
+        assertEquals("d,n,b\n2026-03-01,9007199254740993.0,18446744073709551616\n", cut.out(), cut.err());
+        assertTrue(cut.err().contains("\"seen\" is cut to microseconds"), cut.err());
         ok("", "sql", "from precise", "--file", directory.resolve("precise.parquet").toString());
     }
 

@@ -166,7 +166,7 @@ final class ChartApi {
             if (found == null) return;
             tally.add(found);
             if (names.size() < NAMES_MAX && records <= NAMES_MAX) {
-                found.names().stream().filter(each -> each.length() <= NAMES_MAX).limit(NAMES_MAX).forEach(names::add);
+                found.paths(NAMES_MAX).stream().filter(each -> each.length() <= NAMES_MAX).forEach(names::add);
             }
         }
 

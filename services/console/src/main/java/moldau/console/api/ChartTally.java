@@ -2,6 +2,7 @@ package moldau.console.api;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -104,15 +105,30 @@ final class ChartTally {
             return;
         }
         if (step < firstKnownStep) return;
-        BigDecimal number = measure == Measure.COUNT ? BigDecimal.ONE : RecordFields.number(field.in(record));
-        if (number == null || Math.abs(number.doubleValue()) > Float.MAX_VALUE) {
-            withoutNumber++;
-            return;
+        List<Object> values = measure == Measure.COUNT ? List.of(BigDecimal.ONE) : field.allIn(record);
+        List<Object> labels = by == null ? Collections.singletonList(null) : by.allIn(record);
+        // `items.*.price` by `items.*.sku` gives each price to its own item.
+        boolean arePaired = measure != Measure.COUNT && by != null && field.sharesElementsWith(by)
+                && values.size() == labels.size();
+        int count = 0;
+        double sum = 0;
+        for (int i = 0; i < values.size(); i++) {
+            BigDecimal number = RecordFields.number(values.get(i));
+            if (number == null || Math.abs(number.doubleValue()) > Float.MAX_VALUE) continue;
+            count++;
+            sum += number.doubleValue();
+            if (arePaired) series(label(labels.get(i))).add(slot(step), 1, number.doubleValue());
         }
-        String label = label(by == null ? null : by.in(record));
+        if (count == 0) withoutNumber++;
+        if (count == 0 || arePaired) return;
+        for (String each : labels.stream().map(ChartTally::label).distinct().toList()) {
+            series(each).add(slot(step), count, sum);
+        }
+    }
+
+    private Series series(String label) {
         boolean hasRoom = groups.size() < GROUPS_MAX || groups.containsKey(label);
-        Series series = hasRoom ? groups.computeIfAbsent(label, _ -> new Series()) : overflow;
-        series.add(slot(step), 1, number.doubleValue());
+        return hasRoom ? groups.computeIfAbsent(label, _ -> new Series()) : overflow;
     }
 
     private static String label(Object value) {

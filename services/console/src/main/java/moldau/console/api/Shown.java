@@ -2,6 +2,7 @@ package moldau.console.api;
 
 import java.io.StringWriter;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,9 @@ final class Shown {
     }
 
     static int size(Received record) {
-        return length(record.key()) + length(record.value());
+        return length(record.key()) + length(record.value()) + record.headers().stream()
+                .mapToInt(each -> each.key().getBytes(StandardCharsets.UTF_8).length
+                        + (each.value() == null ? 0 : each.value().remaining())).sum();
     }
 
     private static void write(JsonGenerator json, Received record, Decoded key, Decoded value) {

@@ -70,7 +70,7 @@ function voter(it, quorum) {
       : it.lacks < 0
         ? 'progress unknown'
         : it.lacks
-          ? `${fmt.int(it.lacks)} records behind${heard}`
+          ? `${fmt.recordCount(it.lacks)} behind${heard}`
           : `caught up${heard}`;
   return h(
     'div.lv',

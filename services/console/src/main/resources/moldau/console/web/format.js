@@ -42,11 +42,12 @@ export const fmt = {
       v = n / 1000 ** step;
     return `${v < 10 ? v.toFixed(1) : Math.round(v)}\u00a0${['', 'kB', 'MB', 'GB', 'TB', 'PB'][step]}`;
   },
+  recordCount: (n) => `${fmt.int(n)} ${Number(n) === 1 ? 'record' : 'records'}`,
   millis: (ms) => `${ms < 10 ? ms.toFixed(1) : fmt.int(Math.round(ms))}\u00a0ms`,
   span: (sec) => {
     if (sec < 1) return sec === 0 ? '0\u00a0s' : '<\u00a01\u00a0s';
     if (sec < 60) return `${Math.floor(sec)}\u00a0s`;
-    const two = (a, x, b, y) => (b ? `${a}\u00a0${x} ${b}\u00a0${y}` : `${a}\u00a0${x}`);
+    const two = (a, x, b, y) => (b ? `${a}\u00a0${x}\u00a0${b}\u00a0${y}` : `${a}\u00a0${x}`);
     if (sec < 3600) return two(Math.floor(sec / 60), 'min', Math.floor(sec % 60), 's');
     if (sec < 86400) return two(Math.floor(sec / 3600), 'h', Math.floor((sec % 3600) / 60), 'min');
     return two(Math.floor(sec / 86400), 'd', Math.floor((sec % 86400) / 3600), 'h');

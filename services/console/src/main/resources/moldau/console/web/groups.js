@@ -141,7 +141,7 @@ function why(g) {
   if (g.behindMs < 0 && (members || g.records <= 0))
     return ['Unknown.', 'The consumer lag cannot be measured at the moment.'];
   if (g.records < 0 && !members) return ['No active members.', 'The lag of some partitions cannot be measured.'];
-  if (g.records && !members) return ['No active members.', `The lag is ${fmt.int(g.records)} records.`];
+  if (g.records && !members) return ['No active members.', `The lag is ${fmt.recordCount(g.records)}.`];
   if (!members) return ['No active members.', 'The group has consumed all records.'];
   if (g.state !== 'Stable')
     return ['Rebalancing.', 'Members continue to read the partitions that they keep.'];
@@ -336,7 +336,7 @@ function draw() {
           'header',
           {},
           h('h2', {}, 'Consumer lag in time'),
-          h('span.faint.grow', {}, g.records < 0 ? '' : `${fmt.int(g.records)} records now`),
+          h('span.faint.grow', {}, g.records < 0 ? '' : `${fmt.recordCount(g.records)} now`),
           range.picker,
         ),
         chart,

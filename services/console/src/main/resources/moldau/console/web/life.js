@@ -75,7 +75,7 @@ export function life(path, moved) {
       : `Records up to ${fmt.day(timeOf(to))}, ${fmt.clock(timeOf(to))}`;
     pointer.setAttribute('aria-valuetext', $('when').textContent);
     const sum = it.counts.reduce((a, b) => a + b, 0);
-    $('life').textContent = `${fmt.int(sum)} records in ${fmt.span((count * it.stepMs) / 1000)}`;
+    $('life').textContent = `${fmt.recordCount(sum)} in ${fmt.span((count * it.stepMs) / 1000)}`;
   }
 
   let wait;

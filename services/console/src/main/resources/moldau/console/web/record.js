@@ -24,13 +24,37 @@ function parsed(part) {
   }
 }
 
-/** One line of JSON, its names quieter than its values. */
+/** No row is wide enough for more. */
+const FIELDS_SHOWN = 60;
+
+/** The single values of a value at every level, each with its name in a condition. A list of them counts as one. */
+export function leaves(value, prefix = '', found = []) {
+  for (const [name, each] of Object.entries(value)) {
+    if (found.length === FIELDS_SHOWN) break;
+    const hasParts = Array.isArray(each) ? each.some(isNested) : isNested(each) && Object.keys(each).length > 0;
+    if (hasParts) leaves(each, `${prefix}${name}.`, found);
+    else found.push([prefix + name, each]);
+  }
+  return found;
+}
+
+/** One line of JSON, its names quieter than its values. Fields of one object repeat only the end of their names. */
 function brief(value, key) {
-  const short = (v) =>
-    isNested(v) ? (Array.isArray(v) ? `[${v.length}]` : '{…}') : String(v.rawJSON ?? v);
-  return Object.entries(value)
+  const short = (v) => (isNested(v) ? JSON.stringify(v) : String(v.rawJSON ?? v));
+  const parent = (name = '') => name.slice(0, Math.max(0, name.lastIndexOf('.')));
+  return leaves(value)
     .filter(([, v]) => v !== key && v !== null)
-    .flatMap(([name, v]) => [h('span.faint', {}, `${name} `), `${short(v)}  `]);
+    .flatMap(([name, v], i, all) => {
+      const shown = parent(name) === parent(all[i - 1]?.[0]) ? name.slice(parent(name).length) : name;
+      return [h('span.faint', { title: name }, `${shown} `), `${short(v)}  `];
+    });
+}
+
+/** A key or a value as `moldau produce --json` reads it. It refuses the name that a shortened one gets. */
+function exported(name, part) {
+  if (isCut(part)) return { [`${name}Beginning`]: text(part) };
+  if (!isBytes(part)) return { [name]: part };
+  return { [`${name}Base64`]: btoa(part.hex.replace(/(\w\w) ?/g, (_, byte) => String.fromCharCode(parseInt(byte, 16)))) };
 }
 
 /** Producers may send any number as a timestamp, such as nanoseconds. This is the start of the year 9999. */
@@ -136,10 +160,10 @@ export function whole(topic, record, sameKey) {
       topic,
       partition: record.partition,
       offset: record.offset,
-      timestamp: isDate(record) ? fmt.iso(record.at) : record.timestamp,
-      key: record.key,
-      value: json ?? record.value,
-      headers: record.headers,
+      timestamp: isDate(record) ? fmt.iso(record.at) : exactly(record.timestamp),
+      ...exported('key', record.key),
+      ...(json === undefined ? exported('value', record.value) : { value: json }),
+      headers: record.headers.map((each) => ({ name: each.name, ...exported('value', each.value) })),
     },
     null,
     2,
@@ -166,7 +190,7 @@ export function whole(topic, record, sameKey) {
       h(
         'dl.facts.mono',
         {},
-        headers.map(([a, b]) => [h('dt', {}, a), h('dd', {}, b)]),
+        headers.map(([a, b]) => [h('dt', {}, a), h('dd.with-lines', {}, b)]),
       ),
     ),
     h(

@@ -12,13 +12,16 @@ import { getRecords, path, searchQuery, topic } from './head-start.js';
 import { life } from './life.js';
 import { noteOutcomes, outcomeTag, undecided } from './outcomes.js';
 import { readingControls } from './reading.js';
-import { line, misfit, misfitTag, text, timeOf, whole } from './record.js';
+import { leaves, line, misfit, misfitTag, text, timeOf, whole } from './record.js';
 import { sendRecord } from './record-form.js';
 
 const KEPT_MAX = 5000;
 const OUTCOMES_EVERY_MS = 2000;
 /** The node and reverse proxies refuse long URLs, and the offsets of many partitions make one. */
 const URL_CHARS_MAX = 2000;
+
+/** The suggested names share one line. */
+const SUGGESTED_CHARS_MAX = 100;
 
 export function records(info) {
   let found = [],
@@ -228,8 +231,8 @@ export function records(info) {
       for (const header of each.headers) names.add(`header.${header.name}`);
       if (typeof each.value !== 'string' || each.value[0] !== '{') continue;
       try {
-        for (const name of Object.keys(JSON.parse(each.value)))
-          if (/^[\w-]+$/.test(name)) names.add(`value.${name}`);
+        for (const [name, value] of leaves(JSON.parse(each.value)))
+          if (/^[\w.-]+$/.test(name)) names.add(`value.${name}${Array.isArray(value) ? '.*' : ''}`);
       } catch {
         /* Text that looks like JSON and is none. */
       }
@@ -240,6 +243,7 @@ export function records(info) {
     };
     return [...names]
       .slice(0, 8)
+      .filter((_, i, all) => all.slice(0, i + 1).join('').length <= SUGGESTED_CHARS_MAX)
       .map((name) => h('button.mono.path.wide', { onclick: begin(name) }, name));
   }
 

@@ -59,14 +59,15 @@ function picture(chart, lines, count, width) {
 
 /** What the reader has to know to trust the chart. */
 function notes(chart, field) {
+  const have = (n) => `${fmt.recordCount(n)} ${n === 1 ? 'has' : 'have'}`;
   return [
-    chart.backlog > 0 && `Still reading: ${fmt.int(chart.backlog)} records to go.`,
+    chart.backlog > 0 && `Still reading: ${fmt.recordCount(chart.backlog)} to go.`,
     chart.remarks && `The condition does not apply: ${chart.remarks}.`,
     chart.leftOut,
     chart.undecoded,
     chart.unknownSteps > 0 && 'This span has too many records, so the shaded part was not read. Use moldau sql for it.',
-    chart.withoutNumber > 0 && `${fmt.int(chart.withoutNumber)} records have no number in “${field}”.`,
-    chart.outsideWindow > 0 && `${fmt.int(chart.outsideWindow)} records have a timestamp outside this span.`,
+    chart.withoutNumber > 0 && `${have(chart.withoutNumber)} no number in “${field}”.`,
+    chart.outsideWindow > 0 && `${have(chart.outsideWindow)} a timestamp outside this span.`,
     chart.hasTooManyGroups && 'There are more than 1,000 groups, so “Other” may hide large ones and parts of those shown.',
     !chart.series.length && !chart.backlog && 'No committed record in this span matches.',
   ].filter(Boolean);

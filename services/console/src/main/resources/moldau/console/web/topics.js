@@ -100,7 +100,7 @@ function row(i) {
       {},
       box,
       h('a', { href: page(t), tabindex: -1 }, name(t.name, 12)),
-      h('div.thin.faint.under-name', {}, `${records} records · ${fmt.rate(t.rate)} /s · ${fmt.bytes(t.bytes)}`),
+      h('div.thin.faint.under-name', {}, `${records} ${records === '1' ? 'record' : 'records'} · ${fmt.rate(t.rate)} /s · ${fmt.bytes(t.bytes)}`),
     ),
     h(`span.num.wide${t.rate > 0 ? '' : '.faint'}`, {}, fmt.rate(t.rate)),
     h('span.wide.roomy', {}, spark(t.trend ?? quiet)),

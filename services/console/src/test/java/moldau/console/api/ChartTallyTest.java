@@ -38,6 +38,16 @@ class ChartTallyTest {
     }
 
     @Test
+    void eachElementOfAListCountsForItsOwnGroup() {
+        var tally = new ChartTally(Measure.SUM, FieldPath.of("total.*.n"), FieldPath.of("total.*.sku"), 60_000, NOW_MS);
+        add(tally, 0, "DE", """
+                [{"sku":"tea","n":1.5},{"sku":"bag"},{"sku":"pot","n":2},{"sku":"tea","n":4}]""");
+
+        assertEquals(List.of("tea", 5.5, "pot", 2.0), List.of(part(tally, 0, "label"), part(tally, 0, "total"),
+                part(tally, 1, "label"), part(tally, 1, "total")));
+    }
+
+    @Test
     void anAverageWeighsRecordsAndHasGapsWhereThereAreNone() {
         ChartTally tally = tally(Measure.AVERAGE);
         add(tally, 2, "DE", "1");

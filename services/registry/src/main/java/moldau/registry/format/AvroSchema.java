@@ -6,9 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import moldau.registry.json.MemoryMeter;
 import moldau.registry.json.PlainJson;
 import org.apache.avro.AvroRuntimeException;
@@ -151,15 +149,8 @@ final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public Set<String> decimalFields() {
-        if (schema.getType() != Schema.Type.RECORD) return Set.of();
-        return schema.getFields().stream().filter(each -> isDecimal(each.schema())).map(Schema.Field::name)
-                .collect(Collectors.toSet());
-    }
-
-    private static boolean isDecimal(Schema type) {
-        return type.isUnion() ? type.getTypes().stream().allMatch(each -> each.isNullable() || isDecimal(each))
-                : type.getLogicalType() instanceof LogicalTypes.Decimal;
+    public DataType type(String message) {
+        return new AvroTypes().of(schema);
     }
 
     @Override

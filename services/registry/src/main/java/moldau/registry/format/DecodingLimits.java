@@ -8,13 +8,20 @@ final class DecodingLimits {
     private static final int DEPTH_MAX = 200;
     private static final int CHARS_MAX = 16 << 20;
 
+    static final class Exceeded extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+
+        Exceeded(String message) {
+            super(message);
+        }
+    }
+
     private DecodingLimits() {}
 
     static void check(int depth, long chars) {
-        if (depth > DEPTH_MAX) throw new IllegalArgumentException(
-                "the value is nested more than " + DEPTH_MAX + " levels deep");
+        if (depth > DEPTH_MAX) throw new Exceeded("the value is nested more than " + DEPTH_MAX + " levels deep");
         if (chars > CHARS_MAX) {
-            throw new IllegalArgumentException("the value is larger than " + (CHARS_MAX >> 20) + " MB as JSON");
+            throw new Exceeded("the value is larger than " + (CHARS_MAX >> 20) + " MB as JSON");
         }
     }
 }

@@ -183,6 +183,11 @@ final class JsonSchema implements ParsedSchema {
         return fields;
     }
 
+    @Override
+    public DataType type(String message) {
+        return new JsonSchemaTypes().of(documents.root());
+    }
+
     private static FieldType.Kind kind(Object property) {
         List<?> types = JsonKeywords.of(property).types().stream().filter(each -> !"null".equals(each)).toList();
         return switch (types.size() == 1 ? String.valueOf(types.getFirst()) : "") {

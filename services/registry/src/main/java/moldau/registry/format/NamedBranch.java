@@ -21,7 +21,7 @@ public final class NamedBranch extends AbstractMap<String, Object> {
         return name;
     }
 
-    Object value() {
+    public Object value() {
         return value;
     }
 

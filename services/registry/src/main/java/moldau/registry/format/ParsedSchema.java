@@ -3,7 +3,6 @@ package moldau.registry.format;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import moldau.registry.json.MemoryMeter;
 
@@ -77,10 +76,10 @@ public interface ParsedSchema {
         return null;
     }
 
-    /// The outermost fields that hold exact decimals.
-    default Set<String> decimalFields() {
-        return Set.of();
-    }
+    /// The type of its values, at every level. It is worked out at each call.
+    ///
+    /// @param message of Protobuf; null for the first
+    DataType type(String message);
 
     /// Gives the values of another schema the field names and defaults of this one. The result is for one thread,
     /// and takes what [#decode] gives in the plain spelling.

@@ -3,6 +3,7 @@ package moldau.registry.format;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import java.io.IOException;
@@ -45,8 +46,14 @@ final class ProtoJson {
         // Without the fields that have their default, `value.count = 0` would find nothing.
         JsonFormat.Printer printer = JsonFormat.printer().usingTypeRegistry(types).alwaysPrintFieldsWithNoPresence()
                 .omittingInsignificantWhitespace();
-        (spelling == JsonSpelling.PLAIN ? printer.preservingProtoFieldNames() : printer).appendTo(message, text);
-        return PlainJson.read(text.all.toString());
+        JsonFormat.Printer spelled = spelling == JsonSpelling.PLAIN ? printer.preservingProtoFieldNames() : printer;
+        try {
+            return text.print(spelled, message);
+        } catch (DecodingLimits.Exceeded e) {
+            throw e;
+        } catch (InvalidProtocolBufferException | IllegalArgumentException _) {
+            return ProtoParts.read(message, spelling, part -> text.print(spelled, part));
+        }
     }
 
     /// The library puts a field of another type aside, so that it would be shown with its default.
@@ -65,16 +72,21 @@ final class ProtoJson {
     }
 
     static Message write(Descriptor type, Object value, JsonFormat.TypeRegistry types) throws IOException {
+        // Only the whole message shows whether a required field is missing.
+        return ProtoParts.write(type, value, (part, json) -> parse(part, json, types)).toBuilder().build();
+    }
+
+    private static Message parse(Descriptor type, Object value, JsonFormat.TypeRegistry types) throws IOException {
         DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
         checkValues(type, value);
         JsonFormat.parser().usingTypeRegistry(types).merge(PlainJson.write(signed(type, value)), message);
-        return message.build();
+        return message.buildPartial();
     }
 
     /// The library would take the double `-0.0` for zero. It keeps the sign of a number that is too small for a double.
     private static Object signed(Descriptor type, Object value) {
         if (type.getFullName().equals("google.protobuf.DoubleValue")) return signed(type.getFields().getFirst(), value);
-        if (!(value instanceof Map<?, ?> given) || type.getFile().getPackage().equals("google.protobuf")) return value;
+        if (!(value instanceof Map<?, ?> given) || ProtoTypes.isWellKnown(type)) return value;
         var fields = new LinkedHashMap<Object, Object>(given);
         for (FieldDescriptor field : type.getFields()) {
             fields.computeIfPresent(fields.containsKey(field.getName()) ? field.getName() : field.getJsonName(),
@@ -106,7 +118,7 @@ final class ProtoJson {
                         Printable.of(text) + " is not a timestamp such as 2026-01-31T12:00:00Z", e);
             }
         }
-        if (!(value instanceof Map<?, ?> fields) || type.getFile().getPackage().equals("google.protobuf")) return;
+        if (!(value instanceof Map<?, ?> fields) || ProtoTypes.isWellKnown(type)) return;
         for (FieldDescriptor field : type.getFields()) {
             Object given = fields.get(fields.containsKey(field.getName()) ? field.getName() : field.getJsonName());
             FieldDescriptor held = field.isMapField() ? field.getMessageType().findFieldByNumber(2) : field;
@@ -127,6 +139,16 @@ final class ProtoJson {
 
         BoundedJson(MemoryMeter meter) {
             this.meter = meter;
+        }
+
+        /// The limit of size is for all the messages that are printed.
+        Object print(JsonFormat.Printer printer, Message message) throws IOException {
+            int start = all.length();
+            isQuoted = false;
+            isEscaped = false;
+            depth = 0;
+            printer.appendTo(message, this);
+            return PlainJson.read(all.substring(start));
         }
 
         @Override

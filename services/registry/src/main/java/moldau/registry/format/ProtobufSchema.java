@@ -118,13 +118,23 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public Map<String, FieldType> fields(String name) {
-        Descriptor type = name != null ? message(name) : messages.values().stream().findFirst().orElse(null);
+        Descriptor type = messageOrFirst(name);
         var fields = new LinkedHashMap<String, FieldType>();
         if (type == null) return fields;
         for (FieldDescriptor each : type.getFields()) {
             fields.put(each.getName(), new FieldType(kind(each), each.isRequired()));
         }
         return fields;
+    }
+
+    @Override
+    public DataType type(String name) {
+        Descriptor message = messageOrFirst(name);
+        return message == null ? DataType.Simple.ANY : new ProtoTypes().of(message);
+    }
+
+    private Descriptor messageOrFirst(String name) {
+        return name != null ? message(name) : messages.values().stream().findFirst().orElse(null);
     }
 
     private static FieldType.Kind kind(FieldDescriptor field) {
@@ -219,7 +229,7 @@ final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public byte[] encode(Object value, String name) {
-        Descriptor type = name != null ? message(name) : messages.values().stream().findFirst().orElse(null);
+        Descriptor type = messageOrFirst(name);
         if (type == null) {
             throw new IllegalArgumentException("the schema has no message" + (name == null ? "" : " " + name + "; its"
                     + " messages are " + messages.keySet()));

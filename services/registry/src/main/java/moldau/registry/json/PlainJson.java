@@ -71,11 +71,15 @@ public final class PlainJson {
                     "malformed JSON: the text contains more than one value");
             return value;
         } catch (JacksonException e) {
-            String where = e.getLocation() == null ? ""
-                    : " at line " + e.getLocation().getLineNr() + ", column " + e.getLocation().getColumnNr();
-            throw new IllegalArgumentException(
-                    "malformed JSON" + where + ": " + ADVICE.matcher(e.getOriginalMessage()).replaceFirst(""));
+            throw new IllegalArgumentException(complaint(e));
         }
+    }
+
+    /// What a parser has found wrong and where, in words for users.
+    public static String complaint(JacksonException e) {
+        String where = e.getLocation() == null ? ""
+                : " at line " + e.getLocation().getLineNr() + ", column " + e.getLocation().getColumnNr();
+        return "malformed JSON" + where + ": " + ADVICE.matcher(e.getOriginalMessage()).replaceFirst("");
     }
 
     private static Object value(JsonParser parser) {

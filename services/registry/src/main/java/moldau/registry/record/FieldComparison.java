@@ -59,7 +59,10 @@ final class FieldComparison implements Predicate<RecordFields> {
 
     @Override
     public boolean test(RecordFields record) {
-        Object found = path.in(record);
+        return path.allIn(record).stream().anyMatch(this::accepts);
+    }
+
+    private boolean accepts(Object found) {
         if (found == null) return wanted == null && sign.equals("=");
         if (sign.equals("contains")) {
             wasCompared = true;
@@ -118,7 +121,7 @@ final class FieldComparison implements Predicate<RecordFields> {
 
     private static Instant time(Object found) {
         BigDecimal number = RecordFields.number(found);
-        if (number != null) return TimeText.ofEpoch(number);
+        if (number != null) return EpochUnit.mayBeDate(number.toString()) ? null : TimeText.ofEpoch(number);
         return found instanceof String text ? TimeText.parse(text) : null;
     }
 

@@ -3,6 +3,9 @@ package moldau.registry.record;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import moldau.client.Received;
@@ -13,6 +16,7 @@ import moldau.wire.batch.Header;
 /// | name | part |
 /// |---|---|
 /// | `country`, `items.0.price`, `value.country` | a field of the value |
+/// | `items.*.price` | that field of each element of a list, or of each entry of a map |
 /// | `key.id` | a field of the key |
 /// | `header.source` | a header |
 /// | `key`, `value`, `partition`, `offset`, `_timestamp` | the record's own parts; each may begin with `_` |
@@ -25,6 +29,13 @@ public final class FieldPath {
             "_timestamp", Part.TIMESTAMP);
     private static final Map<String, Part> PREFIXES =
             Map.of("key", Part.KEY, "value", Part.VALUE, "header", Part.HEADER);
+
+    private static final String EACH = "*";
+
+    /// What a path with `*` has found. It is a list like any other, but for a comparison, which looks at each element.
+    private static final class Matches extends ArrayList<Object> {
+        private static final long serialVersionUID = 1;
+    }
 
     private final String text;
     private final Part part;
@@ -62,6 +73,37 @@ public final class FieldPath {
         };
     }
 
+    /// As [#in], with an element for each value that a `*` stands for. It has one null if there is no value.
+    public List<Object> allIn(RecordFields fields) {
+        Object found = in(fields);
+        return found instanceof Matches all ? all : Collections.singletonList(found);
+    }
+
+    /// Whether both paths have a `*` that stands for the same elements.
+    public boolean sharesElementsWith(FieldPath other) {
+        return part == other.part && !elements().isEmpty() && elements().equals(other.elements());
+    }
+
+    private String elements() {
+        return inner == null ? "" : inner.substring(0, inner.lastIndexOf(EACH) + 1);
+    }
+
+    /// The part of a JSON value that a path such as `user.id` names; null if there is none.
+    public static Object within(Object structure, String path) {
+        // A name may contain dots itself.
+        if (structure instanceof Map<?, ?> map && map.containsKey(path)) return map.get(path);
+        int dot = path.indexOf('.');
+        String name = dot < 0 ? path : path.substring(0, dot);
+        if (name.equals(EACH)) return withinEach(structure, dot < 0 ? null : path.substring(dot + 1));
+        Object child = switch (structure) {
+            case Map<?, ?> map -> map.get(name);
+            case List<?> list when name.matches("\\d{1,6}") && Integer.parseInt(name) < list.size() ->
+                    list.get(Integer.parseInt(name));
+            case null, default -> null;
+        };
+        return dot < 0 || child == null ? child : within(child, path.substring(dot + 1));
+    }
+
     /// A renamed field is also found by the name that it was written with, because a whole value shows that name.
     private Object inValue(RecordFields fields) {
         Object field = within(fields.value(), inner);
@@ -87,18 +129,17 @@ public final class FieldPath {
         return null;
     }
 
-    private static Object within(Object structure, String path) {
-        // A name may contain dots itself.
-        if (structure instanceof Map<?, ?> map && map.containsKey(path)) return map.get(path);
-        int dot = path.indexOf('.');
-        String name = dot < 0 ? path : path.substring(0, dot);
-        Object child = switch (structure) {
-            case Map<?, ?> map -> map.get(name);
-            case List<?> list when name.matches("\\d{1,6}") && Integer.parseInt(name) < list.size() ->
-                    list.get(Integer.parseInt(name));
-            case null, default -> null;
-        };
-        return dot < 0 || child == null ? child : within(child, path.substring(dot + 1));
+    /// @param path null for the elements themselves
+    private static Object withinEach(Object structure, String path) {
+        Collection<?> elements = structure instanceof Map<?, ?> map ? map.values()
+                : structure instanceof List<?> list ? list : List.of();
+        var matches = new Matches();
+        for (Object each : elements) {
+            Object found = path == null ? each : within(each, path);
+            if (found instanceof Matches more) matches.addAll(more);
+            else matches.add(found);
+        }
+        return matches.isEmpty() ? null : matches;
     }
 
     @Override

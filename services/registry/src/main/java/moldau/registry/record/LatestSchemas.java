@@ -44,6 +44,16 @@ public final class LatestSchemas {
         return fixed.get(topic);
     }
 
+    /// As [#of], for a reader that can do without: it gets null if the registry does not answer.
+    public synchronized ParsedSchema ifAvailable(String topic) {
+        try {
+            return of(topic);
+        } catch (RegistryError e) {
+            refusal = e.getMessage();
+            return null;
+        }
+    }
+
     private ParsedSchema lookUp(String topic) {
         try {
             RegistryClient client = registry.get();

@@ -47,7 +47,7 @@ public enum ReadAs {
     }
 
     /// Whether the registry is asked.
-    boolean followsSchemas() {
+    public boolean followsSchemas() {
         return this == AUTO || this == SCHEMA;
     }
 

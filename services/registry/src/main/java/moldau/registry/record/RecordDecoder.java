@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import moldau.client.Received;
@@ -62,6 +63,8 @@ public final class RecordDecoder {
     private ParsedSchema lastSchema;
     private ParsedSchema lastReaderSchema;
     private String lastMessage;
+    /// Null if nobody watches.
+    private Consumer<Object> watcher;
     private ReadAs keyAs = ReadAs.AUTO;
     private ReadAs valueAs = ReadAs.AUTO;
 
@@ -81,6 +84,12 @@ public final class RecordDecoder {
     public RecordDecoder readAs(ReadAs key, ReadAs value) {
         keyAs = key == null ? ReadAs.AUTO : key;
         valueAs = value == null ? ReadAs.AUTO : value;
+        return this;
+    }
+
+    /// @param values is shown what a schema has decoded, before that becomes text
+    public RecordDecoder watchedBy(Consumer<Object> values) {
+        watcher = values;
         return this;
     }
 
@@ -118,7 +127,7 @@ public final class RecordDecoder {
         return lastReaderSchema;
     }
 
-    /// The Protobuf message of the value that [#valueBy] has just decoded; null for another format.
+    /// The Protobuf message of the value that [#valueBy] or a watched decoder has just read; null for another format.
     public String lastMessage() {
         return lastMessage;
     }
@@ -171,8 +180,9 @@ public final class RecordDecoder {
             if (evolution == null) return silence.failure;
         }
         try {
-            if (latest != null) lastMessage = lastSchema.messageOf(payload);
+            if (latest != null || watcher != null) lastMessage = lastSchema.messageOf(payload);
             Object value = lastSchema.decode(payload, spelling, meter);
+            if (watcher != null) watcher.accept(value);
             Decoded.Text written = text(value, found.type, id);
             if (evolution == null || evolution.ofValue == null || !written.isStructure()) return written;
             // The evolved value is a second tree and a second text.

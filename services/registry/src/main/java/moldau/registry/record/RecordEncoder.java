@@ -1,6 +1,7 @@
 package moldau.registry.record;
 
 import java.util.Map;
+import moldau.registry.format.DataType;
 import moldau.registry.format.FieldType;
 import moldau.registry.format.ParsedSchema;
 import moldau.registry.json.PlainJson;
@@ -21,27 +22,34 @@ public interface RecordEncoder {
         return Map.of();
     }
 
+    /// As below, for a caller that shows the record afterwards, and so needs no notices about its times.
+    static RecordEncoder of(RegistryClient registry, String schema, String message) {
+        return of(registry, schema, message, new NumericTimes(null, _ -> { }));
+    }
+
     /// @param schema `SUBJECT` for its latest version, `SUBJECT@3`, or an id
     /// @param message of Protobuf; null for the first
     /// @throws moldau.registry.rule.RegistryError if the schema cannot be had
-    static RecordEncoder of(RegistryClient registry, String schema, String message) {
+    static RecordEncoder of(RegistryClient registry, String schema, String message, NumericTimes times) {
         if (schema.matches("\\d{1,9}")) {
             int id = Integer.parseInt(schema);
-            return of(registry, id, registry.byId(id, ""), SubjectNames.USUAL_CONTEXT, message);
+            return of(registry, id, registry.byId(id, ""), SubjectNames.USUAL_CONTEXT, message, times);
         }
         int at = schema.matches(".+@\\d+") ? schema.lastIndexOf('@') : -1;
         SubjectVersion version = at < 0 ? registry.version(schema, RegistryClient.LATEST)
                 : registry.version(schema.substring(0, at), schema.substring(at + 1));
-        return of(registry, version.id(), version.definition(), version.context(), message);
+        return of(registry, version.id(), version.definition(), version.context(), message, times);
     }
 
     private static RecordEncoder of(RegistryClient registry, int id, SchemaDefinition definition, String context,
-            String message) {
+            String message, NumericTimes times) {
         ParsedSchema parsed = registry.parse(definition, context);
+        DataType type = parsed.type(message);
         return new RecordEncoder() {
             @Override
             public byte[] encode(String json) {
-                return SchemaMark.before(id, parsed.encode(parsed.isString() ? json : PlainJson.read(json), message));
+                Object value = parsed.isString() ? json : times.checked(PlainJson.read(json), type);
+                return SchemaMark.before(id, parsed.encode(value, message));
             }
 
             @Override

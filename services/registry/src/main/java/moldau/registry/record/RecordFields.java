@@ -2,6 +2,8 @@ package moldau.registry.record;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -12,6 +14,7 @@ import moldau.registry.json.PlainJson;
 /// A decoded record whose key and value are parsed as JSON at most once, however many fields are read.
 public final class RecordFields {
     private static final Object UNPARSED = new Object();
+    private static final int PATH_CHARS_MAX = 200;
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,40}(\\.\\d{1,40})?");
 
     private final Received record;
@@ -101,6 +104,25 @@ public final class RecordFields {
 
     public Set<String> names() {
         return object().keySet();
+    }
+
+    /// The names of the value's first single values at every level, as a [FieldPath] spells them.
+    public List<String> paths(int countMax) {
+        var paths = new LinkedHashSet<String>();
+        object().forEach((name, each) -> addPaths(name, each, paths, countMax));
+        return List.copyOf(paths);
+    }
+
+    private static void addPaths(String path, Object value, Set<String> paths, int countMax) {
+        if (paths.size() == countMax) return;
+        boolean mayGrow = path.length() < PATH_CHARS_MAX;
+        if (mayGrow && value instanceof Map<?, ?> map && !map.isEmpty()) {
+            map.forEach((name, each) -> addPaths(path + "." + name, each, paths, countMax));
+        } else if (mayGrow && value instanceof List<?> list && !list.isEmpty()) {
+            addPaths(path + ".*", list.getFirst(), paths, countMax);
+        } else {
+            paths.add(path);
+        }
     }
 
     /// The number that a field holds; null if it holds none. Protobuf's JSON puts 64-bit numbers in quotes.

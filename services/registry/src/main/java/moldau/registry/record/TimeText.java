@@ -17,8 +17,6 @@ public final class TimeText {
     private static final Pattern TIME =
             Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?:[T ](" + CLOCK + ") ?(Z|UTC|[+-]\\d\\d(?::?\\d\\d)?)?)?");
     private static final int DATE_LENGTH = 10;
-    /// This many seconds end in the year 5138, and this many milliseconds in 1973.
-    private static final long SECONDS_MAX = 100_000_000_000L;
 
     private TimeText() {}
 
@@ -42,8 +40,14 @@ public final class TimeText {
         return time.length() == DATE_LENGTH;
     }
 
+    /// Whether the text is a time that names its offset from UTC.
+    public static boolean hasOffset(String text) {
+        Matcher parts = TIME.matcher(text);
+        return parts.matches() && parts.group(3) != null;
+    }
+
     /// @return null if the text is not a time of day without a date
-    static LocalTime timeOfDay(String text) {
+    public static LocalTime timeOfDay(String text) {
         try {
             return TIME_OF_DAY.matcher(text).matches() ? LocalTime.parse(text) : null;
         } catch (DateTimeException e) {
@@ -55,12 +59,7 @@ public final class TimeText {
     ///
     /// @return null if it is too large for each of them
     public static Instant ofEpoch(BigDecimal number) {
-        BigDecimal seconds = number;
-        for (int unit = 0; unit < 4; unit++, seconds = seconds.movePointLeft(3)) {
-            if (seconds.abs().compareTo(BigDecimal.valueOf(SECONDS_MAX)) >= 0) continue;
-            long nanos = seconds.remainder(BigDecimal.ONE).movePointRight(9).longValue();
-            return Instant.ofEpochSecond(seconds.longValue(), nanos);
-        }
-        return null;
+        EpochUnit unit = EpochUnit.bySize(number);
+        return unit == null ? null : unit.time(number);
     }
 }

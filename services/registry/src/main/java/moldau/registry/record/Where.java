@@ -19,7 +19,8 @@ import moldau.registry.json.PlainJson;
 ///   _timestamp > now-15m and shipped <= 2026-03-01
 /// ```
 public final class Where implements Predicate<Received> {
-    private static final String NAME = "`[^`]+`|(?:key|value|header)\\.[^\\s=<>!]+|[\\p{L}_@$][\\p{L}\\p{N}_@$.-]*";
+    private static final String NAME =
+            "`[^`]+`|(?:key|value|header)\\.[^\\s=<>!]+|[\\p{L}_@$][\\p{L}\\p{N}_@$.*-]*";
     private static final Pattern COMPARISON = Pattern.compile(
             "(" + NAME + ")(?:\\s*(==|<>|!=|>=|<=|=|>|<)|\\s+((?i:contains))\\b)\\s*(.+)", Pattern.DOTALL);
     /// What people write when they mean a comparison that does not exist here.
@@ -117,7 +118,7 @@ public final class Where implements Predicate<Received> {
 
     public boolean matches(RecordFields record) {
         if (!comparisons.isEmpty() && someNames.isEmpty()) {
-            someNames = record.names().stream().limit(NAMES_SUGGESTED).toList();
+            someNames = record.paths(NAMES_SUGGESTED);
         }
         hasSeenRecord = true;
         boolean isWanted = false;

@@ -29,6 +29,23 @@ class WhereTest {
     }
 
     @Test
+    void aStarStandsForAnyElement() {
+        Received cart = record("{\"items\":[{\"p\":1,\"tags\":[]},{\"p\":4.4,\"tags\":[\"a\"]}],\"by\":{\"x\":2}}");
+
+        assertEquals(List.of(true, false, true, true, false),
+                Stream.of("items.*.p > 4", "items.*.p > 5", "value.items.*.tags.* = 'a'", "by.* = 2", "none.* != 1")
+                        .map(each -> Where.of(each).test(cart)).toList());
+    }
+
+    @Test
+    void aDateWithoutSeparatorsIsNotTakenForSecondsOf1970() {
+        Where where = Where.parse("day < 2000-01-01");
+
+        assertFalse(where.test(record("{\"day\":20260304}")));
+        assertTrue(where.remarks().contains("cannot be compared"), where.remarks());
+    }
+
+    @Test
     void nullIsFound() {
         assertEquals(List.of("{\"a\":null}", "{}"), found("value.a = null"));
         assertEquals(List.of("{\"a\":0}"), found("value.a != null"));

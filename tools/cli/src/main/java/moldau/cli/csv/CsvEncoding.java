@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 /// The character encoding of a file.
 ///
 /// @param markBytes the length of the byte-order mark with which the file begins
-record CsvEncoding(Charset charset, int markBytes) {
+public record CsvEncoding(Charset charset, int markBytes) {
     private static final Charset WESTERN = Charset.forName("windows-1252");
     private static final List<Map.Entry<String, String>> MARKS = List.of(
             Map.entry("efbbbf", "UTF-8"), Map.entry("fffe0000", "UTF-32LE"), Map.entry("0000feff", "UTF-32BE"),
@@ -42,7 +42,7 @@ record CsvEncoding(Charset charset, int markBytes) {
 
     /// @param given null to detect the encoding
     /// @param notice is told when the encoding is a guess
-    static CsvEncoding of(Path file, Charset given, Consumer<String> notice) throws IOException {
+    public static CsvEncoding of(Path file, Charset given, Consumer<String> notice) throws IOException {
         CsvEncoding encoding = byFirstBytes(file, given);
         Trial trial = encoding.decodeAll(file);
         if (trial.badLine == 0) return encoding;
@@ -107,7 +107,7 @@ record CsvEncoding(Charset charset, int markBytes) {
     }
 
     /// The text of the file, without its byte-order mark.
-    Reader open(Path file) throws IOException {
+    public Reader open(Path file) throws IOException {
         InputStream in = Files.newInputStream(file);
         in.skipNBytes(markBytes);
         return new InputStreamReader(in, charset);

@@ -56,6 +56,8 @@ public final class CsvFile {
     private final List<Integer> texts;
     private final int keyIndex;
     private final int timeIndex;
+    /// How messages name the time column; null if there is none.
+    private final String timePlace;
     /// The column that holds a record's whole value; -1 if there is none.
     private final int valueIndex;
     /// The columns that only an export has; -1 for each that is missing.
@@ -78,6 +80,7 @@ public final class CsvFile {
         this.hasSchema = !schema.isEmpty();
         this.keyIndex = index(options.keyColumn(), CsvColumns.KEY);
         this.timeIndex = index(options.timeColumn(), CsvColumns.TIMESTAMP);
+        this.timePlace = timeIndex < 0 ? null : "column " + CsvProblems.quoted(names.get(timeIndex));
         // Other programs, such as InfluxDB, call one of their columns `_value` too. It is then a field like the others.
         boolean hasFields = IntStream.range(0, names.size())
                 .anyMatch(i -> i != keyIndex && i != timeIndex && !NOT_FIELDS.contains(names.get(i)));
@@ -133,6 +136,7 @@ public final class CsvFile {
     private void settleTypes(CsvOptions options, Consumer<String> notice) throws IOException {
         var first = new ArrayList<CsvRow>(1);
         var unclearTimes = new ArrayList<CsvRow>(1);
+        var units = new CsvTimes.UnitReport(times, notice);
         var tombstones = new ArrayList<CsvRow>(1);
         boolean isLayoutGuessed = !options.isLayoutGiven() && !isExport && columns.size() > 1;
         Set<String> known = Set.copyOf(names);
@@ -141,9 +145,9 @@ public final class CsvFile {
             if (first.isEmpty()) first.add(row);
             if (timeIndex >= 0 && unclearTimes.isEmpty() && times.isUnclear(row.cells().get(timeIndex).strip())) {
                 unclearTimes.add(row);
-                notice.accept("line " + row.line() + " has a time that " + times.zone() + " repeats or skips when its"
-                        + " clocks change; such times get the offset from before the change");
+                notice.accept(times.unclearNotice(row.line()));
             }
+            if (timeIndex >= 0) units.see(row.line(), timePlace, row.cells().get(timeIndex).strip());
             if (tombstones.isEmpty() && valueIndex < 0 && !emptyIsTombstone && isWholeRecord(row) && isEmpty(row)) {
                 tombstones.add(row);
                 notice.accept("line " + row.line() + " has no fields; such rows of an export are tombstones");
@@ -352,6 +356,6 @@ public final class CsvFile {
 
     private long timestampMs(CsvRow row) {
         String cell = timeIndex < 0 ? "" : row.cells().get(timeIndex).strip();
-        return cell.isEmpty() ? Event.NOW : times.timestampMs(row.line(), names.get(timeIndex), cell);
+        return cell.isEmpty() ? Event.NOW : times.timestampMs(row.line(), timePlace, cell);
     }
 }

@@ -18,21 +18,24 @@ public record CsvOptions(
         char separator, Charset charset, char decimal, int headerLine, List<String> names, String keyColumn,
         String timeColumn, CsvTimes times, List<String> textColumns, boolean emptyIsTombstone) {
     private static final List<String> OPTIONS = List.of("--key-column", "--time-column", "--text-columns",
-            "--columns", "--header-line", "--separator", "--decimal", "--charset", "--time-format", "--time-zone");
+            "--columns", "--header-line", "--separator", "--decimal");
 
     public static Grammar addTo(Grammar grammar) {
         return grammar.flag("-Z,--tombstone", "send an empty value, or a row without fields, as null (a tombstone)")
                 .flag("--csv", "read CSV with a header, and send each row as a JSON object")
                 .value("--key-column", "name", "with --csv: the column that is also the key")
                 .value("--time-column", "name", "with --csv: the column that is also the timestamp")
-                .value("--time-format", "pattern", "with --time-column: such as 'dd.MM.yyyy HH:mm' (default: ISO 8601)")
-                .value("--time-zone", "zone", "with --time-column: the zone of times that name none (default: UTC)")
+                .value("--time-format", "pattern",
+                        "of the time column or field, such as 'dd.MM.yyyy HH:mm' (default: ISO 8601)")
+                .choice("--time-unit", "s|ms|us|ns",
+                        "what numbers since 1970 count, in that column or field and in a schema's timestamps")
+                .value("--time-zone", "zone", "of the times in that column or field that name none (default: UTC)")
                 .value("--text-columns", "a,b", "with --csv: columns that stay text, even if they hold numbers")
                 .value("--columns", "a,b", "with --csv: the column names of a file that has no header")
                 .value("--header-line", "number", "with --csv: the line with the column names (default: detected)")
                 .value("--separator", "character", "with --csv: such as ';' or '\\t' (default: detected)")
                 .choice("--decimal", "point|comma", "with --csv: the decimal separator (default: detected)")
-                .value("--charset", "name", "with --csv: the encoding, such as windows-1250 (default: detected)");
+                .value("--charset", "name", "the encoding of CSV or JSON, such as windows-1250 (default: detected)");
     }
 
     /// @return null without `--csv`
@@ -61,7 +64,8 @@ public record CsvOptions(
         return text.charAt(0);
     }
 
-    private static Charset charset(Arguments given) {
+    /// @return null if it is not given
+    public static Charset charset(Arguments given) {
         try {
             return given.has("--charset") ? Charset.forName(given.get("--charset", "")) : null;
         } catch (IllegalArgumentException e) {

@@ -4,20 +4,20 @@ import moldau.base.Printable;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 
-/// Words the reasons for refusing a CSV file.
-final class CsvProblems {
+/// Words the reasons for refusing a CSV or JSON file.
+public final class CsvProblems {
     private CsvProblems() {}
 
-    static Failure of(String cause) {
+    public static Failure of(String cause) {
         return Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", cause);
     }
 
-    static Failure at(long line, String cause) {
+    public static Failure at(long line, String cause) {
         return of("line " + line + ": " + cause);
     }
 
     /// Text from the file, in quotes and safe for a terminal.
-    static String quoted(String text) {
+    public static String quoted(String text) {
         return "'" + Printable.of(text) + "'";
     }
 }

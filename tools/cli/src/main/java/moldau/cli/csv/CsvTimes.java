@@ -1,5 +1,6 @@
 package moldau.cli.csv;
 
+import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -13,32 +14,72 @@ import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoField;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalQueries;
+import java.util.EnumSet;
 import java.util.Locale;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import moldau.cli.options.Arguments;
+import moldau.registry.record.EpochUnit;
 import moldau.registry.record.RecordFields;
 import moldau.registry.record.TimeText;
 
-/// How the cells of the time column are read.
+/// How the cells of the time column are read, and the values of a time field in JSON.
 ///
 /// @param format null for ISO 8601 and numbers since 1970
 /// @param zone of the times that name none
-record CsvTimes(DateTimeFormatter format, ZoneId zone) {
-    /// Digits such as `202512291030`, which are a date with its time, and also a number of milliseconds.
-    private static final Pattern COMPACT =
-            Pattern.compile("(19|20)\\d\\d(0[1-9]|1[0-2])(0[1-9]|[12]\\d|3[01])([01]\\d|2[0-3])([0-5]\\d){1,2}");
-    private static final Pattern WITH_OFFSET = Pattern.compile(".*\\d:\\d\\d[\\d:.,]*[^\\d:.,].*");
+/// @param unit of numbers since 1970; null to go by their size
+public record CsvTimes(DateTimeFormatter format, ZoneId zone, EpochUnit unit) {
+    /// A shorter number is a spreadsheet's count of days, or a date without separators.
+    private static final Pattern SINCE_1970 = Pattern.compile("\\d{9,19}(\\.\\d{1,9})?");
 
-    static CsvTimes of(Arguments given) {
-        given.require("--time-format", "--time-column");
-        given.require("--time-zone", "--time-column");
+    /// Tells the user once of each unit that the size of a number has suggested.
+    public static final class UnitReport {
+        private final CsvTimes times;
+        private final Consumer<String> notice;
+        private final Set<EpochUnit> reported = EnumSet.noneOf(EpochUnit.class);
+
+        public UnitReport(CsvTimes times, Consumer<String> notice) {
+            this.times = times;
+            this.notice = notice;
+        }
+
+        public void see(long line, String place, String cell) {
+            if (times.format != null || times.unit != null || !SINCE_1970.matcher(cell).matches()) return;
+            var number = new BigDecimal(cell);
+            EpochUnit unit = EpochUnit.bySize(number);
+            if (EpochUnit.mayBeDate(cell) || !reported.add(unit)) return;
+            notice.accept("line " + line + ": " + cell + " in " + place + " is read as " + unit + " since 1970, which"
+                    + " is " + unit.time(number) + "; --time-unit or --time-format says otherwise");
+        }
+    }
+
+    /// @return null if it is not given
+    public static EpochUnit unit(Arguments given) {
+        return switch (given.get("--time-unit", "")) {
+            case "s" -> EpochUnit.SECONDS;
+            case "ms" -> EpochUnit.MILLISECONDS;
+            case "us" -> EpochUnit.MICROSECONDS;
+            case "ns" -> EpochUnit.NANOSECONDS;
+            default -> null;
+        };
+    }
+
+    public static CsvTimes of(Arguments given) {
+        String needed = given.has("--csv") ? "--time-column" : "--time-field";
+        given.require("--time-format", needed);
+        given.require("--time-zone", needed);
+        if (given.has("--time-unit") && Stream.of("--encode", "--schema", "--key-schema").noneMatch(given::has)) {
+            given.require("--time-unit", needed);
+        }
         try {
             ZoneId zone = ZoneId.of(given.get("--time-zone", "Z"));
-            if (!given.has("--time-format")) return new CsvTimes(null, zone);
+            if (!given.has("--time-format")) return new CsvTimes(null, zone, unit(given));
             // A strict formatter refuses 30 February, and needs an era to understand `yyyy`.
             return new CsvTimes(new DateTimeFormatterBuilder().parseCaseInsensitive()
                     .appendPattern(given.get("--time-format", "")).parseDefaulting(ChronoField.ERA, 1)
-                    .toFormatter(Locale.ENGLISH).withResolverStyle(ResolverStyle.STRICT), zone);
+                    .toFormatter(Locale.ENGLISH).withResolverStyle(ResolverStyle.STRICT), zone, unit(given));
         } catch (DateTimeException e) {
             throw given.grammar().misused("--time-zone must be a zone such as Europe/Prague or +01:00");
         } catch (IllegalArgumentException e) {
@@ -46,11 +87,13 @@ record CsvTimes(DateTimeFormatter format, ZoneId zone) {
         }
     }
 
-    long timestampMs(long line, String column, String cell) {
-        String where = CsvProblems.quoted(cell) + " in column " + CsvProblems.quoted(column);
-        if (format == null && COMPACT.matcher(cell).matches()) {
+    /// @param place such as `column 'created'`
+    public long timestampMs(long line, String place, String cell) {
+        String where = CsvProblems.quoted(cell) + " in " + place;
+        if (format == null && unit == null && EpochUnit.mayBeDate(cell)) {
             throw CsvProblems.at(line, where + " may be a date without separators or a number since 1970")
-                    .hint("if it is a date", "--time-format " + "yyyyMMddHHmmss".substring(0, cell.length()));
+                    .hint("if it is a date", "--time-format " + "yyyyMMddHHmmss".substring(0, cell.length()))
+                    .hint("if it is a number", "--time-unit s or ms");
         }
         Instant time = parse(cell);
         if (time != null && time.toEpochMilli() >= 0) return time.toEpochMilli();
@@ -60,11 +103,17 @@ record CsvTimes(DateTimeFormatter format, ZoneId zone) {
     }
 
     /// Whether the zone's clocks show this time twice or never, because they change for the summer or the winter.
-    boolean isUnclear(String cell) {
+    public boolean isUnclear(String cell) {
         if (zone.getRules().isFixedOffset()) return false;
-        Instant inUtc = new CsvTimes(format, ZoneOffset.UTC).parse(cell);
+        Instant inUtc = new CsvTimes(format, ZoneOffset.UTC, unit).parse(cell);
         return inUtc != null && !inUtc.equals(parse(cell))
                 && zone.getRules().getValidOffsets(LocalDateTime.ofInstant(inUtc, ZoneOffset.UTC)).size() != 1;
+    }
+
+    /// What the user is told of the first time that [#isUnclear].
+    public String unclearNotice(long line) {
+        return "line " + line + " has a time that " + zone + " repeats or skips when its clocks change; such times get"
+                + " the offset from before the change";
     }
 
     /// @return null if it is no time
@@ -73,10 +122,11 @@ record CsvTimes(DateTimeFormatter format, ZoneId zone) {
     }
 
     private Instant standard(String cell) {
-        // A shorter number is a spreadsheet's count of days, or a date without separators.
-        if (cell.matches("\\d{9,19}")) return TimeText.ofEpoch(RecordFields.number(cell));
+        BigDecimal number = RecordFields.number(cell);
+        if (number != null && unit != null) return unit.time(number);
+        if (SINCE_1970.matcher(cell).matches()) return TimeText.ofEpoch(number);
         Instant time = TimeText.parse(cell);
-        if (time == null || WITH_OFFSET.matcher(cell).matches()) return time;
+        if (time == null || TimeText.hasOffset(cell)) return time;
         return time.atZone(ZoneOffset.UTC).withZoneSameLocal(zone).toInstant();
     }
 

@@ -1,31 +1,52 @@
 package moldau.cli.sql;
 
 import java.time.Instant;
-import java.util.Locale;
 import moldau.registry.record.ReadAs;
+import moldau.registry.record.TimeText;
 import org.duckdb.DuckDBColumnType;
 
-/// The type of a column. Times, decimals and JSON travel as numbers and texts, and the table's view converts them.
+/// The types that have no parts. Times and JSON travel as numbers and texts, and the table's view converts them.
 /// A cell is a `Boolean`, a `Long`, a `Double`, or the bytes of a text in UTF-8.
-enum ColumnType {
+enum ColumnType implements SqlType {
     /// Only nulls were seen.
-    UNKNOWN(DuckDBColumnType.VARCHAR, "%s"),
-    BOOLEAN(DuckDBColumnType.BOOLEAN, "%s"),
-    INTEGER(DuckDBColumnType.BIGINT, "%s"),
-    REAL(DuckDBColumnType.DOUBLE, "%s"),
-    /// With as many places after the point as its column has.
-    DECIMAL(DuckDBColumnType.VARCHAR, "%s::decimal(" + TopicColumns.DECIMAL_DIGITS_MAX + ", %d)"),
-    /// In microseconds, as `TIME` is.
-    DATE(DuckDBColumnType.BIGINT, "make_timestamp(%s)::date"),
-    TIME(DuckDBColumnType.BIGINT, "make_timestamptz(%s)"),
-    JSON(DuckDBColumnType.VARCHAR, "%s::json"),
-    UUID(DuckDBColumnType.VARCHAR, "%s::uuid"),
-    TEXT(DuckDBColumnType.VARCHAR, "%s");
+    UNKNOWN("varchar"),
+    BOOLEAN("boolean", DuckDBColumnType.BOOLEAN, "%s"),
+    INTEGER("bigint", DuckDBColumnType.BIGINT, "%s"),
+    /// Numbers that a double gives back as they were written.
+    REAL("double", DuckDBColumnType.DOUBLE, "%s"),
+    /// Numbers that neither a double nor a decimal holds all of.
+    ROUNDED_REAL("double", DuckDBColumnType.DOUBLE, "%s"),
+    /// In microseconds, as the times below are.
+    DATE("date", DuckDBColumnType.BIGINT, "make_timestamp(%s)::date"),
+    LOCAL_TIME("timestamp", DuckDBColumnType.BIGINT, "make_timestamp(%s)"),
+    TIME("timestamptz", DuckDBColumnType.BIGINT, "make_timestamptz(%s)"),
+    NANO_TIME("timestamptz_ns", DuckDBColumnType.BIGINT, "make_timestamp_ns(%s)::timestamptz_ns"),
+    /// Times whose nanoseconds are cut off.
+    CUT_TIME("timestamptz", DuckDBColumnType.BIGINT, "make_timestamptz(%s)"),
+    TIME_OF_DAY("time"),
+    UUID("uuid"),
+    TEXT("varchar"),
+    TEXT_AND_TIMES("varchar"),
+    TEXT_AND_NUMBERS("varchar"),
+    /// Objects and lists that have no type in common.
+    JSON("json"),
+    /// As [#JSON], and single values too.
+    ANY_JSON("json");
 
-    final DuckDBColumnType carrier;
+    /// What 64 bits of nanoseconds can hold.
+    private static final Instant NANOS_MIN = Instant.parse("1678-01-01T00:00:00Z");
+    private static final Instant NANOS_MAX = Instant.parse("2262-01-01T00:00:00Z");
+
+    private final String sql;
+    private final DuckDBColumnType carrier;
     private final String conversion;
 
-    ColumnType(DuckDBColumnType carrier, String conversion) {
+    ColumnType(String sql) {
+        this(sql, DuckDBColumnType.VARCHAR, "%s::" + sql);
+    }
+
+    ColumnType(String sql, DuckDBColumnType carrier, String conversion) {
+        this.sql = sql;
         this.carrier = carrier;
         this.conversion = conversion;
     }
@@ -46,19 +67,38 @@ enum ColumnType {
         return time.getEpochSecond() * 1_000_000 + time.getNano() / 1_000;
     }
 
-    String converted(String column, int scale) {
-        return String.format(Locale.ROOT, conversion, column, scale);
+    @Override
+    public String sql() {
+        return sql;
     }
 
-    boolean isNumber() {
-        return this == INTEGER || this == DECIMAL || this == REAL;
+    @Override
+    public DuckDBColumnType carrier() {
+        return carrier;
     }
 
-    /// The narrowest type that holds the values of both.
-    ColumnType with(ColumnType other) {
-        if (other == this || other == UNKNOWN) return this;
-        if (this == UNKNOWN) return other;
-        if (isNumber() && other.isNumber()) return this == REAL || other == REAL ? REAL : DECIMAL;
-        return this == DATE && other == TIME || this == TIME && other == DATE ? TIME : TEXT;
+    @Override
+    public String converted(String column) {
+        return conversion.replace("%s", column);
+    }
+
+    boolean isTime() {
+        return this == DATE || this == LOCAL_TIME || this == TIME || this == NANO_TIME || this == CUT_TIME;
+    }
+
+    boolean isText() {
+        return this == TEXT || this == TEXT_AND_TIMES || this == TEXT_AND_NUMBERS;
+    }
+
+    /// The cell of a time, in a type for which [#isTime] holds.
+    ///
+    /// @return null if the text is no time, or this type is too narrow for it
+    Long timeCell(String text) {
+        Instant time = TimeText.parse(text);
+        if (time == null || this == DATE && !TimeText.isDate(text)) return null;
+        if (this == LOCAL_TIME && TimeText.hasOffset(text)) return null;
+        if (this != NANO_TIME) return this == CUT_TIME || time.getNano() % 1_000 == 0 ? micros(time) : null;
+        if (time.isBefore(NANOS_MIN) || time.isAfter(NANOS_MAX)) return null;
+        return time.getEpochSecond() * 1_000_000_000 + time.getNano();
     }
 }

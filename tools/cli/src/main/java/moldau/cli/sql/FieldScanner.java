@@ -4,14 +4,12 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import moldau.cli.sql.TopicColumns.Column;
-import moldau.registry.record.TimeText;
 
 /// The fast path of [FieldReader]: takes the wanted fields out of ordinary JSON objects, without a parser for each.
 ///
@@ -113,24 +111,20 @@ final class FieldScanner {
 
     /// @return null to give up
     private static Object cell(Column column, byte[] json, int start, int stop) {
-        ColumnType type = column.type();
+        if (!(column.type() instanceof ColumnType type)) return null;
         byte first = json[start];
         if (first == '"') {
             if (hasEscape(json, start, stop)) return null;
             return switch (type) {
-                case TEXT -> Arrays.copyOfRange(json, start + 1, stop - 1);
-                case DATE, TIME -> time(column, new String(json, start + 1, stop - start - 2, StandardCharsets.UTF_8));
+                case TEXT, TEXT_AND_TIMES, TEXT_AND_NUMBERS -> Arrays.copyOfRange(json, start + 1, stop - 1);
+                case DATE, LOCAL_TIME, TIME, NANO_TIME, CUT_TIME ->
+                        type.timeCell(new String(json, start + 1, stop - start - 2, StandardCharsets.UTF_8));
                 default -> null;
             };
         }
         if (first == 't' || first == 'f') return type == ColumnType.BOOLEAN ? first == 't' : null;
         boolean isNumeric = type == ColumnType.INTEGER || type == ColumnType.REAL;
         return isNumeric && first != '{' && first != '[' ? number(type, json, start, stop) : null;
-    }
-
-    private static Long time(Column column, String text) {
-        Instant time = TimeText.parse(text);
-        return time == null || column.type() == ColumnType.DATE && !TimeText.isDate(text) ? null : column.cell(time);
     }
 
     private static Object number(ColumnType type, byte[] json, int start, int stop) {
@@ -154,9 +148,8 @@ final class FieldScanner {
             if (type == ColumnType.INTEGER) return isNegative ? -digits : digits;
         }
         if (type == ColumnType.INTEGER) return null;
-        if (count > (decimals == 0 && !hasExponent ? DOUBLE_DIGITS_MAX : FieldReader.PRINTED_DIGITS_MAX)) return null;
         if (hasExponent || count > DOUBLE_DIGITS_MAX) {
-            return Double.parseDouble(new String(json, start, stop - start, StandardCharsets.ISO_8859_1));
+            return JsonCells.real(new String(json, start, stop - start, StandardCharsets.ISO_8859_1));
         }
         double size = digits / POWERS_OF_TEN[decimals];
         return isNegative ? -size : size;

@@ -91,6 +91,11 @@ final class LockedDatabase implements AutoCloseable {
         }
     }
 
+    /// After an error, DuckDB takes no statement until this has begun a new transaction, which has its own `now()`.
+    void startOver() throws SQLException {
+        connection.rollback();
+    }
+
     /// The first cell of the result, as text; null for SQL's null.
     String value(String sql) throws SQLException {
         try (Statement statement = connection.createStatement(); ResultSet result = statement.executeQuery(sql)) {
@@ -115,7 +120,8 @@ final class LockedDatabase implements AutoCloseable {
         // DuckDB would advise settings, which are locked. It passes on the heap's error as text.
         if (OUT_OF_MEMORY.matcher(e.getMessage()).find()) return memory.exhausted();
         return failure(e.getMessage().lines().takeWhile(line -> !line.startsWith("LINE "))
-                .filter(line -> !line.isBlank()).map(Printable::escape).collect(Collectors.joining("\n  ")));
+                .filter(line -> !line.isBlank()).map(line -> Printable.escape(line.replace("\t", "  ")))
+                .collect(Collectors.joining("\n  ")));
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.StringJoiner;
 import moldau.base.Printable;
 import moldau.cli.terminal.Table;
 import moldau.registry.json.PlainJson;
@@ -37,8 +38,6 @@ final class ResultWriter {
     private static final int GROUP_ROWS_MAX = 122_880;
     /// A thread holds a whole row group in several forms, and cannot spill them.
     private static final int GROUP_COPIES = 8;
-    /// DuckDB writes all values, so that they look the same in each format.
-    private static final String AS_TEXT = "select columns(*)::varchar from " + TopicQuery.RESULT;
     private static final String AS_JSON =
             "select to_json(" + TopicQuery.RESULT + ")::varchar from " + TopicQuery.RESULT;
 
@@ -51,9 +50,12 @@ final class ResultWriter {
     private final LockedDatabase database;
     private final long pageRows;
     private final int groupRows;
+    private final boolean nestsAsJson;
 
     /// @param rowBytes about how large the result's rows are
-    ResultWriter(LockedDatabase database, long rowBytes) {
+    /// @param nestsAsJson whether structs, lists and maps are printed as JSON, which an import reads again
+    ResultWriter(LockedDatabase database, long rowBytes, boolean nestsAsJson) {
+        this.nestsAsJson = nestsAsJson;
         this.database = database;
         this.pageRows = Math.max(1, PAGE_BYTES / Math.max(1, rowBytes));
         this.groupRows = Math.clamp(database.bytesPerThread() / GROUP_COPIES / Math.max(1, rowBytes),
@@ -158,12 +160,23 @@ final class ResultWriter {
         return headings;
     }
 
+    /// DuckDB writes all values, so that they look the same in each format.
+    private String asText() throws SQLException {
+        var cells = new StringJoiner(", ", "select ", " from " + TopicQuery.RESULT);
+        for (Heading each : headings()) {
+            String column = LockedDatabase.identifier(each.name);
+            boolean isJson = nestsAsJson && each.type.matches("(?s)(STRUCT|MAP)\\(.*|.*]");
+            cells.add((isJson ? "to_json(" + column + ")" : column) + "::varchar");
+        }
+        return cells.toString();
+    }
+
     private void csv(OutputStream out) throws SQLException, IOException {
         List<Heading> headings = headings();
         List<String> names = headings.stream().map(Heading::name).toList();
         boolean isForImport = names.contains(CsvColumns.OFFSET);
         println(out, CsvLine.of(names));
-        eachRow(AS_TEXT, row -> {
+        eachRow(asText(), row -> {
             var cells = new ArrayList<>();
             for (Heading each : headings) cells.add(each.typed(row[cells.size()], isForImport));
             println(out, CsvLine.of(cells));
@@ -172,7 +185,7 @@ final class ResultWriter {
 
     private void table(OutputStream out) throws SQLException, IOException {
         var tables = new Tables(headings().stream().map(it -> Printable.escape(it.name)).toArray(String[]::new), out);
-        eachRow(AS_TEXT, tables);
+        eachRow(asText(), tables);
         print(out, tables.table);
     }
 

@@ -5,17 +5,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.cli.sql.TopicColumns.Own;
 import moldau.client.Received;
 import moldau.client.Shape;
 import moldau.client.TopicPartition;
-import moldau.registry.format.ParsedSchema;
+import moldau.registry.format.DataType;
 import moldau.registry.json.PlainJson;
 import moldau.registry.record.ByteText;
 import moldau.registry.record.Decoded;
-import moldau.registry.record.LatestSchemas;
 import moldau.registry.record.ReadAs;
 import moldau.registry.record.RecordDecoder;
 import moldau.wire.batch.Batch;
@@ -31,17 +29,14 @@ final class RowMaker {
     private final FieldReader fields;
     private final ScanBounds.Range timesMs;
     private final RecordDecoder decoder;
-    private final LatestSchemas latest;
+    private final RecordTypes types;
     private long unstructured;
     private long misfits;
     private boolean isDeniedSchemas;
-    private ParsedSchema lastSchema;
-    private String lastMessage;
-    private DeclaredNumbers numbersOfLastSchema;
 
     RowMaker(List<Column> wanted, FieldReader fields, ScanBounds.Range timesMs, RecordDecoder decoder,
-            LatestSchemas latest) {
-        this.latest = latest;
+            RecordTypes types) {
+        this.types = types;
         this.own = wanted.stream().map(Column::own).toArray(Own[]::new);
         ReadAs valueAs = decoder.valueAs();
         boolean mayBeJson = valueAs == ReadAs.AUTO || valueAs == ReadAs.JSON;
@@ -125,25 +120,17 @@ final class RowMaker {
         boolean mayBeEncoded = length == 0 || bytes[from] != '{' || at.headerCount() > 0;
         if (decoder.valueAs() == ReadAs.SCHEMA || decoder.valueAs() == ReadAs.AUTO && mayBeEncoded) {
             Received record = Shape.RECEIVED.of(partition, batch, at);
-            if (answered(decoder.valueBy(latest, record), length) instanceof Decoded.Text decoded) {
+            if (answered(decoder.valueBy(types.latest, record), length) instanceof Decoded.Text decoded) {
                 return readDecoded(decoded, cells);
             }
             if (decoder.valueAs() == ReadAs.SCHEMA) return false;
         }
-        return fields.read(bytes, from, length, DeclaredNumbers.NONE, cells);
+        return fields.read(bytes, from, length, DataType.Simple.ANY, cells);
     }
 
     private boolean readDecoded(Decoded.Text decoded, Object[] cells) {
-        boolean hasSchema = decoder.lastSchema() != null;
-        if (hasSchema && (decoder.lastSchema() != lastSchema || !Objects.equals(decoder.lastMessage(), lastMessage))) {
-            ParsedSchema reader = decoder.lastReaderSchema();
-            lastSchema = decoder.lastSchema();
-            lastMessage = decoder.lastMessage();
-            numbersOfLastSchema =
-                    DeclaredNumbers.of(reader == null ? List.of(lastSchema) : List.of(lastSchema, reader), lastMessage);
-        }
         byte[] json = utf8(decoded.forFields().searched());
-        return fields.read(json, 0, json.length, hasSchema ? numbersOfLastSchema : DeclaredNumbers.NONE, cells);
+        return fields.read(json, 0, json.length, types.ofLast(decoder), cells);
     }
 
     /// A registry that does not answer ends the query, because its result would miss records. But a 64-bit number or

@@ -41,9 +41,11 @@ public final class SqlCommand {
         return Session.run(terminal, given, null, cluster -> {
             var source = new TopicSource(cluster, () -> RegistryOption.open(terminal, given, cluster), choices);
             try (var database = new LockedDatabase(memory)) {
-                var query = new TopicQuery(database, source, given.words().getFirst());
+                var query = new TopicQuery(database, source, given.words().getFirst(),
+                        format.equals("parquet") ? FieldUse.Kind.TYPED : FieldUse.Kind.TEXT);
                 query.run();
-                new ResultWriter(database, query.rowBytes()).write(format, file, terminal.out());
+                new ResultWriter(database, query.rowBytes(), query.hasNestedFields())
+                        .write(format, file, terminal.out());
                 terminal.out().flush();
                 query.remarks(given.has("--stats")).forEach(each -> terminal.err().println("% " + each));
             } catch (OutOfMemoryError e) {

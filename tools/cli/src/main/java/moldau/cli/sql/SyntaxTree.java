@@ -2,8 +2,10 @@ package moldau.cli.sql;
 
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import moldau.base.Printable;
 import moldau.registry.json.PlainJson;
@@ -41,6 +43,32 @@ record SyntaxTree(Map<?, ?> parts) {
 
     boolean is(String type) {
         return text("type").equals(type);
+    }
+
+    /// The value of a constant; null unless this is a text.
+    String string() {
+        return child("literal").text("kind").equals("STRING") ? child("literal").text("text") : null;
+    }
+
+    /// The value of a constant; null unless this is a small integer.
+    Integer integer() {
+        String text = child("literal").text("text");
+        return string() == null && text.matches("-?\\d{1,9}") ? Integer.valueOf(text) : null;
+    }
+
+    /// A copy of this tree.
+    ///
+    /// @param changes gives the parts that a node is to have in place of its own
+    SyntaxTree changed(Function<SyntaxTree, Map<String, ?>> changes) {
+        var copy = new LinkedHashMap<Object, Object>(parts);
+        copy.replaceAll((_, part) -> changed(part, changes));
+        copy.putAll(changes.apply(this));
+        return new SyntaxTree(copy);
+    }
+
+    private static Object changed(Object part, Function<SyntaxTree, Map<String, ?>> changes) {
+        if (part instanceof List<?> list) return list.stream().map(each -> changed(each, changes)).toList();
+        return part instanceof Map<?, ?> map ? new SyntaxTree(map).changed(changes).parts : part;
     }
 
     /// This node and all nodes below it.
@@ -83,7 +111,12 @@ record SyntaxTree(Map<?, ?> parts) {
     String asQuery(LockedDatabase database) throws SQLException {
         var select = PlainJson.object("type", "SELECT_NODE", "cte_map", Map.of(), "select_list", List.of(parts),
                 "from_table", Map.of("type", "EMPTY"), "aggregate_handling", "STANDARD_HANDLING");
-        var json = PlainJson.object("error", false, "statements", List.of(Map.of("node", select)));
+        return new SyntaxTree(Map.of("node", select)).asStatement(database);
+    }
+
+    /// The text of this statement.
+    String asStatement(LockedDatabase database) throws SQLException {
+        var json = PlainJson.object("error", false, "statements", List.of(parts));
         return database.value("select json_deserialize_sql(" + LockedDatabase.literal(PlainJson.write(json)) + ")");
     }
 }

@@ -1,31 +1,21 @@
 package moldau.cli.sql;
 
-import java.math.BigDecimal;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import moldau.base.Printable;
+import moldau.registry.format.DataType;
 import moldau.registry.record.CsvColumns;
+import tools.jackson.core.JsonParser;
 
-/// The fields that the values of a topic are known to have. A sample gives the first idea of them. Readers widen it
-/// whenever a record does not fit, and the query is then run again, so no value is ever dropped.
+/// The fields that the values of a topic are known to have. Its schema or a sample gives the first idea of them.
+/// Readers widen it whenever a record does not fit, and the query is then run again, so no value is ever dropped.
+/// For any thread.
 final class TopicColumns {
     /// Values whose names are data, such as maps by user id, have fields without end.
     static final int FIELDS_MAX = 1_000;
-    /// DuckDB's limit, for the digits before and after the point together.
-    static final int DECIMAL_DIGITS_MAX = 38;
-    /// The scales of times.
-    private static final int MICROS = 6;
-    private static final int NANOS = 9;
-    /// What 64 bits of nanoseconds can hold.
-    private static final Instant NANOS_MIN = Instant.parse("1678-01-01T00:00:00Z");
-    private static final Instant NANOS_MAX = Instant.parse("2262-01-01T00:00:00Z");
 
     /// The parts that every record has, in the order of their columns.
     enum Own {
@@ -46,144 +36,78 @@ final class TopicColumns {
     }
 
     /// @param own null for a field of the value
-    /// @param scale the places after the point of a [ColumnType#DECIMAL]. For a [ColumnType#TIME] it is 0 until a value
-    ///     has nanoseconds, and then says whether they are kept or cut.
-    record Column(String name, ColumnType type, Own own, int scale) {
-        Column(String name, ColumnType type, Own own) {
-            this(name, type, own, 0);
-        }
+    record Column(String name, SqlType type, Own own) {}
 
-        boolean holds(BigDecimal number) {
-            return fits(number, scale);
-        }
-
-        /// @return null if the column is too narrow for the time
-        Long cell(Instant time) {
-            if (scale == NANOS) return time.isBefore(NANOS_MIN) || time.isAfter(NANOS_MAX) ? null : nanos(time);
-            return scale == 0 && time.getNano() % 1_000 != 0 ? null : ColumnType.micros(time);
-        }
-
-        private static Long nanos(Instant time) {
-            return time.getEpochSecond() * 1_000_000_000 + time.getNano();
-        }
-
-        /// The expression that makes this column of what its reader gives.
-        String converted(String carrier) {
-            boolean hasNanos = type == ColumnType.TIME && scale == NANOS;
-            return hasNanos ? "make_timestamp_ns(" + carrier + ")::timestamptz_ns" : type.converted(carrier, scale);
-        }
-    }
-
-    private final Map<String, ColumnType> fields = new LinkedHashMap<>();
-    /// What some values of a column of text are instead: [ColumnType#REAL] for numbers, or [ColumnType#TIME].
-    private final Map<String, ColumnType> mixed = new LinkedHashMap<>();
-    private final Map<String, Integer> scales = new HashMap<>();
+    private final Map<String, SqlType> fields = new LinkedHashMap<>();
+    private final Map<String, SqlType> declared = new HashMap<>();
+    private final Map<Own, ColumnType> chosen;
+    private final Set<String> inferred;
     private boolean hasWidened;
     private boolean isCut;
-    private final Map<Own, ColumnType> chosen;
-    private final Predicate<String> mayKeepNanos;
-    /// The columns of doubles in which a number has lost digits.
-    private final Set<String> rounded = new TreeSet<>();
 
     TopicColumns() {
-        this(Own.KEY.type, Own.VALUE.type, _ -> false);
+        this(Own.KEY.type, Own.VALUE.type, Set.of());
     }
 
     /// @param key the type of the column of whole keys; so is `value`
-    /// @param mayKeepNanos whether the query only shows a field. DuckDB has few functions for nanoseconds.
-    TopicColumns(ColumnType key, ColumnType value, Predicate<String> mayKeepNanos) {
-        this.mayKeepNanos = mayKeepNanos;
+    /// @param inferred the fields whose types come from their values, whatever a schema says
+    TopicColumns(ColumnType key, ColumnType value, Set<String> inferred) {
+        this.inferred = inferred;
         chosen = Map.of(Own.KEY, key, Own.VALUE, value);
     }
 
-    /// Called by any thread.
-    synchronized void widen(String field, ColumnType seen) {
-        ColumnType known = fields.get(field);
-        if (known == null && fields.size() == FIELDS_MAX) {
-            isCut = true;
-            return;
-        }
-        ColumnType wider = known == null ? seen : known.with(seen);
-        hasWidened |= wider != known;
-        fields.put(field, wider);
-        if (wider != ColumnType.TEXT) return;
-        if (isNumber(known) || isNumber(seen)) noteNumber(field);
-        else if (isTime(known) || isTime(seen)) mixed.putIfAbsent(field, ColumnType.TIME);
-    }
-
-    /// Makes room for a decimal, by more places or else as text, which keeps all its digits. Called by any thread.
-    synchronized void widenFor(String field, BigDecimal number) {
-        widen(field, ColumnType.DECIMAL);
-        if (fields.get(field) != ColumnType.DECIMAL) return;
-        int known = scales.getOrDefault(field, 0);
-        int scale = Math.max(known, number.scale());
-        hasWidened |= scale != known;
-        scales.put(field, scale);
-        if (!fits(number, scale)) widen(field, ColumnType.TEXT);
-    }
-
-    /// Makes room for a time that the column does not hold: by nanoseconds, or else by cutting them. Called by any
-    /// thread.
-    synchronized void widenFor(Column column) {
-        if (fields.get(column.name) != ColumnType.TIME && fields.get(column.name) != ColumnType.DATE) return;
-        boolean keeps = column.scale == 0 && scales.getOrDefault(column.name, 0) != MICROS
-                && mayKeepNanos.test(column.name);
-        scales.put(column.name, keeps ? NANOS : MICROS);
-        hasWidened = true;
-    }
-
-    /// Called by any thread.
-    synchronized void noteRounded(String field) {
-        rounded.add(field);
-    }
-
-    /// Explains each of these fields that has lost digits in its column.
-    synchronized List<String> explainInexact(Predicate<String> isUsed) {
-        var lines = new ArrayList<String>();
-        fields.forEach((field, type) -> {
-            if (!isUsed.test(field)) return;
-            String name = Printable.escape(LockedDatabase.identifier(field));
-            String text = "(_value->>" + Printable.escape(LockedDatabase.literal(field)) + ")";
-            if (type == ColumnType.TIME && scales.getOrDefault(field, 0) == MICROS) {
-                lines.add(name + " is cut to microseconds; " + text + "::timestamptz_ns has its nanoseconds");
-            } else if (type == ColumnType.REAL && rounded.contains(field)) {
-                lines.add(name + " is DOUBLE, which rounds some of its numbers; " + text + " has their digits");
+    /// Gives each field of a schema a column, whether or not a record has it.
+    synchronized void declare(DataType value) {
+        for (DataType branch : value.branches()) {
+            if (!(branch instanceof DataType.Fields record)) continue;
+            for (String name : record.types().keySet()) {
+                if (!makeRoomFor(name)) continue;
+                SqlType type = DeclaredTypes.of(declaredType(record, name));
+                declared.merge(name, type, TypeWidening::union);
+                put(name, TypeWidening.union(fields.get(name), type));
             }
-        });
-        return lines;
+        }
     }
 
-    private static boolean fits(BigDecimal number, int scale) {
-        long wholeDigits = Math.max(0, (long) number.precision() - number.scale());
-        return number.scale() <= scale && wholeDigits + scale <= DECIMAL_DIGITS_MAX;
+    /// As [#declare], in place of what the records have shown so far.
+    synchronized void startOver(DataType value) {
+        fields.clear();
+        declare(value);
     }
 
-    private static boolean isNumber(ColumnType type) {
-        return type != null && type.isNumber();
+    /// What counts of a record's schema for one of its fields.
+    DataType declaredType(DataType record, String field) {
+        return inferred.contains(field) ? DataType.Simple.ANY : record.field(field);
     }
 
-    private static boolean isTime(ColumnType type) {
-        return type == ColumnType.DATE || type == ColumnType.TIME;
+    /// Makes room for a value that has no column, or did not fit it.
+    ///
+    /// @param value is at the value's start
+    synchronized void widen(String field, JsonParser value, DataType itsType) {
+        if (makeRoomFor(field)) put(field, TypeWidening.toHold(fields.get(field), value, itsType));
     }
 
-    /// Notes that a column of text has a value that is a number. Called by any thread.
-    synchronized void noteNumber(String field) {
-        mixed.put(field, ColumnType.REAL);
+    private boolean makeRoomFor(String field) {
+        if (fields.containsKey(field)) return true;
+        isCut |= fields.size() == FIELDS_MAX;
+        if (fields.size() == FIELDS_MAX) return false;
+        put(field, ColumnType.UNKNOWN);
+        return true;
     }
 
-    /// Explains each of these fields that is text although it has numbers or times, because 9 then sorts after 10.
-    synchronized List<String> explainMixed(Predicate<String> isUsed) {
-        var lines = new ArrayList<String>();
-        mixed.forEach((field, type) -> {
-            if (!isUsed.test(field)) return;
-            boolean hasNumbers = type == ColumnType.REAL;
-            String name = Printable.escape(LockedDatabase.identifier(field));
-            lines.add(name + " is compared and sorted as text, because only some of its values are "
-                    + (hasNumbers ? "numbers of up to " + DECIMAL_DIGITS_MAX + " digits" : "times")
-                    + "; try_cast(" + name + " as "
-                    + (hasNumbers ? "double" : "timestamptz") + ") converts them, and gives NULL for the rest");
-        });
-        return lines;
+    private void put(String field, SqlType type) {
+        hasWidened |= !type.equals(fields.put(field, type));
+    }
+
+    /// Whether a schema makes this field a text.
+    synchronized boolean isDeclaredText(String field) {
+        return declared.get(field) instanceof ColumnType type && type.isText();
+    }
+
+    /// Whether records that were not read yet may show parts of this field that no schema declares.
+    synchronized boolean mayHaveMore(String field) {
+        SqlType type = fields.get(field);
+        return type.contains(ColumnType.UNKNOWN::equals) || type.isNested() && !type.equals(declared.get(field));
     }
 
     /// The columns as they are known now. From here on, [#hasWidened] tells whether they were too narrow.
@@ -191,7 +115,7 @@ final class TopicColumns {
         hasWidened = false;
         var columns = new ArrayList<Column>();
         for (Own each : Own.values()) columns.add(new Column(each.column, chosen.getOrDefault(each, each.type), each));
-        fields.forEach((name, type) -> columns.add(new Column(name, type, null, scales.getOrDefault(name, 0))));
+        fields.forEach((name, type) -> columns.add(new Column(name, type, null)));
         return columns;
     }
 

@@ -2,11 +2,14 @@ package moldau.cli.sql;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import moldau.base.Printable;
 import moldau.cli.terminal.Exit;
@@ -19,47 +22,94 @@ final class TopicQuery {
     /// No topic can have this name.
     static final String RESULT = "\"the result\"";
     private static final int RUNS_MAX = 7;
+    private static final String UNKNOWN_COLUMN = "Referenced column";
+    /// What DuckDB says about a nested field that the sample lacks, or that has only nulls there and so is text.
+    private static final Pattern MISSING_PART = Pattern.compile("Could not find key|Cannot extract field|VARCHAR");
 
     private final LockedDatabase database;
     private final TopicSource source;
     private final String sql;
     private final Map<TopicTable, TopicScan> scans = new LinkedHashMap<>();
+    private final FieldUse.Kind ofResult;
+    /// By topic, the fields that a schema declares as text, and that the query needs as times or numbers.
+    private final Map<String, Set<String>> inferred = new HashMap<>();
+    /// The topics whose fields are learned from all their records, because the sample lacks one.
+    private final Set<String> surveyed = new HashSet<>();
     private SyntaxTree query;
+    private List<FieldUse> uses;
+    private ListSubscripts subscripts;
     private int functionCount;
 
-    TopicQuery(LockedDatabase database, TopicSource source, String sql) {
+    /// @param ofResult whether the result is written with its types or as text
+    TopicQuery(LockedDatabase database, TopicSource source, String sql, FieldUse.Kind ofResult) {
         this.database = database;
         this.source = source;
         this.sql = sql;
+        this.ofResult = ofResult;
     }
 
     void run() {
         try {
             query = SyntaxTree.parse(database, sql);
-            List<TopicTable> tables = tables();
-            for (int run = 0; run < RUNS_MAX; run++) {
-                runOnce(tables);
-                if (tables.stream().noneMatch(each -> each.columns.hasWidened())) return;
-            }
-            throw LockedDatabase.failure("the records keep showing new fields or types; select fields by name");
+            uses = FieldUses.in(query, ofResult);
+            while (!attempt()) database.startOver();
         } catch (SQLException e) {
             scans.values().forEach(TopicScan::checkReaders);
             Failure failure = database.explained(e);
-            scans.keySet().forEach(table -> table.columns.explainMixed(query::mentions)
+            scans.keySet().forEach(table -> table.explainTypes(query::mentions)
                     .forEach(each -> failure.hint("in " + table.topic, each)));
-            if (!e.getMessage().contains("Referenced column")) throw failure;
+            if (!e.getMessage().contains(UNKNOWN_COLUMN)) throw failure;
             throw failure.hint("to see the columns", "describe TOPIC")
                     .hint("for a field that few records have", "_value->>'NAME'")
                     .hint("text needs single quotes", "country = 'DE'");
         }
     }
 
+    /// @return false if the query does not fit the columns' types, and the next attempt will have other ones
+    private boolean attempt() throws SQLException {
+        List<TopicTable> tables = tables();
+        try {
+            for (int run = 0; run < RUNS_MAX; run++) {
+                runOnce(tables);
+                if (tables.stream().noneMatch(each -> each.columns.hasWidened())) return true;
+            }
+        } catch (SQLException e) {
+            boolean isOfTypes = e.getMessage().startsWith("Binder Error") && !e.getMessage().contains(UNKNOWN_COLUMN);
+            if (isOfTypes && reconsider(tables, e.getMessage())) return false;
+            throw e;
+        }
+        throw LockedDatabase.failure("the records keep showing new fields or types; select fields by name");
+    }
+
+    /// Looks for the next reason why a right query may not fit its columns.
+    ///
+    /// @return false if there is none left
+    private boolean reconsider(List<TopicTable> tables, String error) {
+        for (TopicTable table : tables) {
+            Set<String> texts = table.fieldsIn(query).filter(table.columns::isDeclaredText)
+                    .filter(each -> FieldUse.of(each, uses).contains(FieldUse.whole(FieldUse.Kind.TYPED)))
+                    .filter(each -> !query.onlyShows(each)).collect(Collectors.toSet());
+            if (error.contains("VARCHAR") && !texts.isEmpty() && inferred.putIfAbsent(table.topic, texts) == null) {
+                return true;
+            }
+            if (MISSING_PART.matcher(error).find() && table.fieldsIn(query).anyMatch(table.columns::mayHaveMore)
+                    && surveyed.add(table.topic)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private void runOnce(List<TopicTable> tables) throws SQLException {
         scans.clear();
+        subscripts = new ListSubscripts();
         try {
-            for (TopicTable each : tables) scans.put(each, each.declare(database, query, "scan_" + functionCount++));
+            for (TopicTable each : tables) {
+                var views = new ColumnViews(query, uses, subscripts);
+                scans.put(each, each.declare(database, query, views, "scan_" + functionCount++));
+            }
             database.execute("create or replace temporary table " + RESULT + " as from query("
-                    + LockedDatabase.literal(sql) + ")");
+                    + LockedDatabase.literal(subscripts.adjusted(database, query, sql)) + ")");
         } finally {
             scans.values().forEach(TopicScan::close);
         }
@@ -76,7 +126,9 @@ final class TopicQuery {
         for (List<SyntaxTree> places : references.values()) {
             String topic = topic(places, topics, query);
             if (topic == null) continue;
-            tables.add(new TopicTable(source, topic, new ScanBounds(database, query, places), query));
+            var bounds = new ScanBounds(database, query, places);
+            tables.add(new TopicTable(source, topic, bounds, inferred.getOrDefault(topic, Set.of())));
+            if (surveyed.contains(topic)) tables.getLast().survey();
         }
         return tables;
     }
@@ -108,6 +160,11 @@ final class TopicQuery {
         return scans.values().stream().mapToLong(TopicScan::rowBytes).sum();
     }
 
+    /// Whether the query has read structs, lists or maps from a topic.
+    boolean hasNestedFields() {
+        return scans.values().stream().flatMap(each -> each.used().stream()).anyMatch(each -> each.type().isNested());
+    }
+
     /// What the user should know beside the result.
     List<String> remarks(boolean withCounts) {
         var remarks = new ArrayList<String>();
@@ -117,9 +174,12 @@ final class TopicQuery {
                 remarks.add(table.topic + ": values that are not JSON objects and cannot be decoded to one: "
                         + scan.unstructured() + "; their fields are NULL, and _value has their text");
             }
-            Predicate<String> isUsed = field -> scan.used().stream().anyMatch(each -> each.name().equals(field));
-            table.columns.explainMixed(isUsed).forEach(each -> remarks.add(table.topic + ": " + each));
-            table.columns.explainInexact(isUsed).forEach(each -> remarks.add(table.topic + ": " + each));
+            for (TopicColumns.Column each : scan.used()) {
+                if (!inferred.getOrDefault(table.topic, Set.of()).contains(each.name())) continue;
+                if (each.type() instanceof ColumnType type && type.isText()) continue;
+                remarks.add(table.topic + ": " + ColumnViews.quoted(each.name()) + " is text by its schema, and is read"
+                        + " as " + each.type().sql() + " because the query computes with it");
+            }
             table.remarks(scan).forEach(each -> remarks.add(table.topic + ": " + each));
             if (scan.deleted() > 0) {
                 remarks.add(table.topic + ": offsets that were deleted while the query ran, and are missing from its"
@@ -129,6 +189,7 @@ final class TopicQuery {
                 remarks.add(table.topic + ": only the first " + TopicColumns.FIELDS_MAX + " fields are columns");
             }
         });
+        subscripts.remark().ifPresent(remarks::add);
         return remarks;
     }
 }

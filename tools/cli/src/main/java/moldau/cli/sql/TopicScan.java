@@ -49,7 +49,7 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
 
     @Override
     public String bind(DuckDBTableFunctionBindInfo info) {
-        for (int i = 0; i < columns.size(); i++) info.addResultColumn("c" + i, columns.get(i).type().carrier);
+        for (int i = 0; i < columns.size(); i++) info.addResultColumn("c" + i, columns.get(i).type().carrier());
         info.setCardinality(slices.stream().mapToLong(Slice::size).sum(), false);
         return "";
     }
@@ -97,8 +97,8 @@ final class TopicScan implements DuckDBTableFunction<String, Queue<Slice>, Topic
         }
     }
 
-    private static void write(List<Object[]> rows, int column, ColumnType type, DuckDBWritableVector vector) {
-        if (type.carrier == ColumnType.TEXT.carrier) {
+    private static void write(List<Object[]> rows, int column, SqlType type, DuckDBWritableVector vector) {
+        if (type.carrier() == ColumnType.TEXT.carrier()) {
             var texts = new byte[rows.size()][];
             for (int row = 0; row < texts.length; row++) texts[row] = (byte[]) rows.get(row)[column];
             vector.setStringUtf8Batch(0, texts);

@@ -3,6 +3,7 @@ package moldau.cli.sql;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import moldau.cli.session.ClusterClients;
@@ -104,8 +105,7 @@ final class TopicSource {
     }
 
     /// The columns that the topic has before any of its records is read.
-    TopicColumns columns(String topic, SyntaxTree query) {
-        return new TopicColumns(ColumnType.of(choices.key(topic)), ColumnType.of(choices.value(topic)),
-                query::onlyShows);
+    TopicColumns columns(String topic, Set<String> inferred) {
+        return new TopicColumns(ColumnType.of(choices.key(topic)), ColumnType.of(choices.value(topic)), inferred);
     }
 }

@@ -1,5 +1,7 @@
 package moldau.cli.sql;
 
+import static moldau.cli.sql.ColumnViews.quoted;
+
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -7,15 +9,15 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import moldau.base.Printable;
+import java.util.stream.Stream;
 import moldau.cli.sql.TopicColumns.Column;
 import moldau.cli.sql.TopicColumns.Own;
 import moldau.cli.sql.TopicSource.Slice;
-import moldau.registry.record.LatestSchemas;
+import moldau.registry.format.DataType;
 import org.duckdb.DuckDBFunctions;
 
 /// One topic as a view in DuckDB, with the records that were committed when the query began.
@@ -30,22 +32,31 @@ final class TopicTable {
     private final ScanBounds bounds;
     private final List<Slice> slices;
     private final List<Slice> undecided;
-    private final LatestSchemas latest;
+    private final RecordTypes types;
     /// The name in SQL of each column that was declared last.
     private final Map<Column, String> names = new LinkedHashMap<>();
+    private ColumnViews views;
 
-    TopicTable(TopicSource source, String topic, ScanBounds bounds, SyntaxTree query) {
+    /// @param inferred the fields whose types come from their values, whatever a schema says
+    TopicTable(TopicSource source, String topic, ScanBounds bounds, Set<String> inferred) {
         this.source = source;
         this.topic = topic;
         this.bounds = bounds;
-        this.columns = source.columns(topic, query);
-        this.latest = source.latestSchemas();
+        this.columns = source.columns(topic, inferred);
+        this.types = new RecordTypes(topic, columns, source.latestSchemas());
         TopicSource.Extent whole = source.whole(topic);
         this.slices = source.within(whole.decided(), bounds);
         this.undecided = whole.undecided().stream().filter(each ->
                 bounds.partitions.contains(each.partition().partition()) && each.from() <= bounds.offsets.most)
                 .toList();
         sample(whole.decided());
+        // The topic's schema also counts if the topic is empty, or its records are plain JSON.
+        DataType registered = types.hasSeenSchema() || !source.decoder(topic).valueAs().followsSchemas()
+                ? DataType.Simple.ANY : types.ofLatest(null);
+        if (registered != DataType.Simple.ANY) {
+            columns.startOver(registered);
+            sample(whole.decided());
+        }
     }
 
     /// Learns the fields from the first records that the query reads, and from the topic's newest ones.
@@ -62,10 +73,21 @@ final class TopicTable {
         learn(sample);
     }
 
+    /// Learns the fields from all records that the query reads.
+    void survey() {
+        learn(slices);
+    }
+
+    /// The fields that the query names, of those that were declared last.
+    Stream<String> fieldsIn(SyntaxTree query) {
+        return names.keySet().stream().filter(each -> each.own() == null && query.mentions(names.get(each)))
+                .map(Column::name);
+    }
+
     private void learn(Collection<Slice> sample) {
         List<Column> known = columns.fix().stream().filter(each -> each.own() == null).toList();
         var fields = new FieldReader(columns, known, known.stream().map(Column::name).collect(Collectors.toSet()));
-        var maker = new RowMaker(known, fields, new ScanBounds.Range(), source.decoder(topic), latest);
+        var maker = new RowMaker(known, fields, new ScanBounds.Range(), source.decoder(topic), types);
         try (var reader = new SliceReader(source, maker, new ArrayDeque<>(sample))) {
             while (!reader.next().isEmpty()) {
                 // The fields are noted while the rows are made.
@@ -76,28 +98,31 @@ final class TopicTable {
     /// Creates or replaces the view, with the columns as they are known now.
     ///
     /// @param function a name that no function has yet
-    TopicScan declare(LockedDatabase database, SyntaxTree query, String function) throws SQLException {
-        List<Column> all = columns.fix();
+    TopicScan declare(LockedDatabase database, SyntaxTree query, ColumnViews chosen, String function)
+            throws SQLException {
+        views = chosen;
+        names.clear();
+        var taken = new HashSet<String>();
+        for (Column each : columns.fix()) {
+            String name = StructType.freeName(each.name(), taken);
+            names.put(each.own() == null ? views.of(each, name) : each, name);
+        }
+        List<Column> all = List.copyOf(names.keySet());
         Set<String> fields =
                 all.stream().filter(each -> each.own() == null).map(Column::name).collect(Collectors.toSet());
         Set<String> expected = query.all().anyMatch(each -> each.is("STAR")) ? fields : null;
         var scan = new TopicScan(source, all, slices, database.threads(), wanted -> new RowMaker(wanted,
-                new FieldReader(columns, wanted, expected), bounds.timesMs, source.decoder(topic), latest));
+                new FieldReader(columns, wanted, expected), bounds.timesMs, source.decoder(topic), types));
         try (var builder = DuckDBFunctions.tableFunction()) {
             builder.withName(function).withProjectionPushdown().withFunction(scan).register(database.connection());
         }
         var selected = new ArrayList<String>();
-        var taken = new HashSet<String>();
-        names.clear();
         for (int i = 0; i < all.size(); i++) {
             Column each = all.get(i);
-            // Names in SQL ignore letter case, and names in JSON do not.
-            String name = each.name().isEmpty() ? "_" : each.name().replace('\0', '_');
-            while (!taken.add(name.toLowerCase(Locale.ROOT))) name += "_";
-            names.put(each, name);
+            String name = names.get(each);
             boolean isOnRequest = each.own() == Own.HEADERS || each.own() == Own.VALUE && !fields.isEmpty();
             if (isOnRequest && !query.mentions(name)) continue;
-            selected.add(each.converted("c" + i) + " as " + LockedDatabase.identifier(name));
+            selected.add(each.type().converted("c" + i) + " as " + LockedDatabase.identifier(name));
         }
         database.execute("create or replace temporary view " + LockedDatabase.identifier(topic) + " as select "
                 + String.join(", ", selected) + " from " + function + "()");
@@ -106,7 +131,8 @@ final class TopicTable {
 
     /// Says where the view may not show what the user expects of it.
     List<String> remarks(TopicScan scan) {
-        var remarks = new ArrayList<String>();
+        Set<String> used = scan.used().stream().map(names::get).collect(Collectors.toSet());
+        var remarks = new ArrayList<>(explainTypes(used::contains));
         if (!undecided.isEmpty()) {
             remarks.add("offsets that are missing from the result, because an open transaction holds them back: "
                     + undecided.stream().mapToLong(Slice::size).sum() + "; the first is " + undecided.getFirst().from()
@@ -119,7 +145,7 @@ final class TopicTable {
             remarks.add("SQL cannot tell " + quoted(alike.getFirst().name()) + " from the field "
                     + quoted(column.name()) + ", so that field is the column " + quoted(name));
         });
-        if (latest.remark() != null) remarks.add(latest.remark());
+        if (types.hasSeenSchema() && types.latest.remark() != null) remarks.add(types.latest.remark());
         if (scan.isDeniedSchemas()) {
             remarks.add("keys or values of 8 or 16 bytes are not decoded, because you may not read schemas");
         }
@@ -130,7 +156,8 @@ final class TopicTable {
         return remarks;
     }
 
-    private static String quoted(String name) {
-        return Printable.escape(LockedDatabase.identifier(name));
+    /// Says which of these columns have another type than the user may expect.
+    List<String> explainTypes(Predicate<String> isUsed) {
+        return views.remarks(isUsed);
     }
 }

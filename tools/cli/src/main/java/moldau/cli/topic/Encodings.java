@@ -5,6 +5,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.function.BooleanSupplier;
 import moldau.base.Printable;
+import moldau.cli.csv.CsvTimes;
 import moldau.cli.options.Arguments;
 import moldau.cli.options.Grammar;
 import moldau.cli.session.ClusterClients;
@@ -13,6 +14,7 @@ import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Terminal;
 import moldau.client.Event;
+import moldau.registry.record.NumericTimes;
 import moldau.registry.record.PackedJson;
 import moldau.registry.record.RecordEncoder;
 import moldau.registry.rest.RegistryClient;
@@ -53,8 +55,9 @@ record Encodings(RecordEncoder key, RecordEncoder value, BooleanSupplier skipsKe
             return new Encodings(null, packed);
         }
         var registry = RegistryOption.open(terminal, given, cluster);
-        return new Encodings(key == null ? null : RecordEncoder.of(registry, key, null),
-                value == null ? packed : RecordEncoder.of(registry, value, given.get("--message", null)),
+        var times = new NumericTimes(CsvTimes.unit(given), notice -> terminal.err().println("% " + notice));
+        return new Encodings(key == null ? null : RecordEncoder.of(registry, key, null, times),
+                value == null ? packed : RecordEncoder.of(registry, value, given.get("--message", null), times),
                 () -> key == null && given.has("--encode") && exists(registry, SchemaMark.KEY.subject(topic)));
     }
 

@@ -2,133 +2,148 @@ package moldau.cli.topic;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ObjLongConsumer;
-import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import moldau.cli.csv.CsvFile;
 import moldau.cli.csv.CsvOptions;
+import moldau.cli.json.JsonFile;
+import moldau.cli.json.JsonOptions;
+import moldau.cli.json.JsonRecords;
+import moldau.cli.json.JsonStart;
+import moldau.cli.options.Arguments;
 import moldau.cli.terminal.Exit;
 import moldau.cli.terminal.Failure;
-import moldau.cli.terminal.Terminal;
+import moldau.cli.terminal.Lines;
+import moldau.cli.topic.RecordImport.Input;
+import moldau.cli.topic.RecordImport.Row;
 import moldau.client.Event;
+import moldau.registry.format.FieldType;
 import moldau.wire.batch.SchemaMark;
 
-/// The inputs of `moldau produce --csv`, and the temporary files that they need.
-final class CsvInputs implements AutoCloseable {
-    private final Terminal terminal;
-    private final CsvOptions options;
-    private final Encodings encodings;
-    private final UnaryOperator<Event> completion;
-    private final String topic;
-    private final List<Path> copies = new ArrayList<>();
+/// Decides whether the inputs of `moldau produce` are an import, which is checked as a whole, and reads each as CSV,
+/// as JSON or as lines. The name null stands for standard input.
+final class ImportInputs {
+    private static final Pattern JSON_NAME = Pattern.compile("(?is).*\\.(geo|nd)?jsonl?(\\.gz)?");
 
-    /// @param completion adds what the command line says about every record
-    CsvInputs(Terminal terminal, CsvOptions options, Encodings encodings, String topic,
-            UnaryOperator<Event> completion) {
-        this.terminal = terminal;
-        this.options = options;
-        this.encodings = encodings;
-        this.topic = topic;
-        this.completion = completion;
+    private final Arguments given;
+    /// Null without `--csv`.
+    private final CsvOptions csv;
+    private final JsonOptions json;
+    private final InputFiles files;
+    private final LineEvents lines;
+
+    @FunctionalInterface
+    private interface Rows {
+        void forEach(ObjLongConsumer<Row> taker) throws IOException;
     }
 
-    /// @param name of a file; null for standard input
+    private record Opened(String name, String reading, Rows rows) implements Input {
+        @Override
+        public void forEach(ObjLongConsumer<Row> taker) {
+            try {
+                rows.forEach(taker);
+            } catch (IOException e) {
+                throw InputFiles.unreadable(name, e);
+            }
+        }
+    }
+
+    ImportInputs(Arguments given, CsvOptions csv, JsonOptions json, InputFiles files, LineEvents lines) {
+        this.given = given;
+        this.csv = csv;
+        this.json = json;
+        this.files = files;
+        this.lines = lines;
+    }
+
+    boolean isImport(List<String> names) {
+        if (csv != null) return true;
+        if (names.stream().anyMatch(each -> isJsonDocument(each) || isCompressedLines(each))) return true;
+        // Lines that must be JSON can be refused one by one, so their files are checked as a whole.
+        return mustBeJson() && names.stream().allMatch(InputFiles::isRegular);
+    }
+
+    private boolean mustBeJson() {
+        return given.has("--json") || lines.encodings().value() != null;
+    }
+
+    /// With `--whole` or a delimiter, the compressed bytes may be what is to be sent.
+    private boolean isCompressedLines(String name) {
+        return lines.parting().delimiter() == null && files.isCompressed(name);
+    }
+
+    /// Whether the input is split by its JSON, because the user says so or because its lines cannot be its records.
+    private boolean isJsonDocument(String name) {
+        if (JsonOptions.areGiven(given)) return true;
+        if (lines.parting().delimiter() != null || given.has("--format")) return false;
+        boolean needsObjects = given.has("--json") || !schemaFields().isEmpty();
+        // An empty line of a stream may be a tombstone, which must not wait for the next line.
+        if (name == null && given.has("--tombstone")) return false;
+        if (needsObjects) return files.start(name) != JsonStart.OTHER;
+        return name != null && JSON_NAME.matcher(name).matches() && files.start(name) == JsonStart.INDENTED;
+    }
+
+    private Map<String, FieldType> schemaFields() {
+        return lines.encodings().value() == null ? Map.of() : lines.encodings().value().fields();
+    }
+
     /// @return empty if it has no rows
-    Optional<RecordImport.Input> open(String name) {
+    Optional<Input> open(String name) {
         try {
-            CsvFile file = CsvFile.open(rereadable(name), options,
-                    encodings.value() == null ? Map.of() : encodings.value().fields(),
-                    notice -> terminal.err().println("% " + (name == null ? "" : name + ": ") + notice));
-            if (file != null && file.hasExportedKeys() && encodings.skipsKeySchema().getAsBoolean()) throw plainKeys();
-            return Optional.ofNullable(file).map(it -> new Rows(name, it));
+            return Optional.ofNullable(csv != null ? asCsv(name) : isJsonDocument(name) ? asJson(name) : asLines(name));
         } catch (IOException e) {
-            throw RecordImport.unwritten(unreadable(name, e), null);
+            throw RecordImport.unwritten(InputFiles.unreadable(name, e), null);
         } catch (Failure bad) {
             throw RecordImport.unwritten(bad, name);
         }
     }
 
+    private Input asCsv(String name) throws IOException {
+        CsvFile file = CsvFile.open(files.rereadable(name), csv, schemaFields(), files.notices(name));
+        if (file == null) return null;
+        if (file.hasExportedKeys() && lines.encodings().skipsKeySchema().getAsBoolean()) throw plainKeys();
+        return new Opened(name, file.reading(), taker -> file.forEach(row -> {
+            var event = new Event(lines.topic(), Event.ANY, row.timestampMs(), row.key(), row.value(), row.headers());
+            taker.accept(lines.completed(event, row.line()), row.line());
+        }));
+    }
+
     /// As text, a key would go to another partition, replace nothing in a compacted topic, and fail its deserializer.
     private Failure plainKeys() {
+        String topic = lines.topic();
         return Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT",
                         "an export has its keys decoded, and the topic has a schema for keys")
                 .hint("to serialize them again", "--key-schema " + SchemaMark.KEY.subject(topic))
                 .hint("to send them as text", "--schema " + SchemaMark.VALUE.subject(topic) + " in place of --encode");
     }
 
-    /// A pipe can be read only once, so it is copied to a temporary file that only this user can read.
-    private Path rereadable(String name) throws IOException {
-        if (name != null && Files.isRegularFile(Path.of(name))) return Path.of(name);
-        if (name == null) return copy(terminal.in());
-        try (InputStream in = Files.newInputStream(Path.of(name))) {
-            return copy(in);
+    private Input asJson(String name) throws IOException {
+        var file = new JsonFile(files.rereadable(name), json, files.notices(name));
+        if (given.has("--json")) {
+            return new Opened(name, file.reading(),
+                    taker -> file.forEach((value, line) -> taker.accept(lines.of(value, line), line)));
         }
+        var records = new JsonRecords(file, json, files.notices(name));
+        return new Opened(name, file.reading(), taker ->
+                records.forEach(lines.topic(), (event, line) -> taker.accept(lines.completed(event, line), line)));
     }
 
-    private Path copy(InputStream in) {
-        try {
-            Path copy = Files.createTempFile("moldau-", ".csv");
-            copy.toFile().deleteOnExit();
-            copies.add(copy);
-            try (OutputStream out = Files.newOutputStream(copy)) {
-                in.transferTo(out);
+    private Input asLines(String name) throws IOException {
+        Path file = lines.parting().delimiter() == null ? files.rereadable(name) : Path.of(name);
+        return new Opened(name, isCompressedLines(name) ? "lines, compressed with gzip" : null, taker -> {
+            try (InputStream in = Files.newInputStream(file)) {
+                Lines all = lines.parting().lines(in);
+                long number = 1;
+                for (byte[] line; (line = all.next()) != null; number++) {
+                    Row row = lines.of(line, number);
+                    if (row != null) taker.accept(row, number);
+                }
             }
-            return copy;
-        } catch (IOException e) {
-            throw Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", "the input cannot be copied to a temporary file in "
-                    + System.getProperty("java.io.tmpdir") + ": " + e.getMessage())
-                    .hint("to need no copy", "save the input as a file, and name that file");
-        }
-    }
-
-    private final class Rows implements RecordImport.Input {
-        private final String name;
-        private final CsvFile file;
-
-        Rows(String name, CsvFile file) {
-            this.name = name;
-            this.file = file;
-        }
-
-        @Override
-        public String name() {
-            return name;
-        }
-
-        @Override
-        public void forEach(ObjLongConsumer<RecordImport.Row> taker) {
-            try {
-                file.forEach(row -> {
-                    var event = new Event(topic, Event.ANY, row.timestampMs(), row.key(), row.value(), row.headers());
-                    Event read = completion.apply(event);
-                    taker.accept(new RecordImport.Row(read, encodings.apply(read, row.line())), row.line());
-                });
-            } catch (IOException e) {
-                throw unreadable(name, e);
-            }
-        }
-
-        @Override
-        public String reading() {
-            return file.reading();
-        }
-    }
-
-    private static Failure unreadable(String name, IOException e) {
-        return Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE",
-                (name == null ? "the input" : name) + " cannot be read: " + e.getMessage());
-    }
-
-    @Override
-    public void close() {
-        for (Path each : copies) {
-            if (!each.toFile().delete()) terminal.err().println("% the temporary file " + each + " was not deleted");
-        }
+        });
     }
 }

@@ -1,6 +1,7 @@
 package moldau.cli.topic;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -12,6 +13,7 @@ import moldau.cli.terminal.Failure;
 import moldau.cli.terminal.Json;
 import moldau.cli.terminal.Spelling;
 import moldau.client.Event;
+import moldau.registry.record.TimeText;
 import moldau.wire.batch.Header;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -32,6 +34,7 @@ import tools.jackson.core.json.JsonFactory;
 /// Only `value` is needed, be it null: without one, or with a name that is not known, a line could delete a key
 /// by a slip of the pen. Topic and offset are passed over, a value that is not text is taken as the JSON that
 /// it is. Bytes that are no text stand in `keyBase64` and `valueBase64`, which then count.
+/// The output of `kcat -J` is read too, which has `payload`, `ts` and a flat list of headers.
 final class JsonEvents {
     private static final String BASE64 = "Base64";
     private static final List<String> FIELDS = List.of("topic", "partition", "offset", "timestamp", "key", "value",
@@ -71,16 +74,17 @@ final class JsonEvents {
             while (json.nextToken() != JsonToken.END_OBJECT) {
                 String name = json.currentName();
                 boolean isNull = json.nextToken() == JsonToken.VALUE_NULL;
-                hasValue |= name.startsWith("value");
+                hasValue |= name.equals("value") || name.equals("value" + BASE64) || name.equals("payload");
                 switch (name) {
                     case "key" -> key = bytes(json, line);
-                    case "value" -> value = bytes(json, line);
+                    case "value", "payload" -> value = bytes(json, line);
                     case "keyBase64" -> keyBytes = isNull ? null : base64(json, number);
                     case "valueBase64" -> valueBytes = isNull ? null : base64(json, number);
-                    case "timestamp" -> timestampMs = isNull ? Event.NOW : whole(json, number, Long.MAX_VALUE);
+                    case "timestamp", "ts" -> timestampMs = isNull ? Event.NOW : timestampMs(json, number);
                     case "partition" -> its = isNull ? Event.ANY : (int) whole(json, number, Integer.MAX_VALUE);
                     case "headers" -> headers(json, line, number, headers);
-                    case "topic", "offset" -> json.skipChildren();
+                    case "topic", "offset", "tstype", "broker", "key_schema_id", "value_schema_id" ->
+                            json.skipChildren();
                     default -> throw unknown(number, name);
                 }
             }
@@ -98,6 +102,11 @@ final class JsonEvents {
         if (!hasValue) throw misfit(number, "has no value").hint("to delete a key", "\"value\":null");
         return new Event(topic, partition >= 0 ? partition : its, timestampMs, keyBytes == null ? key : keyBytes,
                 valueBytes == null ? value : valueBytes, headers);
+    }
+
+    private static long timestampMs(JsonParser json, long number) {
+        Instant time = TimeText.hasOffset(json.getString()) ? TimeText.parse(json.getString()) : null;
+        return time == null || time.isBefore(Instant.EPOCH) ? whole(json, number, Long.MAX_VALUE) : time.toEpochMilli();
     }
 
     /// The value of a field that is a whole number; -1 says "any".
@@ -128,6 +137,7 @@ final class JsonEvents {
         for (String each : FIELDS) if (each.equalsIgnoreCase(name)) return failure.hint("did you mean", each);
         String nearest = Spelling.to(name, FIELDS);
         return nearest.isEmpty() ? failure.hint("the fields are", String.join(", ", FIELDS))
+                        .hint("to send each object as a value", "--json-values")
                 : failure.hint("did you mean", nearest);
     }
 
@@ -187,6 +197,11 @@ final class JsonEvents {
     }
 
     private static Header header(JsonParser json, byte[] line, long number) {
+        if (json.currentToken() == JsonToken.VALUE_STRING) {
+            String name = json.getString();
+            if (json.nextToken().isScalarValue()) return Header.of(name, bytes(json, line));
+            throw bad(number, "a header must be an object, or a name followed by its value");
+        }
         if (json.currentToken() != JsonToken.START_OBJECT) throw bad(number, "a header must be an object");
         String name = "";
         byte[] value = null;
@@ -194,7 +209,7 @@ final class JsonEvents {
             String field = json.currentName();
             JsonToken token = json.nextToken();
             switch (field) {
-                case "key" -> {
+                case "key", "name" -> {
                     if (token != JsonToken.VALUE_STRING) throw bad(number, "a header's key must be a string");
                     name = json.getString();
                 }

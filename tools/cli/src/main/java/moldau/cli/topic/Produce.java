@@ -4,19 +4,17 @@ import java.io.File;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import moldau.cli.csv.CsvOptions;
+import moldau.cli.json.JsonOptions;
 import moldau.cli.options.Arguments;
 import moldau.cli.session.ClusterClients;
 import moldau.cli.session.Session;
@@ -26,9 +24,7 @@ import moldau.cli.terminal.Lines;
 import moldau.cli.terminal.ProgressLine;
 import moldau.cli.terminal.Terminal;
 import moldau.cli.terminal.Waiting;
-import moldau.client.Event;
 import moldau.client.Producer;
-import moldau.wire.batch.Header;
 
 /// `moldau produce TOPIC [file...]`: each line becomes an event.
 public final class Produce {
@@ -38,9 +34,9 @@ public final class Produce {
     private Produce() {}
 
     public static int run(Terminal terminal, List<String> words) {
-        Arguments given = Session.read(terminal, CsvOptions.addTo(Encodings.addTo(Session.grammar(
+        Arguments given = Session.read(terminal, JsonOptions.addTo(CsvOptions.addTo(Encodings.addTo(Session.grammar(
                 "moldau produce TOPIC [-k key] [-H name=value] [-f '%k %v\\n']"
-                        + " [-D delimiter | --whole | --json | --csv] [--encode] [file...]")
+                        + " [-D delimiter | --whole | --json | --json-values | --csv] [--encode] [file...]")
                 .value("-k,--key", "key", "the key of every record")
                 .value("-H,--header", "name=value", "add this header to every record; can be repeated")
                 .value("-p,--partition", "number", "the partition to write to (default: chosen by the key)")
@@ -49,15 +45,15 @@ public final class Produce {
                 .value("-D,--delimiter", "text",
                         "the text that ends a record, such as ';' or '\\0' (default: a line break)")
                 .flag("--whole", "send each file, or the whole input, as one record")
-                .flag("--json", "read each line as JSON, in the format of consume -o json")
+                .flag("--json", "read whole records as JSON, in the format of consume -o json or kcat -J")
                 .choice("-z,--compression", "none|gzip|snappy|lz4|zstd", "the compression codec")
-                .choice("--acks", "all|-1|1|0", "the acknowledgements to wait for (default: all)"))), words);
+                .choice("--acks", "all|-1|1|0", "the acknowledgements to wait for (default: all)")))), words);
         if (given == null) return Exit.OK;
         if (given.words().isEmpty()) throw given.grammar().misused("a topic is required");
         String topic = given.words().getFirst();
         return Session.run(terminal, given, topic, cluster -> {
             long count = produce(terminal, given, cluster, topic);
-            if (terminal.errIsPerson() && (count == 0 || !given.has("--csv"))) {
+            if (terminal.errIsPerson() && (count == 0 || !given.has("--csv") && !JsonOptions.areGiven(given))) {
                 terminal.err().println("% " + count + (count == 1 ? " record" : " records") + " to " + topic);
             }
             return Exit.OK;
@@ -65,8 +61,9 @@ public final class Produce {
     }
 
     private static long produce(Terminal terminal, Arguments given, ClusterClients cluster, String topic) {
-        var events = new Events(given, topic);
+        var options = new RecordOptions(given, topic);
         CsvOptions csv = CsvOptions.of(given);
+        JsonOptions json = JsonOptions.of(given);
         Parting parting = Parting.of(given);
         List<String> files = given.words().subList(1, given.words().size());
         long bytes = bytes(files);
@@ -74,29 +71,22 @@ public final class Produce {
         Map<String, String> settings = settings(given);
         cluster.prefer("batch.size", BATCH_BYTES);
         cluster.awaitTopic(topic);
-        try (Producer producer = cluster.producer(settings);
+        try (var opened = new InputFiles(terminal); Producer producer = cluster.producer(settings);
                 Waiting _ = Waiting.tell(terminal, producer::waitingFor)) {
             Supplier<TopicRules> rules =
                     () -> TopicRules.of(cluster, topic, settings, notice -> terminal.err().println("% " + notice));
-            var lines = new LineEvents(events, encodings, parting);
-            // Lines that must be JSON can be refused one by one, so their files are checked as a whole.
-            boolean areJsonFiles = (events.isJson || encodings.value() != null) && !files.isEmpty()
-                    && files.stream().allMatch(each -> Files.isRegularFile(Path.of(each)));
-            if (csv != null || areJsonFiles) {
+            LineEvents lines = LineEvents.of(terminal, options, encodings, parting);
+            var inputs = new ImportInputs(given, csv, json, opened, lines);
+            List<String> names = files.isEmpty() ? Collections.singletonList(null) : files;
+            if (inputs.isImport(names)) {
                 TopicRules known = rules.get();
                 var all = new RecordImport(terminal, topic, known, new ImportProgress(terminal, cluster, topic, known));
-                try (var tables = new CsvInputs(terminal, csv, encodings, topic, events::completed)) {
-                    if (files.isEmpty()) tables.open(null).ifPresent(all::check);
-                    for (String file : files) {
-                        if (csv == null) all.check(new LinesFile(file, lines));
-                        else tables.open(file).ifPresent(all::check);
-                    }
-                    return all.send(producer);
-                }
+                for (String each : names) inputs.open(each).ifPresent(all::check);
+                return all.send(producer);
             }
             var pump = new Pump(producer, lines, new RetentionWarning(terminal, rules));
             if (files.isEmpty()) {
-                pump.send(terminal.in(), null);
+                pump.send(opened.standardInput(), null);
             } else {
                 try (var progress = new ProgressLine(terminal, bytes)) {
                     var read = new AtomicLong();
@@ -116,53 +106,11 @@ public final class Produce {
             var file = new File(each);
             if (!file.exists()) throw Failure.of(Exit.NOT_FOUND, "M-2003 NO_SUCH_FILE", each + " does not exist");
             if (file.isDirectory() || !file.canRead()) {
-                throw unreadable(each, file.isDirectory() ? "it is a directory" : "permission denied");
+                throw InputFiles.unreadable(each, file.isDirectory() ? "it is a directory" : "permission denied");
             }
             sum += file.length();
         }
         return sum;
-    }
-
-    private static Failure unreadable(String file, String why) {
-        return Failure.of(Exit.FAILED, "M-2004 UNREADABLE_FILE", file + " cannot be read: " + why);
-    }
-
-    /// Makes the records of an input's lines.
-    private record LineEvents(Events events, Encodings encodings, Parting parting) {
-        /// @return null for a blank line that cannot be a record, such as editors leave at the end of a file
-        RecordImport.Row of(byte[] read, long number) {
-            byte[] line = number == 1 && !parting.isWhole() ? withoutMark(read) : read;
-            boolean isBlank = isBlank(line);
-            if (isBlank && events.isJson) return null;
-            try {
-                Event event = events.of(line, number);
-                return new RecordImport.Row(event, encodings.apply(event, number));
-            } catch (Failure misfit) {
-                if (!parting.isWhole() && isBlank) return null;
-                throw misfit;
-            }
-        }
-    }
-
-    private record LinesFile(String name, LineEvents events) implements RecordImport.Input {
-        @Override
-        public void forEach(ObjLongConsumer<RecordImport.Row> taker) {
-            try (InputStream in = Files.newInputStream(Path.of(name))) {
-                Lines lines = events.parting.lines(in);
-                long number = 1;
-                for (byte[] line; (line = lines.next()) != null; number++) {
-                    RecordImport.Row row = events.of(line, number);
-                    if (row != null) taker.accept(row, number);
-                }
-            } catch (IOException e) {
-                throw unreadable(name, e.getMessage());
-            }
-        }
-
-        @Override
-        public String reading() {
-            return null;
-        }
     }
 
     /// Sends what inputs hold, one after the other, as it comes.
@@ -176,7 +124,7 @@ public final class Produce {
         Pump(Producer producer, LineEvents events, RetentionWarning retention) {
             this.producer = producer;
             this.events = events;
-            this.parting = events.parting;
+            this.parting = events.parting();
             this.retention = retention;
         }
 
@@ -191,7 +139,7 @@ public final class Produce {
                     }
                 }, file);
             } catch (IOException e) {
-                throw withProgress(unreadable(file, e.getMessage()), file, 0);
+                throw withProgress(InputFiles.unreadable(file, e), file, 0);
             }
         }
 
@@ -231,95 +179,10 @@ public final class Produce {
         }
     }
 
-    private static boolean isBlank(byte[] line) {
-        for (byte each : line) if (each != ' ' && each != '\t' && each != '\r') return false;
-        return true;
-    }
-
-    /// A text's byte-order mark is no part of its first line.
-    private static byte[] withoutMark(byte[] line) {
-        boolean isWide = line.length >= 4 && (line[0] == (byte) 0xff && line[1] == (byte) 0xfe && line[3] == 0
-                || line[0] == (byte) 0xfe && line[1] == (byte) 0xff && line[2] == 0);
-        if (isWide) {
-            throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "the input is encoded as UTF-16")
-                    .hint("convert it to UTF-8", "iconv -f UTF-16 -t UTF-8");
-        }
-        boolean isMarked = line.length >= 3 && line[0] == (byte) 0xef && line[1] == (byte) 0xbb
-                && line[2] == (byte) 0xbf;
-        return isMarked ? Arrays.copyOfRange(line, 3, line.length) : line;
-    }
-
     private static Map<String, String> settings(Arguments given) {
         var chosen = new HashMap<String, String>();
         Session.choose(chosen, given, "--compression", "compression.type", given.get("--compression", ""));
         Session.choose(chosen, given, "--acks", "acks", given.get("--acks", ""));
         return chosen;
-    }
-
-    /// What lines mean.
-    private static final class Events {
-        private final String topic;
-        private final byte[] key;
-        private final List<Header> headers = new ArrayList<>();
-        private final int partition;
-        private final Cutting format;
-        private final boolean isJson;
-        private final boolean emptyIsNull;
-
-        Events(Arguments given, String topic) {
-            this.topic = topic;
-            String text = given.get("--key", null);
-            key = text == null ? null : text.getBytes(StandardCharsets.UTF_8);
-            for (String each : given.all("--header")) {
-                int at = each.indexOf('=') > 0 ? each.indexOf('=') : each.indexOf(':');
-                if (at <= 0) throw given.grammar().misused("--header needs name=value, not '" + each + "'");
-                headers.add(Header.of(each.substring(0, at), each.substring(at + 1)));
-            }
-            partition = given.integer("--partition", Event.ANY, 0);
-            Format wanted = given.has("--format") ? Format.parse(given.get("--format", ""), given.grammar()) : null;
-            format = wanted == null ? null : new Cutting(wanted, given.grammar());
-            check(given);
-            isJson = given.has("--json");
-            emptyIsNull = given.has("--tombstone");
-        }
-
-        /// What would have to be passed over is not taken.
-        private void check(Arguments given) {
-            for (String each : List.of("--format", "--key", "--header", "--tombstone")) given.exclude("--json", each);
-            for (String each : List.of("--json", "--whole", "--delimiter", "--format")) given.exclude("--csv", each);
-            given.exclude("--key", "--key-column");
-            if (format == null) return;
-            if (format.has('k')) given.exclude("--key", "--format");
-            if (format.has('p')) given.exclude("--partition", "--format");
-        }
-
-        /// A record of a CSV file, with the partition, key and headers that the command line gives to all records.
-        Event completed(Event row) {
-            var all = new ArrayList<>(row.headers());
-            all.addAll(headers);
-            return new Event(topic, partition, row.timestampMs(), key == null ? row.key() : key, row.value(), all);
-        }
-
-        Event of(byte[] line, long number) {
-            if (isJson) return JsonEvents.read(topic, line, number, partition);
-            byte[] value = emptyIsNull && line.length == 0 ? null : line;
-            return format == null ? new Event(topic, partition, Event.NOW, key, value, headers) : cut(line, number);
-        }
-
-        private Event cut(byte[] line, long number) {
-            Cutting.Parts parts;
-            try {
-                parts = format.of(line);
-            } catch (Cutting.Misfit misfit) {
-                throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT",
-                        "line " + number + ": " + misfit.getMessage());
-            }
-            byte[] value = parts.value();
-            if (emptyIsNull && value != null && value.length == 0) value = null;
-            var all = new ArrayList<>(headers);
-            all.addAll(parts.headers());
-            return new Event(topic, partition == Event.ANY ? parts.partition() : partition, parts.timestampMs(),
-                    parts.key() == null ? key : parts.key(), value, all);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package moldau.cli.topic;
 
+import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -10,8 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import moldau.cli.options.Grammar;
 import moldau.cli.terminal.Durations;
+import moldau.cli.terminal.Failure;
 import moldau.client.Admin;
 import moldau.client.TopicPartition;
+import moldau.registry.record.EpochUnit;
 
 /// Which offsets to read, as `-o` says it:
 ///
@@ -85,7 +88,7 @@ public record Span(Point from, Point to) {
             if (ms < 0) throw new NumberFormatException(text);
             return nowMs - ms;
         }
-        if (text.chars().allMatch(Character::isDigit)) return Long.parseLong(text);
+        if (text.chars().allMatch(Character::isDigit)) return milliseconds(Long.parseLong(text));
         int ofDay = text.indexOf('T');
         if (ofDay > 0 && (text.endsWith("Z") || text.indexOf('+', ofDay) > 0 || text.indexOf('-', ofDay) > 0)) {
             return ZonedDateTime.parse(text).toInstant().toEpochMilli();
@@ -93,6 +96,14 @@ public record Span(Point from, Point to) {
         LocalDateTime at = ofDay >= 0
                 ? LocalDateTime.parse(text) : LocalDate.parse(text).atStartOfDay();
         return at.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli();
+    }
+
+    /// `date +%s` counts seconds. As milliseconds they lie before every record, and would rewind a group to the start.
+    private static long milliseconds(long number) {
+        String doubt = EpochUnit.MILLISECONDS.doubtAbout(BigDecimal.valueOf(number));
+        if (doubt == null) return number;
+        throw Failure.usage("the time " + doubt)
+                .hint("write", "milliseconds since 1970, or a time such as 2026-11-01T08:00Z");
     }
 
     /// The offsets that a point means now.

@@ -62,7 +62,8 @@ final class TopicRules {
         }
         if (event.key() == null && hasPolicy("compact")) {
             throw misfit(line, "the record has no key, which a compacted topic requires")
-                    .hint("each row needs a cell in", "--key-column NAME");
+                    .hint("each row needs a cell in", "--key-column NAME")
+                    .hint("or, in JSON", "--key-field NAME");
         }
         if (event.timestampMs() != Event.NOW && keepsTimestamps()) checkTime(event.timestampMs(), line);
     }

@@ -2,7 +2,6 @@ package moldau.cli.sql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,6 +15,7 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
 import moldau.cli.sql.TopicColumns.Column;
+import moldau.registry.format.DataType;
 import org.junit.jupiter.api.Test;
 
 /// Whatever the scanner accepts, Jackson reads in the same way. `-Dscanner.rounds=N` tries more records.
@@ -77,10 +77,9 @@ class FieldScannerTest {
                 accepted++;
                 var parsed = new Object[wanted.size()];
                 Supplier<String> which = () -> wanted + " of " + new String(json, UTF_8);
-                assertTrue(reader.parse(json, 0, json.length, DeclaredNumbers.NONE, parsed), which);
+                assertTrue(reader.parse(json, 0, json.length, DataType.Simple.ANY, parsed), which);
                 assertArrayEquals(parsed, scanned, which);
                 assertFalse(known.hasWidened(), which);
-                assertEquals(List.of(), known.explainMixed(_ -> true), which);
             }
         }
         assertTrue(accepted > ROUNDS * RECORDS_PER_ROUND / 4, "only " + accepted + " records were compared");
@@ -99,18 +98,18 @@ class FieldScannerTest {
         return random.nextInt(40) == 0 ? pick(List.of(" ", "\r\n\t")) : "";
     }
 
-    private String value(ColumnType type) {
+    private String value(SqlType type) {
         if (random.nextInt(30) == 0) return pick(ODD_VALUES);
-        return switch (random.nextInt(30) == 0 ? pick(COLUMNS).type() : type) {
+        return switch ((ColumnType) (random.nextInt(30) == 0 ? pick(COLUMNS).type() : type)) {
             case UNKNOWN -> "null";
             case BOOLEAN -> Boolean.toString(random.nextBoolean());
             case INTEGER -> Long.toString(random.nextLong() >> random.nextInt(64));
-            case REAL, DECIMAL -> (random.nextLong() >> 16 + random.nextInt(48)) + "." + "0".repeat(random.nextInt(3))
+            case REAL -> (random.nextLong() >> 16 + random.nextInt(48)) + "." + "0".repeat(random.nextInt(3))
                     + (random.nextInt() >>> 1 + random.nextInt(31)) + pick(List.of("", "", "", "e-7", "E+21"));
             case DATE -> "\"2026-03-0" + (1 + random.nextInt(9)) + '"';
             case TIME -> "\"2026-03-01T12:00:0" + random.nextInt(10) + ".25+01:00\"";
             case JSON -> "[" + value(pick(COLUMNS).type()) + ",{\"n\":" + value(ColumnType.REAL) + "},{},[]]";
-            case TEXT, UUID ->
+            default ->
                     '"' + pick(List.of("", "DE", "n/a", "a,b}", "é€😀\u0800\ud7ff\udbff\udfff", "a\\nb")) + '"';
         };
     }

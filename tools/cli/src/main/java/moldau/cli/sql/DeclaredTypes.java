@@ -1,0 +1,59 @@
+package moldau.cli.sql;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Set;
+import moldau.registry.format.DataType;
+
+/// The types in SQL of what a schema declares. Where it declares nothing, or a record contains itself, the type is
+/// [ColumnType#UNKNOWN], and the records show the rest.
+final class DeclaredTypes {
+    private final Set<DataType> enclosing = new HashSet<>();
+    /// Records that each use the next one twice would unfold to a type of any size.
+    private int partsLeft = 2 * TypeWidening.STRUCT_SIZE_MAX;
+
+    private DeclaredTypes() {}
+
+    static SqlType of(DataType declared) {
+        return declared == DataType.Simple.ANY ? ColumnType.UNKNOWN : new DeclaredTypes().convert(declared, 0);
+    }
+
+    private SqlType convert(DataType declared, int depth) {
+        if (depth >= TypeWidening.DEPTH_MAX || partsLeft-- <= 0) return ColumnType.UNKNOWN;
+        return switch (declared) {
+            case DataType.Simple simple -> simple(simple);
+            case DataType.Decimal(int _, int scale) -> scale > SqlType.Decimal.DIGITS_MAX ? ColumnType.TEXT_AND_NUMBERS
+                    : new SqlType.Decimal(scale, ColumnType.TEXT_AND_NUMBERS);
+            case DataType.Time time -> switch (time.kind()) {
+                case INSTANT -> ColumnType.TIME;
+                case LOCAL_DATE_TIME -> ColumnType.LOCAL_TIME;
+                case TIME_OF_DAY -> ColumnType.TIME_OF_DAY;
+            };
+            case DataType.ListOf list -> new SqlType.ListOf(convert(list.element(), depth + 1));
+            case DataType.MapOf map -> new SqlType.MapOf(convert(map.element(), depth + 1));
+            case DataType.OneOf union ->
+                    TypeWidening.union(union.branches().stream().map(each -> convert(each, depth)).toList());
+            case DataType.Fields record -> struct(record, depth + 1);
+        };
+    }
+
+    /// Numbers of 32 bits get the wider types, so that a product of two does not overflow.
+    private static SqlType simple(DataType.Simple declared) {
+        return switch (declared) {
+            case ANY -> ColumnType.UNKNOWN;
+            case BOOLEAN -> ColumnType.BOOLEAN;
+            case INT32, INT64 -> ColumnType.INTEGER;
+            case FLOAT, DOUBLE -> ColumnType.REAL;
+            case TEXT, BYTES -> ColumnType.TEXT;
+            case DATE -> ColumnType.DATE;
+        };
+    }
+
+    private SqlType struct(DataType.Fields record, int depth) {
+        if (!enclosing.add(record)) return ColumnType.UNKNOWN;
+        var fields = new LinkedHashMap<String, SqlType>();
+        record.types().forEach((name, type) -> fields.put(name, convert(type, depth)));
+        enclosing.remove(record);
+        return TypeWidening.struct(fields);
+    }
+}

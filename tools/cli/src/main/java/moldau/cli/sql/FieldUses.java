@@ -1,0 +1,236 @@
+package moldau.cli.sql;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import moldau.cli.sql.FieldUse.Kind;
+
+/// Finds out from a query's syntax how it uses its columns. It goes by names, and follows aliases. Whatever it does not
+/// recognize counts as [Kind#TYPED], which gives DuckDB's own meaning.
+final class FieldUses {
+    /// An alias may have the name of what it stands for, so following aliases needs an end.
+    private static final int ALIAS_ROUNDS_MAX = 6;
+    private static final FieldUse TYPED = FieldUse.whole(Kind.TYPED);
+    private static final FieldUse PASSED = FieldUse.whole(Kind.PASSED);
+    /// These return one of the values of their first argument.
+    private static final Pattern CHOOSING =
+            Pattern.compile("(first|last|any|nth)(_value)?|arbitrary|lag|lead|arg_?(max|min)(_null)?|(max|min)_by");
+    private static final Pattern ON_TEXT = Pattern.compile(
+            "!?~~[*~]?|regexp_\\w+|lower|upper|md5|sha\\d+|strlen|strpos|instr|substr(ing)?|left|replace|string_agg");
+    private static final Pattern ON_JSON = Pattern.compile("->>|json(_\\w+)?|to_json|from_json(_strict)?");
+
+    private record Alias(String name, SyntaxTree expression) {}
+
+    private final Set<FieldUse> uses = new LinkedHashSet<>();
+    private final Set<Alias> aliases = new LinkedHashSet<>();
+    private final Set<String> tables = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    private final Map<String, SyntaxTree> withClauses = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    private final Set<Map.Entry<SyntaxTree, FieldUse>> visited = new HashSet<>();
+
+    private FieldUses() {}
+
+    /// @param ofResult what becomes of the result's columns
+    static List<FieldUse> in(SyntaxTree statement, Kind ofResult) {
+        var found = new FieldUses();
+        statement.all().forEach(found::noteNames);
+        found.query(statement.child("node"), FieldUse.whole(ofResult));
+        found.followAliases();
+        return List.copyOf(found.uses);
+    }
+
+    private void noteNames(SyntaxTree node) {
+        if (node.is("BASE_TABLE") || node.is("SUBQUERY")) {
+            tables.add(node.text(node.text("alias").isEmpty() ? "table_name" : "alias"));
+        }
+        for (SyntaxTree each : node.child("cte_map").list("map")) {
+            withClauses.put(each.text("key"), each.child("value").child("query_node"));
+        }
+    }
+
+    private void followAliases() {
+        var followed = new HashSet<FieldUse>();
+        for (int round = 0; round < ALIAS_ROUNDS_MAX; round++) {
+            for (FieldUse use : List.copyOf(uses)) {
+                if (!followed.add(use) || !(use.path().getFirst() instanceof FieldUse.Name name)) continue;
+                for (Alias each : List.copyOf(aliases)) {
+                    if (name.leadsTo(each.name)) expression(each.expression, use.rest());
+                }
+            }
+        }
+    }
+
+    /// @param use of each column of the query's result
+    private void query(SyntaxTree node, FieldUse use) {
+        if (!visited.add(Map.entry(node, use))) return;
+        for (SyntaxTree each : node.child("cte_map").list("map")) {
+            SyntaxTree clause = each.child("value");
+            query(clause.child("query_node"), clause.values("aliases").isEmpty() ? PASSED : TYPED);
+        }
+        if (node.is("SELECT_NODE")) select(node, use);
+        else if (appendsLikeColumns(node)) node.list("children").forEach(each -> query(each, use));
+        else others(node, "cte_map");
+    }
+
+    /// Whether this is a `UNION ALL` whose parts select the same names, so that a use of one is a use of the others.
+    private static boolean appendsLikeColumns(SyntaxTree node) {
+        if (!node.text("setop_type").startsWith("UNION") || !Boolean.TRUE.equals(node.parts().get("setop_all"))) {
+            return false;
+        }
+        return node.values("modifiers").isEmpty() && node.list("children").stream().map(part -> part.list("select_list")
+                .stream().map(each -> each.text("alias") + each.values("column_names")).toList())
+                .distinct().count() == 1;
+    }
+
+    private void select(SyntaxTree node, FieldUse use) {
+        List<SyntaxTree> selected = node.list("select_list");
+        for (int i = 0; i < selected.size(); i++) {
+            SyntaxTree each = selected.get(i);
+            FieldUse its = isCompared(node, i) ? TYPED : use;
+            if (each.is("STAR")) star(each, node.child("from_table"), its);
+            else expression(each, its);
+            List<?> names = each.values("column_names");
+            if (!each.text("alias").isEmpty()) aliases.add(new Alias(each.text("alias"), each));
+            else if (names.size() > 1) aliases.add(new Alias((String) names.getLast(), each));
+        }
+        table(node.child("from_table"), null);
+        others(node, "cte_map", "select_list", "from_table");
+    }
+
+    /// Whether `DISTINCT`, `ALL` or a position makes a query group or sort by one of the things that it selects.
+    private static boolean isCompared(SyntaxTree select, int index) {
+        if (select.text("aggregate_handling").equals("FORCE_AGGREGATES")) return true;
+        var keys = new ArrayList<>(select.list("group_expressions"));
+        for (SyntaxTree each : select.list("modifiers")) {
+            if (each.is("DISTINCT_MODIFIER") && each.values("distinct_on_targets").isEmpty()) return true;
+            keys.addAll(each.list("distinct_on_targets"));
+            each.list("orders").forEach(order -> keys.add(order.child("expression")));
+        }
+        boolean followsStar = select.list("select_list").subList(0, index).stream().anyMatch(it -> it.is("STAR"));
+        // A position among the columns of `*` hardly ever means a nested one, and is no reason to respell them all.
+        boolean isStar = select.list("select_list").get(index).is("STAR");
+        return keys.stream().anyMatch(key -> key.is("STAR")
+                || key.integer() != null && !isStar && (followsStar || key.integer() == index + 1));
+    }
+
+    private void star(SyntaxTree star, SyntaxTree from, FieldUse use) {
+        String relation = star.text("relation_name");
+        boolean isRenamed = !star.values("rename_list").isEmpty() || !star.text("alias").isEmpty();
+        if (relation.isEmpty() || tables.contains(relation)) table(from, isRenamed ? TYPED : use);
+        else uses.add(TYPED.after(new FieldUse.Name(relation)));
+        others(star);
+    }
+
+    /// @param ofAll the use of all its columns; null if they are only used by their names
+    private void table(SyntaxTree table, FieldUse ofAll) {
+        FieldUse use = table.values("column_name_alias").isEmpty() ? ofAll : TYPED;
+        switch (table.text("type")) {
+            case "SUBQUERY" -> query(table.child("subquery").child("node"), use == null ? PASSED : use);
+            case "JOIN" -> {
+                table(table.child("left"), use);
+                table(table.child("right"), use);
+                others(table, "left", "right");
+            }
+            case "BASE_TABLE" -> {
+                SyntaxTree clause = withClauses.get(table.text("table_name"));
+                if (use != null && clause != null) query(clause, use);
+                else if (use != null) uses.add(use.after(new FieldUse.Each()));
+            }
+            default -> others(table);
+        }
+    }
+
+    private void expression(SyntaxTree node, FieldUse use) {
+        List<SyntaxTree> children = node.list("children");
+        switch (node.text("type")) {
+            case "COLUMN_REF" -> column(node.values("column_names"), use);
+            case "STRUCT_EXTRACT", "ARRAY_EXTRACT" -> {
+                SyntaxTree key = children.getLast();
+                expression(children.getFirst(),
+                        use.after(key.string() == null ? new FieldUse.Index(key) : new FieldUse.Name(key.string())));
+                expression(key, TYPED);
+            }
+            case "OPERATOR_COALESCE" -> children.forEach(each -> expression(each, use));
+            case "CASE_EXPR" -> {
+                for (SyntaxTree each : node.list("case_checks")) {
+                    expression(each.child("when_expr"), TYPED);
+                    expression(each.child("then_expr"), use);
+                }
+                expression(node.child("else_expr"), use);
+            }
+            case "OPERATOR_IS_NULL", "OPERATOR_IS_NOT_NULL" -> expression(children.getFirst(), PASSED);
+            case "COMPARE_EQUAL", "COMPARE_NOTEQUAL" -> comparison(List.of(node.child("left"), node.child("right")));
+            case "COMPARE_IN", "COMPARE_NOT_IN" -> comparison(children);
+            case "OPERATOR_CAST" -> expression(node.child("child"), FieldUse.whole(Kind.TEXT));
+            case "LAMBDA" -> {
+                // The parser takes the operator `->` for a lambda.
+                boolean isArrow = node.text("syntax_type").equals("SINGLE_ARROW");
+                if (isArrow) expression(node.child("lhs"), FieldUse.whole(Kind.JSON_CONTAINER));
+                expression(node.child("expr"), TYPED);
+            }
+            case "STAR", "POSITIONAL_REFERENCE" -> uses.add(TYPED.after(new FieldUse.Each()));
+            case "ORDER_MODIFIER" -> node.list("orders").stream().map(each -> each.child("expression"))
+                    .filter(each -> !each.is("STAR")).forEach(each -> expression(each, TYPED));
+            case "BASE_TABLE" -> table(node, TYPED);
+            case "SELECT_NODE" -> query(node, TYPED);
+            default -> {
+                if (node.text("function_name").isEmpty()) others(node);
+                else function(node, use);
+            }
+        }
+    }
+
+    /// In `user.name = '"Ann"'`, the inner quotes show that the field is meant as JSON.
+    private void comparison(List<SyntaxTree> sides) {
+        boolean isOfJson = sides.stream().skip(1).map(SyntaxTree::string)
+                .allMatch(each -> each != null && each.matches("\"[^\"]*\""));
+        for (SyntaxTree each : sides) expression(each, isOfJson ? FieldUse.whole(Kind.JSON) : TYPED);
+    }
+
+    private void column(List<?> names, FieldUse ofValue) {
+        FieldUse use = ofValue;
+        for (Object each : names.reversed()) use = use.after(new FieldUse.Name((String) each));
+        uses.add(use);
+        if (!tables.contains((String) names.getFirst())) return;
+        // The name of a table qualifies a column, or stands for the whole row.
+        uses.add(use.rest().isWhole() ? use.rest().after(new FieldUse.Each()) : use.rest());
+    }
+
+    private void function(SyntaxTree call, FieldUse ofResult) {
+        String name = call.text("function_name").toLowerCase(Locale.ROOT);
+        List<SyntaxTree> arguments = call.list("arguments").stream().map(each -> each.child("expression")).toList();
+        FieldUse ofFirst = CHOOSING.matcher(name).matches() ? ofResult : name.equals("count") ? PASSED
+                : ON_TEXT.matcher(name).matches() ? FieldUse.whole(Kind.TEXT) : TYPED;
+        if (Boolean.TRUE.equals(call.parts().get("distinct"))) ofFirst = TYPED;
+        FieldUse ofOthers = name.equals("if") ? ofResult : TYPED;
+        if (ON_JSON.matcher(name).matches()) {
+            boolean takesSingle = name.equals("json_type") && arguments.size() == 1
+                    || arguments.size() == 2 && "$".equals(arguments.getLast().string());
+            ofFirst = FieldUse.whole(takesSingle ? Kind.JSON : Kind.JSON_CONTAINER);
+            ofOthers = FieldUse.whole(Kind.TEXT);
+        }
+        // In `name.lower()`, the first argument stands before the function's name.
+        List<?> path = call.child("qualified_name").values("path");
+        if (path.size() > 1) column(path.subList(0, path.size() - 1), ofFirst);
+        for (int i = 0; i < arguments.size(); i++) expression(arguments.get(i), i == 0 ? ofFirst : ofOthers);
+        others(call, "arguments");
+    }
+
+    /// Everything below a node is a typed use, apart from the parts that the caller has dealt with.
+    private void others(SyntaxTree node, String... done) {
+        node.parts().forEach((name, part) -> {
+            if (!List.of(done).contains(name)) typed(part);
+        });
+    }
+
+    private void typed(Object part) {
+        if (part instanceof Map<?, ?> map) expression(new SyntaxTree(map), TYPED);
+        else if (part instanceof List<?> list) list.forEach(this::typed);
+    }
+}

@@ -1,0 +1,84 @@
+package moldau.cli.topic;
+
+import java.math.BigDecimal;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.function.BiConsumer;
+import moldau.cli.json.JsonStart;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.cli.terminal.Terminal;
+import moldau.client.Event;
+import moldau.registry.record.EpochUnit;
+
+/// Makes the records of an input's lines.
+///
+/// @param notices prints the first notice of each kind, given the kind and the text
+record LineEvents(RecordOptions options, Encodings encodings, Parting parting, BiConsumer<String, String> notices) {
+    static LineEvents of(Terminal terminal, RecordOptions options, Encodings encodings, Parting parting) {
+        var said = new HashSet<String>();
+        return new LineEvents(options, encodings, parting, (kind, text) -> {
+            if (said.add(kind)) terminal.err().println("% " + text);
+        });
+    }
+
+    String topic() {
+        return options.topic;
+    }
+
+    /// @return null for a blank line that cannot be a record, such as editors leave at the end of a file
+    RecordImport.Row of(byte[] read, long number) {
+        byte[] line = number == 1 && !parting.isWhole() ? withoutMark(read) : read;
+        boolean isBlank = isBlank(line);
+        if (isBlank && options.isJson) return null;
+        if (number == 1 && parting.delimiter() == null) doubtLines(line);
+        try {
+            Event event = options.of(line, number);
+            if (event.timestampMs() != Event.NOW) doubtTime(event.timestampMs(), number);
+            return new RecordImport.Row(event, encodings.apply(event, number));
+        } catch (Failure misfit) {
+            if (!parting.isWhole() && isBlank) return null;
+            throw misfit;
+        }
+    }
+
+    /// A record of a CSV or JSON file, with what the command line gives to all records.
+    RecordImport.Row completed(Event event, long line) {
+        Event read = options.completed(event);
+        return new RecordImport.Row(read, encodings.apply(read, line));
+    }
+
+    private void doubtLines(byte[] first) {
+        if (InputFiles.isGzip(first)) {
+            throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "the input is compressed with gzip")
+                    .hint("to send its lines", "name the file, or unpack it with zcat")
+                    .hint("to send it as one record", "--whole");
+        }
+        if (JsonStart.of(first) == JsonStart.OTHER) return;
+        notices.accept("lines", "each line becomes a record, but the input looks like a JSON array or indented JSON;"
+                + " --json-values sends each of its values");
+    }
+
+    private void doubtTime(long timestampMs, long line) {
+        String doubt = EpochUnit.MILLISECONDS.doubtAbout(BigDecimal.valueOf(timestampMs));
+        if (doubt != null) notices.accept("time", "line " + line + ": the timestamp " + doubt);
+    }
+
+    private static boolean isBlank(byte[] line) {
+        for (byte each : line) if (each != ' ' && each != '\t' && each != '\r') return false;
+        return true;
+    }
+
+    /// A text's byte-order mark is no part of its first line.
+    private static byte[] withoutMark(byte[] line) {
+        boolean isWide = line.length >= 4 && (line[0] == (byte) 0xff && line[1] == (byte) 0xfe && line[3] == 0
+                || line[0] == (byte) 0xfe && line[1] == (byte) 0xff && line[2] == 0);
+        if (isWide) {
+            throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT", "the input is encoded as UTF-16")
+                    .hint("convert it to UTF-8", "iconv -f UTF-16 -t UTF-8");
+        }
+        boolean isMarked = line.length >= 3 && line[0] == (byte) 0xef && line[1] == (byte) 0xbb
+                && line[2] == (byte) 0xbf;
+        return isMarked ? Arrays.copyOfRange(line, 3, line.length) : line;
+    }
+}

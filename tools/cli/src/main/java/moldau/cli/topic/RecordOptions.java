@@ -1,0 +1,77 @@
+package moldau.cli.topic;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import moldau.cli.options.Arguments;
+import moldau.cli.terminal.Exit;
+import moldau.cli.terminal.Failure;
+import moldau.client.Event;
+import moldau.wire.batch.Header;
+
+/// What the command line says about each record: its key, headers and partition, and the format of a line.
+final class RecordOptions {
+    final String topic;
+    private final byte[] key;
+    private final List<Header> headers = new ArrayList<>();
+    private final int partition;
+    private final Cutting format;
+    final boolean isJson;
+    private final boolean emptyIsNull;
+
+    RecordOptions(Arguments given, String topic) {
+        this.topic = topic;
+        String text = given.get("--key", null);
+        key = text == null ? null : text.getBytes(StandardCharsets.UTF_8);
+        for (String each : given.all("--header")) {
+            int at = each.indexOf('=') > 0 ? each.indexOf('=') : each.indexOf(':');
+            if (at <= 0) throw given.grammar().misused("--header needs name=value, not '" + each + "'");
+            headers.add(Header.of(each.substring(0, at), each.substring(at + 1)));
+        }
+        partition = given.integer("--partition", Event.ANY, 0);
+        Format wanted = given.has("--format") ? Format.parse(given.get("--format", ""), given.grammar()) : null;
+        format = wanted == null ? null : new Cutting(wanted, given.grammar());
+        check(given);
+        isJson = given.has("--json");
+        emptyIsNull = given.has("--tombstone");
+    }
+
+    /// What would have to be passed over is not taken.
+    private void check(Arguments given) {
+        for (String each : List.of("--format", "--key", "--header", "--tombstone")) given.exclude("--json", each);
+        for (String each : List.of("--json", "--whole", "--delimiter", "--format")) given.exclude("--csv", each);
+        given.exclude("--key", "--key-column");
+        if (format == null) return;
+        if (format.has('k')) given.exclude("--key", "--format");
+        if (format.has('p')) given.exclude("--partition", "--format");
+    }
+
+    /// A record of an imported file, with the partition, key and headers that the command line gives to all records.
+    Event completed(Event row) {
+        var all = new ArrayList<>(row.headers());
+        all.addAll(headers);
+        return new Event(topic, partition, row.timestampMs(), key == null ? row.key() : key, row.value(), all);
+    }
+
+    Event of(byte[] line, long number) {
+        if (isJson) return JsonEvents.read(topic, line, number, partition);
+        byte[] value = emptyIsNull && line.length == 0 ? null : line;
+        return format == null ? new Event(topic, partition, Event.NOW, key, value, headers) : cut(line, number);
+    }
+
+    private Event cut(byte[] line, long number) {
+        Cutting.Parts parts;
+        try {
+            parts = format.of(line);
+        } catch (Cutting.Misfit misfit) {
+            throw Failure.of(Exit.FAILED, "M-2017 INPUT_DOES_NOT_FIT",
+                    "line " + number + ": " + misfit.getMessage());
+        }
+        byte[] value = parts.value();
+        if (emptyIsNull && value != null && value.length == 0) value = null;
+        var all = new ArrayList<>(headers);
+        all.addAll(parts.headers());
+        return new Event(topic, partition == Event.ANY ? parts.partition() : partition, parts.timestampMs(),
+                parts.key() == null ? key : parts.key(), value, all);
+    }
+}

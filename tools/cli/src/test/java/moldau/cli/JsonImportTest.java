@@ -1,0 +1,127 @@
+package moldau.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.zip.GZIPOutputStream;
+import moldau.cli.terminal.Exit;
+import org.junit.jupiter.api.Test;
+
+/// JSON files become records, and a number that may be a time is never read in silence.
+class JsonImportTest extends CommandsOnNode {
+    private static final String ONE = "{\"u\":{\"id\":7},\"t\":1772618400,\"n\":1.10,\"s\":\"č 😀\"}";
+    private static final String TWO = "{\"u\":{\"id\":\"b\"},\"t\":\"2026-03-04T12:00+01:00\",\"n\":-1e400}";
+    private static final String ARRAY = "[\r\n  " + ONE + ",\r\n  " + TWO + "\r\n]\r\n";
+
+    private static String file(String name, byte[] bytes) throws IOException {
+        return Files.write(directory.resolve(name), bytes).toString();
+    }
+
+    private static byte[] gzip(String text) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        try (var out = new GZIPOutputStream(bytes)) {
+            out.write(text.getBytes(UTF_8));
+        }
+        return bytes.toByteArray();
+    }
+
+    private static void assertSays(int exit, String text, Said said) {
+        assertTrue(said.exit() == exit && said.err().contains(text), said.toString());
+    }
+
+    @Test
+    void arraysLinesAndGzipNeedNoOption() throws IOException {
+        String lines = ONE + "\n" + TWO + "\n";
+
+        fill("files", "", file("a.json", ARRAY.getBytes(UTF_8)), file("B.JSON", ARRAY.getBytes(UTF_16)),
+                file("c.json.gz", gzip(ARRAY)), file("d.gz", gzip(lines)),
+                file("e.json", lines.replace("{", "{\n").getBytes(UTF_8)));
+
+        assertEquals(lines.repeat(5), read("files"));
+    }
+
+    @Test
+    void whatMayBeMeantAsLinesStaysLinesWithAHint() {
+        fill("hinted", "");
+
+        assertSays(Exit.OK, "--json-values", say("[{\"a\":1}]\n", "produce", "hinted"));
+        assertSays(Exit.OK, "--array-field 'all'", say("{\"all\":[{},{}]}", "produce", "hinted", "--json-values"));
+        ok("[1]\n[2]\n", "produce", "hinted", "--json-values");
+
+        assertEquals("[{\"a\":1}]\n{\"all\":[{},{}]}\n[1]\n[2]\n", read("hinted"));
+    }
+
+    @Test
+    void fieldsGiveKeysAndTimes() {
+        fill("keyed", "");
+
+        Said said = say("{\"data\":{\"other\":[1],\"all\":" + ARRAY + "}}", "produce", "keyed",
+                "--array-field", "data.all", "--key-field", "u.id", "--time-field", "t");
+
+        assertSays(Exit.OK, "1772618400 in field 't' is read as seconds", said);
+        assertEquals("7 1772618400000\nb 1772622000000\n", read("keyed", "-f", "%k %d\\n"));
+    }
+
+    @Test
+    void anInputWithAnErrorWritesNothing() throws IOException {
+        fill("none", "");
+
+        Map.of(ONE + "\n{\"t\":", "line 2", ONE + "\n{\"t\":20260304}", "may be a date", "{\"T\":1}", "no record has",
+                "[" + ONE + ",{\"t\":46085}]", "element of the array", "{\"t\":1,\"t\":2}", "Duplicate")
+                .forEach((input, cause) ->
+                        assertSays(Exit.FAILED, cause, say(input, "produce", "none", "--time-field", "t")));
+        assertSays(Exit.FAILED, "damaged or incomplete",
+                say("", "produce", "none", file("cut.gz", Arrays.copyOf(gzip(ARRAY), 60))));
+
+        assertEquals("", read("none"));
+    }
+
+    @Test
+    void theRecordsOfKcatAndOfTheConsoleComeIn() {
+        fill("copied", """
+                {"topic":"t","partition":0,"offset":5,"tstype":"create","ts":1772618400000,"broker":1,\
+                "headers":["h","1"],"key":"k","payload":"{\\"a\\":1}"}
+                """, "--json");
+        ok("""
+                {
+                  "topic": "t", "partition": 0, "offset": "5", "timestamp": "2026-03-04T10:00:00.000Z", "key": "k",
+                  "value": { "a": 1 }, "headers": [ { "name": "h", "value": "1" } ]
+                }""", "produce", "copied", "--json");
+
+        assertEquals("k 1772618400000 h=1 {\"a\":1}\n".repeat(2), read("copied", "-f", "%k %d %h %v\\n"));
+    }
+
+    @Test
+    void secondsDoNotBecome1970InASchema() throws IOException {
+        register("charges-value", "charge.avsc", """
+                {"type":"record","name":"Charge","fields":[
+                 {"name":"at","type":["null",{"type":"long","logicalType":"timestamp-millis"}]},
+                 {"name":"days","default":[],"type":{"type":"array","items":{"type":"int","logicalType":"date"}}}]}""");
+        fill("charges", "at\n1772618400\n", "--csv", "--encode", "--time-unit", "s");
+
+        assertSays(Exit.FAILED, "looks like seconds", say("at\n1772618400", "produce", "charges", "--csv", "--encode"));
+        assertSays(Exit.FAILED, "looks like a date", say("{\"at\":20260304}", "produce", "charges", "--encode"));
+        assertSays(Exit.FAILED, "days.* is a date", say("{\"days\":[20260304]}", "produce", "charges", "--encode"));
+        assertSays(Exit.OK, "46085 is 2096-",
+                say("{\"at\":1772618400000,\"days\":[46085]}", "produce", "charges", "--encode"));
+
+        assertEquals("at\n" + "2026-03-04T10:00:00Z\n".repeat(2), read("charges", "-o", "csv", "--columns", "at"));
+    }
+
+    @Test
+    void secondsAreNotTakenForMillisecondsInSilence() {
+        fill("stamped", "");
+
+        assertSays(Exit.OK, "looks like seconds", say("1772618400 a\n", "produce", "stamped", "-f", "%d %v\\n"));
+        assertSays(Exit.USAGE, "looks like seconds",
+                say("", "group", "reset", "billing", "--topic", "stamped", "--to", "@1772618400", "--yes"));
+        assertSays(Exit.USAGE, "looks like a date", say("", "consume", "stamped", "-o", "@20260304", "--exit"));
+    }
+}

@@ -1,0 +1,170 @@
+package moldau.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import moldau.registry.json.PlainJson;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// The types that SQL gives nested and declared fields, and what queries for JSON still mean.
+@Tag("long")
+@Tag("services")
+class NestedSqlTest extends CommandsOnNode {
+    private static final String FIRST = "{\"c\":20,\"t\":\"2026-03-02T06:00:00+09:00\",\"name\":\"Ann\"}";
+
+    @BeforeAll
+    static void write() {
+        fill("changes", """
+                {"after":%s,"items":[{"p":20.2},{"p":1}]}
+                {"after":{"c":20.4,"more":{}},"items":[]}
+                """.formatted(FIRST));
+    }
+
+    /// The values of the result's rows, without their names.
+    private static String cells(String query) {
+        return ok("", "sql", query, "-o", "json").lines()
+                .map(each -> PlainJson.write(((Map<?, ?>) PlainJson.read(each)).values()))
+                .collect(Collectors.joining()).replace('"', '\'');
+    }
+
+    private static String types(String topic) {
+        return cells("select string_agg(column_type, '; ') from (describe " + topic + ") where column_name[1] <> '_'");
+    }
+
+    @Test
+    void aNestedNumberIsANumberHoweverTheQueryComesToIt() {
+        for (String each : List.of("changes where after.c > 20", "changes c where c.after['c'] > 20",
+                "changes where after.c > 20 and (after->>'name') is null",
+                "(select after a, after->>'t' from changes) where a.c > 20",
+                "(select after, after->>'t' from changes) x(a, b) where a.c > 20",
+                "(from changes union all from changes where false) where after.c > 20 and json_valid(after)",
+                "(select after.*, after->>'t' from changes) where c > 20",
+                "(select coalesce(after, after) a from changes where after::varchar <> '') where a.c > 20",
+                "changes, unnest(items) u(i) where i.p > 20 and json_array_length(items) > 0")) {
+            assertEquals("[1]", cells("select count(*) from " + each), each);
+        }
+    }
+
+    @Test
+    void jsonOperatorsAndWholeValuesShowWhatWasWritten() {
+        String time = "'2026-03-02T06:00:00+09:00'";
+        assertEquals("[" + time + ",'20',['c','t','name'],'1','Ann']", cells("select after->>'t', after->>'$.c',"
+                + " json_keys(after), items->1->>'p', after.name->>'$' from changes limit 1"));
+        assertEquals("[" + time + "]", cells("select after->>'t' from changes where after.c = 20"));
+        assertEquals("[" + time + "]",
+                cells("with x as (select arg_min(after, _offset) a from changes) select a->>'t' from x"));
+        assertEquals("[" + FIRST.replace('"', '\'') + "]", cells("select after from changes where after like '%Ann%'"));
+        assertEquals("[" + time + "]", cells("select max(if(true, after, null)->>'t')"
+                + " from (from changes union all from changes) where after.name = '\"Ann\"'"));
+        assertTrue(sql("from changes where after.c = 20").contains(FIRST.substring(7, 52).replace("\"", "\"\"")));
+    }
+
+    @Test
+    void aQueryThatCountsFromZeroStillDoesAndEachSaysHowItCounts() {
+        Said zero = say("", "sql", "select items[1].p from changes where items[0].p > 20", "-o", "csv");
+        Said one = say("", "sql", "select items[1].p p from changes limit 1", "-o", "csv");
+
+        assertEquals("(items[1]).p\n1.0\n", zero.out(), zero.err());
+        assertEquals("p\n20.2\n", one.out(), one.err());
+        assertTrue(zero.err().contains("[0] is the first") && one.err().contains("[1] is the first"));
+        assertEquals("['1']", cells("select items[1]->>'p' from changes limit 1"));
+    }
+
+    @Test
+    void aNestedValueThatTheSampleLacksIsNeitherChangedNorMissed() {
+        String usual = "{\"a\":{\"n\":1,\"m\":1,\"s\":{\"x\":1}},\"before\":null}\n".repeat(1_100);
+        fill("late", usual + "{\"a\":{\"n\":0.5,\"m\":\"n/a\",\"rare\":7,\"s\":3},\"before\":{\"n\":2}}\n" + usual);
+
+        assertEquals("[2200.5]", cells("select sum(a.n) from late"));
+        assertEquals("[7]", cells("select sum(a.rare) from late"));
+        assertEquals("[2]", cells("select sum(before.n) from late"));
+        assertTrue(say("", "sql", "select max(a.m) from late").err().contains("\"a\".\"m\" is compared and sorted"));
+        assertTrue(say("", "sql", "select max(a.s.x) from late").err().contains("\"a\".\"s\" is JSON"));
+        Said wrong = say("", "sql", "select sum(a) from late");
+        assertTrue(wrong.err().contains("sum(") && !wrong.err().contains("\\t"), wrong.err());
+    }
+
+    @Test
+    void oddObjectsHaveTypesAndGoIntoParquet() {
+        fill("odd", IntStream.range(0, 250).mapToObj(i -> """
+                {"by":{"u%d":%1$d},"o":{"a":1,"A":2,"":3,"it's \\"x\\"":4,"a":5,"none":{}},"e":{},"deep":%s,\
+                "n":{"t":"2026-03-01T12:00:00.123456789Z","d":"2026-03-01"}}
+                """.formatted(i, "[".repeat(40) + "]".repeat(40))).collect(Collectors.joining()));
+
+        assertEquals("[7,1,2,'MAP(VARCHAR, BIGINT)','2026-03-02']",
+                cells("select \"by\".u7, o.a, o.a_, typeof(\"by\"), n.d + 1 from odd where _offset = 7"));
+        assertEquals("['2026-03-01 12:00:00.123456789+00']", cells("select n.t from odd limit 1"));
+        ok("", "sql", "from odd", "--file", directory.resolve("odd.parquet").toString());
+    }
+
+    @Test
+    void aNumberThatADoubleWouldRoundMakesADecimal() {
+        fill("fine", """
+                {"a":{"n":0.5},"cents":90071992547409.93,"printed":0.10000000000000001,"far":1e300}
+                {"a":{"n":9007199254740993},"cents":0.01,"printed":0.30000000000000004,"far":9007199254740993}
+                """);
+
+        assertEquals("n,c,t\n9007199254740993.5,90071992547409.94,DOUBLE\n",
+                sql("select sum(a.n) n, sum(cents) c, typeof(max(printed)) t from fine"));
+        assertTrue(say("", "sql", "select min(far) from fine").err().contains("\"far\" is DOUBLE, which rounds"));
+    }
+
+    @Test
+    void anAvroSchemaGivesTheSameTypesWhateverTheRecordsHold() throws IOException {
+        register("pay-value", "pay.avsc", """
+                {"type":"record","name":"Pay","fields":[{"name":"begins","type":"string"},
+                 {"name":"discount","type":["null","double"]},{"name":"o","type":["null",
+                  {"type":"record","name":"O","fields":[{"name":"s","type":"string"},{"name":"f","type":"float"},
+                   {"name":"d","type":{"type":"bytes","logicalType":"decimal","precision":9,"scale":2}},
+                   {"name":"l","type":{"type":"long","logicalType":"local-timestamp-millis"}},
+                   {"name":"t","type":{"type":"int","logicalType":"time-millis"}}]}]}]}""");
+        fill("pay", "");
+        String declared = "['VARCHAR; DOUBLE; STRUCT(s VARCHAR, f DOUBLE, d DECIMAL(38,2), l TIMESTAMP, t TIME)']";
+        assertEquals(declared, types("pay"));
+
+        ok("""
+                {"begins":"2026-03-02T06:00:00+09:00","o":{"s":"2026-03-01","f":"NaN","d":0.1,"l":"2026-03-01T08:00",\
+                "t":"09:30"}}""", "produce", "pay", "--encode");
+
+        assertEquals(declared, types("pay"));
+        assertEquals("['2026-03-02T06:00:00+09:00',true,'0.10',8,'09:30:00']",
+                cells("select begins, isnan(o.f), o.d::varchar, hour(o.l), o.t from pay"));
+        Said asTime = say("", "sql", "select hour(begins) h from pay", "-o", "csv");
+        assertEquals("h\n21\n", asTime.out(), asTime.err());
+        assertTrue(asTime.err().contains("\"begins\" is text by its schema"), asTime.err());
+    }
+
+    @Test
+    void aJsonSchemaAlsoTypesPlainRecords() throws IOException {
+        register("plain-value", "plain.json", """
+                {"type":"object","definitions":{"n":{"type":["number","null"]}},"properties":{"s":{"type":"string"},
+                 "l":{"type":"array","items":{"$ref":"#/definitions/n"}},
+                 "m":{"type":"object","additionalProperties":{"type":"string","format":"date"}}}}""");
+        fill("plain", "{\"more\":1,\"s\":\"2026-03-01\",\"l\":[1]}\n");
+
+        assertEquals("['VARCHAR; DOUBLE[]; MAP(VARCHAR, DATE); BIGINT']", types("plain"));
+    }
+
+    @Test
+    void aMessageMayContainItselfAndWhatCannotBeDecoded() throws IOException {
+        register("tree-value", "tree.proto", """
+                syntax = "proto3"; import "google/protobuf/any.proto"; import "google/protobuf/timestamp.proto";
+                message Tree { int64 n = 1; Tree up = 2; map<uint32, google.protobuf.Any> bodies = 3;
+                  repeated google.protobuf.Timestamp times = 4; }""");
+        String odd = """
+                {"n":"1","bodies":{"4294967295":{"@type":"type.googleapis.com/shop.Paid","@bytes":"CAc="}},\
+                "times":["2026-03-01T00:00:00Z",{"@bytes":"CP///////38="}]}
+                """;
+        fill("tree", odd + "{\"up\":{\"up\":{\"up\":{\"n\":9007199254740993}}}}\n", "--encode");
+
+        assertEquals(odd, read("tree", "--decode", "-n", "1"));
+        assertEquals("[1,9007199254740994]", cells("select max(n), max(up.up.up.n + 1) from tree"));
+    }
+}
