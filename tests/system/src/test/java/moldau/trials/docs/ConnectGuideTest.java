@@ -5,13 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import moldau.base.settings.PropertiesText;
+import moldau.registry.json.PlainJson;
 import moldau.trials.node.Browser;
 import moldau.trials.nodes.FreePort;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +43,7 @@ class ConnectGuideTest {
     Path home;
 
     private final int consolePort = FreePort.next();
+    private final int workerPort = FreePort.next();
 
     @Test
     void rowsBecomeRecordsAndRecordsBecomeRows() throws Exception {
@@ -55,6 +64,8 @@ class ConnectGuideTest {
             assertTrue(changes.get(1).contains("\"after\":{\"id\":2,\"name\":\"Bob\"}"), changes.toString());
             reader.type("echo '{\"id\": 1, \"item\": \"čaj\"}' | ./moldau produce orders");
             reader.repeatUntil(ORDERS, "1|čaj\n");
+
+            copiesATableAsAvro(reader);
 
             ProcessHandle command = reader.process(WORKER);
             ProcessHandle worker = command.children().findFirst().orElseThrow();
@@ -80,7 +91,7 @@ class ConnectGuideTest {
         reader.saveFiles(GUIDE);
         for (String command : PageSession.commands(GUIDE)) {
             if (command.startsWith(WORKER)) {
-                reader.startUntil(command + " --port " + FreePort.next(), "The worker is ready");
+                reader.startUntil(command + " --port " + workerPort, "The worker is ready");
             } else if (command.contains("insert into customers values (2")) {
                 // The second row is to arrive as a change, after the connector has copied the table.
                 reader.repeatUntil("./moldau consume shop.public.customers --from-beginning --exit", "Ann");
@@ -89,6 +100,41 @@ class ConnectGuideTest {
                 reader.repeatUntil(command, "1|tea\n");
             } else if (!command.startsWith("mvn ")) {
                 reader.type(command);
+            }
+        }
+    }
+
+    /// The guide's two connectors, with the registry's converter, carry cents and microseconds from table to table.
+    private void copiesATableAsAvro(PageSession reader) throws Exception {
+        reader.type("psql shop -c 'set role shop'"
+                + " -c 'create table bills (id int primary key, total numeric(9, 2), due timestamp)'"
+                + " -c \"insert into bills values (1, 120.5, '2026-03-04 10:00:00.123456')\"");
+        createLike("customers", "avro-source", Map.of("table.include.list", "public.bills", "topic.prefix", "avro",
+                "slot.name", "avro", "publication.name", "avro"));
+        reader.repeatUntil("./moldau consume avro.public.bills --from-beginning --exit --decode", "\"total\":120.50");
+        createLike("orders", "avro-sink", Map.of("topics", "avro.public.bills", "primary.key.mode", "record_key"));
+        reader.repeatUntil("psql shop -At -c 'select id, total, due from avro_public_bills'",
+                "1|120.50|2026-03-04 10:00:00.123456\n");
+        for (String each : List.of("avro-source", "avro-sink")) assertEquals(204, askWorker("DELETE", each, ""));
+    }
+
+    private void createLike(String model, String name, Map<String, String> changes) throws Exception {
+        var settings = new HashMap<>(PropertiesText.parse(Files.readString(home.resolve(model + ".properties"))));
+        String converter = "moldau.registry.connect.RegistryConverter";
+        settings.putAll(Map.of("name", name, "key.converter", converter, "value.converter", converter));
+        settings.putAll(changes);
+        assertEquals(201, askWorker("PUT", name + "/config", PlainJson.write(settings)));
+    }
+
+    /// A worker answers 409 while its group rebalances.
+    private int askWorker(String method, String path, String body) throws Exception {
+        var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + workerPort + "/connectors/" + path))
+                .header("Content-Type", "application/json").method(method, HttpRequest.BodyPublishers.ofString(body));
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            while (true) {
+                int status = http.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode();
+                if (status != 409) return status;
+                Thread.sleep(100);
             }
         }
     }

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The Connect guide's recipe writes a topic into an Iceberg table, each record once, also over a restart of the
-/// worker and a new column. PyIceberg reads the table, and SeaweedFS is its bucket and its catalog.
+/// worker, a change to Avro and a new column. Cents stay.
+/// PyIceberg reads the table, and SeaweedFS is its bucket and its catalog.
 /// It is no part of CI: `.ci/release iceberg` downloads what it needs, and runs it.
 @Tag("long")
 class IcebergRecipe {
@@ -24,6 +25,10 @@ class IcebergRecipe {
     private static final Path PROGRAMS = Path.of(System.getenv().getOrDefault("MOLDAU_ICEBERG", "/nonexistent"));
     private static final String WORKER = "./moldau connect";
     private static final int RECORDS = 2_000;
+    private static final String SCHEMA = """
+            {"type":"record","name":"Sale","fields":[{"name":"id","type":"long"},{"name":"item","type":"string"},
+             {"name":"total","type":{"type":"bytes","logicalType":"decimal","precision":9,"scale":2}},
+             {"name":"price","type":["null","double"],"default":null}]}""";
     /// Prints the rows by their ids. The arguments are the catalog's port, and the port and credentials of the bucket.
     private static final String READER = """
             import sys
@@ -34,7 +39,7 @@ class IcebergRecipe {
                 "s3.endpoint": f"http://127.0.0.1:{s3}", "s3.region": "us-east-1", "s3.resolve-region": "false",
                 "s3.access-key-id": key, "s3.secret-access-key": secret}).load_table("shop.sales")
             for row in table.scan().to_arrow().sort_by("id").to_pylist():
-                print(row["id"], row["item"], row.get("price"))
+                print(row["id"], row["item"], row["total"], row.get("price"))
             """;
 
     @TempDir
@@ -50,18 +55,23 @@ class IcebergRecipe {
             String worker = follow(reader);
             String read = "%s read.py %d %d %s %s".formatted(PROGRAMS.resolve("python"), store.catalogPort,
                     store.s3Port, SeaweedFs.ACCESS_KEY, SeaweedFs.SECRET_KEY);
-            reader.repeatUntil(read, "1 tea None\n");
+            reader.repeatUntil(read, "3 bag 0.99 None\n");
             assertFalse(reader.output(WORKER).contains("NoClassDefFoundError"), reader::transcript);
 
             reader.stop(WORKER);
-            var rows = new ArrayList<>(List.of("1 tea None"));
+            var rows = new ArrayList<>(List.of("1 tea 30.00 None", "2 pot 120.50 None", "3 bag 0.99 None"));
             var records = new StringBuilder();
-            for (int id = 2; id <= RECORDS; id++) {
-                records.append("{\"id\": %d, \"item\": \"čaj %d\", \"price\": %d.5}\n".formatted(id, id, id));
-                rows.add("%d čaj %d %d.5".formatted(id, id, id));
+            for (int id = 4; id <= RECORDS; id++) {
+                records.append("{\"id\": %d, \"item\": \"čaj %<d\", \"total\": %<d.01, \"price\": %<d.5}\n"
+                        .formatted(id));
+                rows.add("%d čaj %<d %<d.01 %<d.5".formatted(id));
             }
             reader.save("sales.json", records.toString());
-            reader.type("./moldau produce sales < sales.json");
+            reader.save("sale.avsc", SCHEMA);
+            reader.type("./moldau schema add sales-value sale.avsc");
+            reader.type("./moldau produce sales --encode sales.json");
+            reader.save("sales.properties", Files.readString(home.resolve("sales.properties")).replace(
+                    "org.apache.kafka.connect.json.JsonConverter", "moldau.registry.connect.RegistryConverter"));
             reader.startUntil(worker, "The worker is ready");
             reader.repeatUntil(read + " | awk 'END { print (NR >= " + RECORDS + ") }'", "1");
             reader.type(read);

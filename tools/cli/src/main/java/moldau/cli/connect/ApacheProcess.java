@@ -28,6 +28,7 @@ final class ApacheProcess implements AutoCloseable {
             { read -r _ <&3; kill $$; rm -rf -- "$0"; } > /dev/null 2>&1 &
             exec "$@" 3<&-
             """;
+    private static final String WORKER_FILE = "worker.properties";
     private static final String LOG_LINE = "[%d] %p %X{connector.context}%m (%c)%n";
     private static final String LOGGING = """
             appender.out.type=Console
@@ -82,7 +83,7 @@ final class ApacheProcess implements AutoCloseable {
             if (each < 127) ascii.append(each);
             else ascii.append("\\u%04x".formatted((int) each));
         }
-        return write("worker.properties", ascii.toString());
+        return write(WORKER_FILE, ascii.toString());
     }
 
     private String write(String name, String text) {
@@ -105,7 +106,8 @@ final class ApacheProcess implements AutoCloseable {
             command.add("-Dlog4j.configuration="
                     + Path.of(write("log4j.properties", OLDER_LOGGING.formatted(LOG_LINE, logLevel))).toUri());
         }
-        command.addAll(List.of("-cp", classPath(), mainClass));
+        command.addAll(ConverterJar.options(directory.resolve(WORKER_FILE)));
+        command.addAll(List.of("-cp", classPath() + File.pathSeparator + converterJar(), mainClass));
         command.addAll(arguments);
         try {
             process = new ProcessBuilder(command).inheritIO().redirectInput(ProcessBuilder.Redirect.PIPE).start();
@@ -124,6 +126,16 @@ final class ApacheProcess implements AutoCloseable {
             throw failed("the classes for older connectors cannot be made from " + client + ": " + e);
         }
         return former + File.pathSeparator + jars.classPath();
+    }
+
+    private Path converterJar() {
+        Path jar = directory.resolve("registry-converter.jar");
+        try {
+            ConverterJar.write(jar);
+        } catch (IOException e) {
+            throw failed(jar + " cannot be written: " + e);
+        }
+        return jar;
     }
 
     private static Failure failed(String why) {

@@ -1,0 +1,145 @@
+package moldau.trials.tools;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import moldau.registry.connect.RegistryConversion;
+import moldau.registry.rest.RegistryClient;
+import moldau.registry.rest.RemoteRegistry;
+import moldau.registry.store.SchemaDefinition;
+import moldau.server.Server;
+import org.apache.avro.generic.GenericDatumReader;
+import org.apache.avro.generic.GenericRecord;
+import org.apache.avro.io.DecoderFactory;
+import org.apache.kafka.connect.data.Date;
+import org.apache.kafka.connect.data.Decimal;
+import org.apache.kafka.connect.data.Schema;
+import org.apache.kafka.connect.data.SchemaBuilder;
+import org.apache.kafka.connect.data.Struct;
+import org.apache.kafka.connect.data.Time;
+import org.apache.kafka.connect.data.Timestamp;
+import org.apache.kafka.connect.errors.DataException;
+import org.apache.kafka.connect.storage.Converter;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Connect's values go into each of the registry's formats, and come out with their types.
+class RegistryConversionTest {
+    private static final java.util.Date NOON = new java.util.Date(1_772_625_600_123L);
+
+    private static Server server;
+    private static RegistryClient registry;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        server = Server.startDevelopment(Map.of("listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:0",
+                "log.dirs", directory.toString(), "moldau.http.listeners", "http://127.0.0.1:0"));
+        registry = new RegistryClient(new RemoteRegistry(server.consoleAddress().orElseThrow()));
+    }
+
+    @AfterAll
+    static void stop() {
+        server.close();
+    }
+
+    private static Converter converter(String... flags) {
+        var settings = new HashMap<>(Map.of("schema.registry.url", server.consoleAddress().orElseThrow()));
+        for (String each : flags) settings.put(each, "true");
+        var converter = new RegistryConversion();
+        converter.configure(settings, false);
+        return converter;
+    }
+
+    private static void register(String topic, String format, String schema) {
+        var definition = new SchemaDefinition(format, schema, List.of(), null, null);
+        registry.register(topic + "-value", definition, false, Map.of());
+    }
+
+    private static Struct read(String topic, byte[] bytes, String... flags) {
+        return (Struct) converter(flags).toConnectData(topic, bytes).value();
+    }
+
+    @Test
+    void aChangeEventComesBackEqualAndAvrosLibraryReadsIt() throws IOException {
+        Schema row = SchemaBuilder.struct().name("shop.Value").optional().field("small", Schema.INT16_SCHEMA)
+                .field("total", Decimal.builder(2).parameter("connect.decimal.precision", "9").build())
+                .field("micros", SchemaBuilder.int64().name("io.debezium.time.MicroTimestamp").build())
+                .field("at", Timestamp.SCHEMA).field("day", Date.SCHEMA).field("opens", Time.SCHEMA)
+                .field("reals", SchemaBuilder.array(Schema.OPTIONAL_FLOAT32_SCHEMA).build())
+                .field("bytes", Schema.BYTES_SCHEMA).build();
+        Schema event = SchemaBuilder.struct().name("shop.Envelope").field("before", row).field("after", row).build();
+        Struct change = new Struct(event).put("after", new Struct(row).put("small", (short) -7).put("micros", 5L)
+                .put("total", new BigDecimal("120.50")).put("at", NOON).put("day", new java.util.Date(-86_400_000))
+                .put("opens", new java.util.Date(1)).put("reals", Arrays.asList(0.1f, Float.NaN, -0f, null))
+                .put("bytes", new byte[] {0, -1}));
+
+        byte[] bytes = converter().fromConnectData("changes", event, change);
+
+        Struct back = read("changes", bytes);
+        assertEquals(event, back.schema());
+        assertArrayEquals(new byte[] {0, -1}, back.getStruct("after").getBytes("bytes"));
+        back.getStruct("after").put("bytes", change.getStruct("after").get("bytes"));
+        assertEquals(change, back);
+        var avro = new org.apache.avro.Schema.Parser()
+                .parse(registry.version("changes-value", "1").definition().text());
+        GenericRecord decoded = new GenericDatumReader<GenericRecord>(avro)
+                .read(null, DecoderFactory.get().binaryDecoder(bytes, 5, bytes.length - 5, null));
+        assertEquals(NOON.getTime(), ((GenericRecord) decoded.get("after")).get("at"));
+    }
+
+    @Test
+    void newColumnsMakeANewVersionAndNullDoesNotBecomeTheDefault() {
+        Schema byNumber = SchemaBuilder.map(Schema.INT32_SCHEMA, Schema.STRING_SCHEMA).build();
+        Schema first = SchemaBuilder.struct().name("my-shop.1st").field("m", byNumber).build();
+        Schema second = SchemaBuilder.struct().name("my-shop.1st").field("m", byNumber)
+                .field("note", SchemaBuilder.string().optional().defaultValue("none").build())
+                .field("fee", Decimal.builder(1).defaultValue(new BigDecimal("-0.5")).build()).build();
+        Converter converter = converter();
+
+        converter.fromConnectData("grown", first, new Struct(first).put("m", Map.of()));
+        byte[] bytes = converter.fromConnectData("grown", second, new Struct(second).put("m", Map.of(1, "a")));
+
+        assertEquals("Struct{m=[Struct{key=1,value=a}],fee=-0.5}", read("grown", bytes).toString());
+        assertEquals(List.of(1, 2), registry.versions("grown-value", false));
+    }
+
+    @Test
+    void protobufAndJsonSchemaAreWrittenByTheSchemaOfTheirSubject() {
+        register("proto", "PROTOBUF", """
+                syntax = "proto3"; import "google/protobuf/timestamp.proto";
+                message Sale { int64 id = 1; double total = 2; google.protobuf.Timestamp at = 3; Sale up = 4; }""");
+        register("json", "JSON", """
+                {"type":"object","properties":{"id":{"type":"integer"},"up":{"$ref":"#"}},
+                 "allOf":[{"properties":{"total":{"type":"number"},"at":{"type":"string","format":"date-time"}}}]}""");
+        for (String topic : List.of("proto", "json")) {
+            byte[] bytes =
+                    converter().fromConnectData(topic, null, Map.of("id", Long.MAX_VALUE, "total", 30, "at", NOON));
+
+            assertEquals("Struct{id=9223372036854775807,total=30.0,at=2026-03-04T12:00:00.123Z}",
+                    read(topic, bytes).toString());
+            assertEquals(NOON, read(topic, bytes, "cut.times.to.milliseconds").get("at"));
+            assertThrows(DataException.class, () -> converter().fromConnectData(topic, null, Map.of("id", 0.5)));
+        }
+    }
+
+    @Test
+    void tombstonesStayAndWhatHasNoSchemaIsRefused() {
+        Converter converter = converter("use.latest.version");
+
+        assertNull(converter.fromConnectData("none", Schema.OPTIONAL_STRING_SCHEMA, null));
+        assertNull(converter.toConnectData("none", null).value());
+        assertThrows(DataException.class, () -> converter.fromConnectData("none", Schema.STRING_SCHEMA, "a"));
+        assertThrows(DataException.class, () -> converter.toConnectData("none", new byte[] {'{', '}'}));
+    }
+}

@@ -1,0 +1,46 @@
+package moldau.cli.connect;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import moldau.registry.connect.ConverterProperties;
+
+/// Gives a worker the converter for the registry's formats. It goes on the class path, so it is there whatever
+/// `plugin.path` says, and the worker does not search all of Moldau's jars at each start.
+final class ConverterJar {
+    /// The class cannot be loaded in this process, which has no Connect.
+    private static final String CONVERTER = "moldau.registry.connect.RegistryConverter";
+
+    private ConverterJar() {}
+
+    static void write(Path target) throws IOException {
+        try (var out = new ZipOutputStream(Files.newOutputStream(target))) {
+            for (String each : List.of(CONVERTER, CONVERTER + "$OwnJars")) {
+                String file = each.replace('.', '/') + ".class";
+                out.putNextEntry(new ZipEntry(file));
+                try (InputStream in = ConverterJar.class.getResourceAsStream("/" + file)) {
+                    in.transferTo(out);
+                }
+            }
+            out.putNextEntry(new ZipEntry("META-INF/services/org.apache.kafka.connect.storage.Converter"));
+            out.write((CONVERTER + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /// The JVM options by which the converter finds Moldau's jars and the worker's cluster.
+    static List<String> options(Path workerFile) {
+        try {
+            Path jar = Path.of(ConverterJar.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+            return List.of("-D" + ConverterProperties.JARS + "=" + jar.getParent(),
+                    "-D" + ConverterProperties.WORKER_FILE + "=" + workerFile);
+        } catch (URISyntaxException impossible) {
+            throw new AssertionError(impossible);
+        }
+    }
+}
