@@ -63,6 +63,9 @@ class NestedSqlTest extends CommandsOnNode {
         assertEquals("[" + FIRST.replace('"', '\'') + "]", cells("select after from changes where after like '%Ann%'"));
         assertEquals("[" + time + "]", cells("select max(if(true, after, null)->>'t')"
                 + " from (from changes union all from changes) where after.name = '\"Ann\"'"));
+        String missing = "select json_exists(after, 'name') from changes where after.c";
+        assertEquals("[false]", cells(missing + "::double > 20"));
+        assertTrue(say("", "sql", missing + " > 20").err().contains("both as a struct and as JSON"));
         assertTrue(sql("from changes where after.c = 20").contains(FIRST.substring(7, 52).replace("\"", "\"\"")));
     }
 

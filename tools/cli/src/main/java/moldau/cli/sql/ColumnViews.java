@@ -83,12 +83,18 @@ final class ColumnViews {
     }
 
     private static boolean staysJson(SqlType type, Place place) {
-        if (!place.inner().isEmpty()) return false;
+        if (!place.inner().isEmpty()) {
+            return place.hasWhole(FieldUse::isByJsonOperator) && place.inner().stream().allMatch(FieldUse::worksOnJson);
+        }
         if (type.isNested()) return place.isJson();
         return place.uses.isEmpty() ? place.isInJson : place.hasWhole(each -> each.kind() == Kind.JSON);
     }
 
     private SqlType struct(StructType struct, Place place) {
+        if (place.hasWhole(FieldUse::isByJsonOperator)) {
+            note(place, "is used both as a struct and as JSON, so JSON operators find its missing fields as null, and"
+                    + " its typed ones as DuckDB spells them; _value has the JSON as it was written");
+        }
         var fields = new LinkedHashMap<String, SqlType>();
         struct.members().forEach((field, member) -> {
             fields.put(field, view(member.type(), place.field(member.name())));

@@ -13,8 +13,10 @@ record FieldUse(List<Step> path, Kind kind) {
         TYPED,
         /// It is only tested for null, or handed to an outer query.
         PASSED,
-        /// It is printed, cast or searched as text, so an object or a list is wanted as the JSON that it was.
+        /// It is printed or used as text, so an object or a list is wanted as the JSON that it was.
         TEXT,
+        /// It is cast to another type than text, which works from JSON too.
+        CAST,
         /// An operator such as `->>` looks into it. A text may hold JSON too.
         JSON_CONTAINER,
         /// A JSON function takes it, so even a single value is wanted as JSON.
@@ -55,6 +57,15 @@ record FieldUse(List<Step> path, Kind kind) {
 
     boolean wantsJson() {
         return kind != Kind.TYPED && kind != Kind.PASSED;
+    }
+
+    boolean isByJsonOperator() {
+        return kind == Kind.JSON || kind == Kind.JSON_CONTAINER;
+    }
+
+    /// Whether it gives the right result if everything on its path is JSON.
+    boolean worksOnJson() {
+        return (kind == Kind.CAST || isByJsonOperator()) && path.stream().allMatch(Name.class::isInstance);
     }
 
     /// Those of the uses of a row or a struct that concern this field, as seen from the field.

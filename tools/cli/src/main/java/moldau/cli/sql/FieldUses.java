@@ -167,7 +167,10 @@ final class FieldUses {
             case "OPERATOR_IS_NULL", "OPERATOR_IS_NOT_NULL" -> expression(children.getFirst(), PASSED);
             case "COMPARE_EQUAL", "COMPARE_NOTEQUAL" -> comparison(List.of(node.child("left"), node.child("right")));
             case "COMPARE_IN", "COMPARE_NOT_IN" -> comparison(children);
-            case "OPERATOR_CAST" -> expression(node.child("child"), FieldUse.whole(Kind.TEXT));
+            case "OPERATOR_CAST" -> {
+                boolean isToText = node.child("type_expr").text("type_name").matches("(?i).*char|text|string");
+                expression(node.child("child"), FieldUse.whole(isToText ? Kind.TEXT : Kind.CAST));
+            }
             case "LAMBDA" -> {
                 // The parser takes the operator `->` for a lambda.
                 boolean isArrow = node.text("syntax_type").equals("SINGLE_ARROW");

@@ -23,7 +23,7 @@ final class ListSubscripts {
         // Both count from the end alike.
         if (index == null || index < 0) return;
         constants.add(subscript);
-        countsFromZero |= index == 0 || use.kind() == FieldUse.Kind.JSON || use.kind() == FieldUse.Kind.JSON_CONTAINER;
+        countsFromZero |= index == 0 || use.isByJsonOperator();
     }
 
     /// The query as DuckDB is to run it.
