@@ -97,12 +97,14 @@ public final class BackupCommand {
 
     private static void listBackups(Terminal terminal, BackupStore store, boolean isJson) {
         var table = new Table("BACKUP", "AGE", "TOOK", "TOPICS", "SIZE", "NEW", "CLUSTER", "KEY-PAIR");
+        int unread = 0;
         for (String id : store.ids()) {
             Manifest.Summary it;
             try {
                 it = store.summary(id);
             } catch (BackupFailure e) {
                 Location.notes(terminal).accept(e.getMessage());
+                unread++;
                 continue;
             }
             if (isJson) {
@@ -118,6 +120,9 @@ public final class BackupCommand {
                     it.isEncrypted() ? Printable.escape(it.keyPair()) : "-");
         }
         if (!isJson) table.print(terminal.out());
+        if (unread == 0) return;
+        throw Failure.of(Exit.FAILED, "M-2152 BACKUP_REFUSED",
+                "the list lacks " + Location.count(unread, "backup") + " that cannot be read");
     }
 
     private static void listTopics(Terminal terminal, Manifest manifest, boolean isJson) {
