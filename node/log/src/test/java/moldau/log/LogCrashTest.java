@@ -21,6 +21,7 @@ import moldau.base.sim.CrashPoints;
 import moldau.base.sim.SimDisk;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// I4, I5, I6, I9, I31: the power goes after every operation of a script, and of what was not
@@ -40,6 +41,7 @@ final class LogCrashTest {
     }
 
     @Test
+    @Tag("long")
     void appendingAndRolling() {
         CrashPoints points = CrashPoints.on(disk);
         Log log = Written.create(disk, TINY);
@@ -106,6 +108,7 @@ final class LogCrashTest {
     }
 
     @Test
+    @Tag("long")
     void abortingTransactions() {
         CrashPoints points = CrashPoints.on(disk);
         Log log = Written.create(disk, TINY);

@@ -4,12 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
 import java.util.function.Function;
+import moldau.base.sim.SeedSample;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Stores answer as those of Apache Kafka Streams do, and log the same bytes.
+@Tag("libraries")
+@Tag("sampled")
 class RandomStoreTest {
     /// Two of each kind; more with `-Dstores.to=...`.
-    private static final long SEEDS = 18;
+    private static final long SEEDS = SeedSample.of(18);
 
     @Test
     void storesAnswerAlike() throws Exception {

@@ -15,12 +15,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import moldau.base.sim.SeedSample;
 import moldau.client.TopicPartition;
 import moldau.streams.processor.TaskId;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Groups that share out again and again, as real ones do: threads take what they are given, state
 /// warms up between the rounds.
+@Tag("libraries")
+@Tag("sampled")
 class TaskPlacementTest {
     private static final long END = 1_000_000;
 
@@ -282,7 +286,7 @@ class TaskPlacementTest {
 
     @Test
     void aMovingTaskKeepsItsDestinationWhicheverStateArrivesFirst() {
-        for (int seed = 0; seed < 400; seed++) {
+        for (int seed = 0; seed < SeedSample.of(400); seed++) {
             Random random = new Random(seed);
             Group group = new Group().with(1 + random.nextInt(2), 6 + random.nextInt(12), true);
             int count = 3 + random.nextInt(3);
@@ -340,7 +344,7 @@ class TaskPlacementTest {
 
     @Test
     void anyGroupSettlesAndThenNothingMoves() {
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < SeedSample.of(300); seed++) {
             Random random = new Random(seed);
             Group group = new Group().with(1 + random.nextInt(3), 1 + random.nextInt(9), true)
                     .with(random.nextInt(3), 1 + random.nextInt(9), false);
