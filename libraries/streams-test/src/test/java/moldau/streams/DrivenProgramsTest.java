@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,6 +47,7 @@ import moldau.streams.state.KeyValueStore;
 import moldau.streams.state.Stores;
 import moldau.streams.state.VersionedRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /// What programs rely on at the edges: headers in stores, versions, the end of time, and Kafka's older names.
 @SuppressWarnings("deprecation")
@@ -56,10 +58,13 @@ class DrivenProgramsTest {
     private final StreamsBuilder builder = new StreamsBuilder();
     private final Properties settings = new Properties();
 
+    @TempDir
+    Path stateDirectory;
+
     private TopologyTestDriver driver() {
         settings.putAll(Map.of("application.id", "app-" + ProcessHandle.current().pid(),
                 "default.key.serde", TEXT.getClass(), "default.value.serde", TEXT.getClass(),
-                "default.dsl.store", "in_memory"));
+                "default.dsl.store", "in_memory", "state.dir", stateDirectory.toString()));
         return new TopologyTestDriver(builder.build(), settings);
     }
 

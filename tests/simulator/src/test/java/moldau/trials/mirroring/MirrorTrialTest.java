@@ -4,17 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.TreeSet;
-import moldau.base.sim.SeedSample;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A few seeds of the shape `mirroring`. `moldau simulate swarm --shape mirroring` runs more.
-@Tag("sampled")
+@Tag("long")
 class MirrorTrialTest {
     @Test
     void promotionsFailoversAndFailbacksKeepEveryPromise() {
         var reached = new TreeSet<String>();
-        for (long seed = 0; seed < SeedSample.of(5); seed++) {
+        for (long seed = 0; seed < 5; seed++) {
             MirrorTrial.Outcome outcome = MirrorTrial.run(seed);
             if (outcome.cause() != null) {
                 throw new AssertionError("seed " + seed + " broke " + outcome.invariant(), outcome.cause());
