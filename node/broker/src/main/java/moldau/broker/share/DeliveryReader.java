@@ -85,7 +85,7 @@ final class DeliveryReader {
         } catch (DiskFault fault) {
             error = failed(fault, next);
         }
-        takeUpcoming(bytesMax, isFirst);
+        readBytes += takeUpcoming(bytesMax, isFirst);
         if (acquisition.count() > 0) partition.shard().traffic().lookedUp(partition.name().topic(), false);
         return new Delivery(acquisition.acquired(), acquisition.count(), joined(),
                 acquisition.count() > 0 ? Errors.NONE : error,
@@ -96,8 +96,9 @@ final class DeliveryReader {
         return logBytes;
     }
 
-    private void takeUpcoming(int bytesMax, boolean isFirst) {
-        if (!traits.scheduling().readsRecords()) return;
+    /// @return its [Delivery#effort]. A slow disk counts as a full turn of reading
+    private long takeUpcoming(int bytesMax, boolean isFirst) {
+        if (!traits.scheduling().readsRecords()) return 0;
         try (var loader = new UpcomingLoader(partition, traits)) {
             for (byte[] each : acquisition.takeUpcoming(bytesMax, isFirst, loader)) {
                 kept.add(ByteBuffer.wrap(each));
@@ -106,6 +107,7 @@ final class DeliveryReader {
             logBytes += loader.logBytes();
             // What is kept of the log may be as outdated as the place, and must not be indexed again.
             if (loader.hasMissed()) excerpts.forget();
+            return loader.isOutOfTime() ? READ_BYTES_MAX : loader.logBytes();
         }
     }
 

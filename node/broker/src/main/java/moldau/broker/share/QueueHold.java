@@ -35,8 +35,10 @@ final class QueueHold {
     private long searchedEnd;
     /// The delayed job that was found last; null for none.
     private RecordTraits job;
-    /// Until when the jobs in backoff stay, unless the start moves; 0 while none is known.
+    /// Until when the records before `retriesEnd` stay for jobs in backoff. That time begins again only when the group
+    /// has finished all of them, or a slow group that always has some job in backoff would stop retention for good.
     private long retriesUntilWallMs;
+    private long retriesEnd;
 
     QueueHold(Partition partition, String group, Guard guard) {
         this.partition = partition;
@@ -54,6 +56,11 @@ final class QueueHold {
     void find(DeliveryRules now, StateAnswer progress, long expiredEnd, LongConsumer found) {
         long wallMs = partition.shard().wallMs();
         follow(now, progress, wallMs);
+        if (progress.progress().start() >= retriesEnd) {
+            boolean hasRetries = progress.redeliveries() > 0 && rules.backoffsMs() > 0;
+            retriesUntilWallMs = hasRetries ? wallMs + rules.backoffsMs() + GRACE_MS : 0;
+            retriesEnd = hasRetries ? expiredEnd : 0;
+        }
         long dueAfterMs = wallMs - keptMs();
         if (wallMs < retriesUntilWallMs) {
             found.accept(start);
@@ -78,12 +85,9 @@ final class QueueHold {
             job = null;
             searchedEnd = 0;
         }
-        if (told > start || next < start || !now.equals(rules)) retriesUntilWallMs = 0;
+        if (next < start || !now.equals(rules)) retriesEnd = 0;
         rules = now;
         start = next;
-        if (retriesUntilWallMs == 0 && progress.redeliveries() > 0 && rules.backoffsMs() > 0) {
-            retriesUntilWallMs = wallMs + rules.backoffsMs() + GRACE_MS;
-        }
     }
 
     /// How long a job stays after its time. A size limit protects the disk, so it is exceeded as briefly as can be.

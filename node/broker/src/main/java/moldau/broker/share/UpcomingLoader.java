@@ -23,7 +23,7 @@ final class UpcomingLoader implements UpcomingRecord.Loader, AutoCloseable {
     private final long deadlineNanos;
     private final Records single = Records.withinHeap();
     private final Records packed = Records.withinHeap();
-    /// The open batch and its header; null for none.
+    /// The log from the open batch on, and the header of that batch; null for none.
     private Disk.Slice slice;
     private Batch header;
     /// Walks the open batch if that is compressed; null until it is needed.
@@ -67,10 +67,11 @@ final class UpcomingLoader implements UpcomingRecord.Loader, AutoCloseable {
         if (header != null && header.baseOffset() <= offset && offset <= header.lastOffset()) return true;
         closeBatch();
         if (offset < partition.log().startOffset()) return false;
-        slice = partition.read(offset, 0, true, partition.log().endOffset());
+        // A slice reads nothing by itself, and with a limit the log would have to look for the end of the batch.
+        slice = partition.read(offset, Integer.MAX_VALUE, true, partition.log().endOffset());
         if (slice == null) return false;
         header = new Batch().wrap(read(0, ByteBuffer.allocate(Batch.HEADER_SIZE)));
-        return true;
+        return header.size() <= slice.bytes();
     }
 
     /// @return null if other bytes are at that place now
@@ -85,7 +86,7 @@ final class UpcomingLoader implements UpcomingRecord.Loader, AutoCloseable {
     private RecordTraits.Source unpack(UpcomingRecord entry) {
         if ((int) header.crc() != entry.place().checksum()) return null;
         if (unpacking == null || entry.offset() < lastOffset) {
-            var batches = new Batches().over(read(0, ByteBuffer.allocate(slice.bytes())));
+            var batches = new Batches().over(read(0, ByteBuffer.allocate(header.size())));
             if (!batches.next() || !batches.batch().isIntact()) return null;
             unpacking = traits.of(batches.batch(), packed);
         }
