@@ -32,7 +32,7 @@ enum ForeignReader {
             case APACHE -> withApache(address, fetchBytes, topics);
             case KAFKAJS -> {
                 variable("MOLDAU_KAFKAJS");
-                yield run(scratch, topics, program("node"), "src/test/js/read-to-the-end.cjs", address, bytes);
+                yield run(scratch, topics, program("node"), "src/test/js/read-to-the-end.mjs", address, bytes);
             }
             case KAFKA_PYTHON -> run(
                     scratch, topics, variable("MOLDAU_KAFKA_PYTHON"), PYTHON_READER, "kafka-python", address, bytes);

@@ -1,5 +1,8 @@
-// ADDRESS FETCH_BYTES TOPIC...: prints topic, offset and key of each committed record, until every topic has shown the key "last".
-const { Kafka, logLevel } = require(process.env.MOLDAU_KAFKAJS + '/kafkajs');
+// ADDRESS FETCH_BYTES TOPIC...
+// Prints topic, offset and key of each committed record, until every topic has shown the key "last".
+import { createRequire } from 'node:module';
+
+const { Kafka, logLevel } = createRequire(import.meta.url)(process.env.MOLDAU_KAFKAJS + '/kafkajs');
 
 async function read([address, fetchBytes, ...topics]) {
   const consumer = new Kafka({ brokers: [address], logLevel: logLevel.NOTHING })
