@@ -538,7 +538,7 @@ public final class SharePartition {
         measure();
     }
 
-    boolean hasUnwrittenChanges() {
+    public boolean hasUnwrittenChanges() {
         return isWriting || hasChanged();
     }
 

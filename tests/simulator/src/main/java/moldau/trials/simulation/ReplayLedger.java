@@ -1,5 +1,6 @@
 package moldau.trials.simulation;
 
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,7 @@ final class ReplayLedger implements Witness {
     private static final long PAUSE_NANOS_MAX = 6_000_000_000L;
     /// Large logs are replayed less often, so that the check costs about the same in every run.
     private static final long PAUSE_NANOS_PER_BYTE = 4_000;
+    private static final String QUEUE = "a queue";
     private static final Path METADATA = Path.ROOT.child("__cluster_metadata-0");
 
     private final Stage stage;
@@ -39,9 +41,11 @@ final class ReplayLedger implements Witness {
     private final Chance chance;
     /// By kind, and then by what tells the state machines of that kind apart.
     private final Map<String, Map<Object, Watched>> watched = new TreeMap<>();
+    private final Map<LogId, Long> coordinatorEpochs = new HashMap<>();
     private long nextNanos;
 
-    /// What a witness was shown by one life of a node.
+    /// What a witness was shown by one life of a node. For a queue, `a` and `b` are its state epoch and leader epoch.
+    /// For a catalog, they are its partition of the remote log metadata and the offset up to which that was read.
     private record Watched(SimWorld life, Object subject, long a, long b) {}
 
     ReplayLedger(Stage stage, Cluster cluster, ReplicaLedger replicas) {
@@ -54,13 +58,29 @@ final class ReplayLedger implements Witness {
     @Override
     public void saw(String what, Object subject, long a, long b) {
         switch (subject) {
-            case ObservedCoordinator<?> it -> watch(it.partition().name().topic(), it.partition().name(), it, a, b);
-            case ObservedShare it -> watch("a queue", it.key(), it, a, b);
+            case ObservedCoordinator<?> it -> watchCoordinator(it, b);
+            case ObservedShare it -> watchQueue(it, a, b);
             case ObservedCatalog it -> watch("the tier", it.live(), it, a, b);
             case Runtime<?> it -> watch("the controller", "", it, a, b);
             case Partition it when what.equals("leads") || what.equals("follows") -> watch("producers", it, it, a, b);
             case null, default -> { }
         }
+    }
+
+    /// A broker whose metadata is behind may begin to lead after its successor. Queues follow the successor.
+    private void watchCoordinator(ObservedCoordinator<?> coordinator, long leaderEpoch) {
+        Partition partition = coordinator.partition();
+        var log = new LogId(partition.topicId(), partition.name().partition());
+        if (coordinatorEpochs.merge(log, leaderEpoch, Math::max) > leaderEpoch) return;
+        watch(partition.name().topic(), partition.name(), coordinator, 0, 0);
+    }
+
+    /// A write that has failed may still arrive. Until the next leader epoch fences it, the store can be ahead.
+    private void watchQueue(ObservedShare queue, long stateEpoch, long leaderEpoch) {
+        Watched before = watched.getOrDefault(QUEUE, Map.of()).get(queue.key());
+        boolean isInDoubt = before != null && before.b == leaderEpoch
+                && ((ObservedShare) before.subject).live().hasUnwrittenChanges();
+        if (!isInDoubt) watch(QUEUE, queue.key(), queue, stateEpoch, leaderEpoch);
     }
 
     private void watch(String kind, Object key, Object subject, long a, long b) {

@@ -1,5 +1,6 @@
 package moldau.state.group.offsets;
 
+import moldau.base.NotReplayed;
 import moldau.wire.Uuid;
 import moldau.wire.record.OffsetCommitValue;
 
@@ -20,6 +21,7 @@ record CommittedOffset(
         String metadata,
         long commitWallMs,
         long expireWallMs,
+        @NotReplayed(value = "Kafka's record for an offset with its own expiry has no topic id.", when = "hasOwnExpiry")
         Uuid topicId,
         long recordOffset) {
 
@@ -33,6 +35,10 @@ record CommittedOffset(
                 value.expireTimestamp(),
                 value.topicId(),
                 recordOffset);
+    }
+
+    boolean hasOwnExpiry() {
+        return expireWallMs >= 0;
     }
 
     OffsetCommitValue value() {

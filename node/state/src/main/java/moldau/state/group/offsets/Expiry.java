@@ -102,12 +102,12 @@ public final class Expiry {
     }
 
     private boolean needsRenewal(CommittedOffset committed, long wallMs) {
-        return committed.expireWallMs() < 0
+        return !committed.hasOwnExpiry()
                 && wallMs - committed.commitWallMs() > limits.retentionMs() / RENEWALS_PER_RETENTION;
     }
 
     private boolean isExpired(Group group, CommittedOffset committed, long wallMs) {
-        if (committed.expireWallMs() >= 0) return wallMs >= committed.expireWallMs();
+        if (committed.hasOwnExpiry()) return wallMs >= committed.expireWallMs();
         long sinceWallMs = committed.commitWallMs();
         if (group instanceof ClassicGroup classic && !isSimple(classic) && classic.isEmpty()) {
             sinceWallMs = Math.max(sinceWallMs, classic.stateSinceWallMs());
