@@ -60,15 +60,12 @@ final class Accounts implements Witness {
         List<String> policies = List.of("compact", "compact", "compact,delete", "delete");
         // Compaction, retention and remote storage would each replace an index that a full disk has left incomplete.
         boolean keepsAll = stage.profile().shape().focus() == Focus.FILLING && chance.below(2) == 0;
-        // A replica or a copy that is behind for longer than that misses markers, as with Apache Kafka.
-        boolean markersAge = stage.profile().shape().brokers() == 1 && !stage.profile().shape().isChanging();
-        long markersKeptMs = stage.profile().shape().focus() == Focus.OLD ? Long.MAX_VALUE : 86_400_000;
         var configs = new ArrayList<>(List.of(
                 config("internal.segment.bytes", 1024 << chance.below(3)),
                 config("cleanup.policy", keepsAll ? "delete" : policies.get(chance.below(policies.size()))),
                 config("retention.bytes", keepsAll ? -1 : 4096 << chance.below(4)),
                 config("min.cleanable.dirty.ratio", 0.0),
-                config("delete.retention.ms", markersAge ? 1000 : markersKeptMs),
+                config("delete.retention.ms", 1000),
                 config("min.insync.replicas", storage.inSyncMin())));
         boolean isTiered = stage.profile().shape().isEverything() && !keepsAll && chance.below(4) > 0;
         if (isTiered) configs.addAll(RemoteStorage.topicConfigs(chance));

@@ -12,16 +12,16 @@ import moldau.wire.Uuid;
 /// What may be done to a cluster so that every loss is a bug: the contract of docs/internals/invariants.md as
 /// a rule. With fsync everything is allowed, everywhere and at any time. Without it
 ///
-/// - processes may end at any time, as long as no machine has lost its page cache;
-/// - one machine may lose its page cache, if no other ended uncleanly before and is not back in
-///   every in-sync set it belongs to, with all that was acknowledged; and until it is back itself no
-///   other may end uncleanly. For nobody can tell a killed process from a machine that lost its
-///   memory: KIP-966 trusts neither, and of two untrusted replicas it may elect the wrong one;
+/// - processes may end at any time;
+/// - one machine may lose its page cache, and the next one when the first is back in every in-sync set it belongs to,
+///   with all that was acknowledged. Otherwise a record could be on no disk at all;
 /// - where there is no third copy, no page cache may be lost.
 ///
-/// A disk may be lost, or be an old one, wherever a machine may lose its page cache without fsync; and with
-/// fsync, too, no other may then end uncleanly until it has all again, nor be in the middle of that. So it is
-/// with one whose bytes rot.
+/// A machine may lose a disk or a segment, get an old disk, or have bytes rot, wherever it may lose its page cache
+/// without fsync.
+///
+/// Elections compare no logs without eligible leader replicas, or beside Apache Kafka. In a run that may come to that,
+/// no process ends uncleanly while another machine lacks records, because the controller cannot tell the two apart.
 final class Budget {
     private static final int NOBODY = -1;
 
@@ -46,9 +46,9 @@ final class Budget {
 
     /// Whether a process may end without having been able to say goodbye; counts as done if so.
     boolean mayEnd(Machine machine) {
-        if (machine.id() == rotten) return false;
+        if (machine.id() == rotten && !comparesLogs()) return false;
         if (isBeyondHarm(machine)) return true;
-        if (!forgetful.isEmpty() && !forgetful.contains(machine.id())) return false;
+        if (!comparesLogs() && !forgetful.isEmpty() && !forgetful.contains(machine.id())) return false;
         untrusted.add(machine.id());
         return true;
     }
@@ -58,10 +58,18 @@ final class Budget {
         if (machine.id() == rotten) return false;
         if (isBeyondHarm(machine)) return true;
         if (stage.profile().storage().replicas() < 3) return false;
-        for (int id : untrusted) if (id != machine.id()) return false;
+        return mayForget(machine);
+    }
+
+    private boolean mayForget(Machine machine) {
+        for (int id : comparesLogs() ? forgetful : untrusted) if (id != machine.id()) return false;
         untrusted.add(machine.id());
         forgetful.add(machine.id());
         return true;
+    }
+
+    boolean comparesLogs() {
+        return !stage.plan().release().isOld() && stage.profile().shape().focus() != Focus.MIGRATING;
     }
 
     /// Whether a machine may lose a disk, under fsync too; counts as done if so. One machine may be lost
@@ -70,15 +78,11 @@ final class Budget {
         if (machine.id() == rotten) return false;
         if (!machine.isBroker() || stage.profile().storage().replicas() < 3) return false;
         settle();
-        for (int id : untrusted) if (id != machine.id()) return false;
-        untrusted.add(machine.id());
-        forgetful.add(machine.id());
-        return true;
+        return mayForget(machine);
     }
 
     /// Whether something of what a machine holds may rot: all others have it, under fsync, too. Counts as done if
-    /// so, until it is [#mended]. Until then the machine may not end: what a start cuts off may have been
-    /// acknowledged.
+    /// so, until it is [#mended].
     boolean mayRot(Machine machine) {
         settle();
         ClusterImage image = cluster.image();

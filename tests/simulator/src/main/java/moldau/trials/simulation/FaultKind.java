@@ -79,6 +79,12 @@ public enum FaultKind {
     LITTER("F45", 1, On.MACHINE),
     /// Bytes of a log are not what was written, see [Rot]. Drawn apart, in some seeds of several brokers.
     ROT("F31", 1, On.MACHINE),
+    /// A segment is deleted or cut short. This and the next two are drawn apart, see [FileHarm].
+    LOSE_SEGMENT("F110", 3, On.MACHINE),
+    /// Transaction indexes and snapshots of producers are deleted, cut short, or have a bit flipped.
+    SPOIL_INDEXES("F111", 3, On.MACHINE),
+    /// A bit flips in the committed part of the metadata log.
+    SPOIL_METADATA("F112", 1, On.MACHINE),
     /// A broker is asked for more than it can send, see [Flood]. Drawn apart, in some seeds.
     FLOOD("F64", 1, On.CLUSTER),
     /// A member of the group does not poll for longer than `max.poll.interval.ms`.
@@ -154,6 +160,9 @@ public enum FaultKind {
     static final List<FaultKind> LIMPS =
             List.of(DELAY, ISOLATE_ONE_WAY, CUT_FROM_BROKERS, HANG_LOOP, LIMP_LOOP, LIMP_DISK);
 
+    /// What befalls single files, in a third of the seeds, with draws of its own.
+    static final List<FaultKind> OF_FILES = List.of(LOSE_SEGMENT, SPOIL_INDEXES, SPOIL_METADATA);
+
     /// What operators do to the topic they tend, in [Profile.Shape#isTended] clusters, with draws of its own.
     static final List<FaultKind> TENDING = List.of(DELETE_RECORDS, TUNE, GROW, REPLICATE, ELECT, RENEW, ADJUST);
 
@@ -188,7 +197,7 @@ public enum FaultKind {
     boolean isDrawnApart() {
         return APART.contains(this) || CHANGES.contains(this) || SICKNESSES.contains(this)
                 || STRAINS.contains(this) || TENDING.contains(this) || OF_SERVICES.contains(this)
-                || LIMPS.contains(this);
+                || LIMPS.contains(this) || OF_FILES.contains(this);
     }
 
     On on() {

@@ -21,6 +21,7 @@ final class Harm {
     private final HostHarm hosts;
     private final LifeHarm lives;
     private final DiskHarm disks;
+    private final FileHarm files;
     private final LimpHarm limps;
     private final Flood flood;
     private final Operators operators;
@@ -41,6 +42,7 @@ final class Harm {
         this.hosts = new HostHarm(aftermath);
         this.lives = new LifeHarm(stage, cluster, budget, aftermath, operators.operator());
         this.disks = new DiskHarm(stage, budget, aftermath);
+        this.files = new FileHarm(stage, budget, aftermath);
         this.limps = new LimpHarm(stage, cluster, aftermath);
         this.flood = new Flood(stage);
         this.ambush = new Ambush(universe, lives::strike);
@@ -90,6 +92,9 @@ final class Harm {
             case AMBUSH -> ambush.lie(fault, machine);
             case DELAY, ISOLATE_ONE_WAY, CUT_FROM_BROKERS, HANG_LOOP, LIMP_LOOP, LIMP_DISK ->
                     limps.happen(fault, machine);
+            case LOSE_SEGMENT, SPOIL_INDEXES, SPOIL_METADATA -> {
+                return files.happen(fault, machine);
+            }
             case CUT_POWER, STOP, RETIRE, CRASH_LOOP -> {
                 return lives.happen(fault, machine);
             }
@@ -154,7 +159,7 @@ final class Harm {
 
     /// What nobody has mended; empty if nothing.
     String whatIsRotten() {
-        return disks.whatIsRotten();
+        return disks.whatIsRotten() + files.whatIsLost();
     }
 
     /// Nothing is broken any more, and nothing will be.

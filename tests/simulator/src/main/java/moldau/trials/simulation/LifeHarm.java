@@ -1,5 +1,7 @@
 package moldau.trials.simulation;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import moldau.base.sim.Chance;
 
 /// Ends processes and machines, one way or another, and starts them again.
@@ -86,9 +88,14 @@ final class LifeHarm {
 
     /// @return false if the budget does not allow it
     boolean cutPowerEverywhere(Fault fault) {
-        if (!budget.mayLoseAllCaches()) return false;
-        for (Machine each : cluster.machines()) {
-            each.cutPower();
+        boolean losesAll = budget.mayLoseAllCaches();
+        if (!losesAll && !budget.comparesLogs()) return false;
+        var machines = new ArrayList<>(cluster.machines());
+        if (!losesAll) Collections.rotate(machines, fault.victim());
+        for (Machine each : machines) {
+            // Those that must keep their records happen to have written their page cache out in time.
+            if (losesAll || budget.mayLoseCache(each)) each.cutPower();
+            else if (budget.mayEnd(each)) each.end();
             aftermath.after(fault, each::revive);
         }
         return true;

@@ -29,6 +29,7 @@ public record Plan(long seed, Profile profile, List<Fault> faults, long untilNan
         faults.addAll(Fault.limps(seed, untilNanos));
         faults.addAll(Fault.retirements(seed, profile, untilNanos));
         faults.addAll(Fault.rots(seed, profile, untilNanos));
+        faults.addAll(Fault.fileLosses(seed, profile.troubles(), untilNanos));
         faults.addAll(Fault.floods(seed, profile.troubles(), untilNanos));
         faults.addAll(Fault.upgrades(seed, profile, untilNanos));
         faults.addAll(Fault.votings(seed, profile, untilNanos));

@@ -204,6 +204,10 @@ final class Remains {
             verdict.check(maybeGone, "I19", of + " lacks record " + each.record + " of " + partition
                     + ", acknowledged at offset " + each.offset + " and deleted by nobody; its log ends at "
                     + log.length);
+            long lastOfKey = last.getOrDefault(each.key, Long.MAX_VALUE);
+            verdict.check(each.offset < startMax || lastOfKey > each.offset, "I8", of + " has the value of key "
+                    + each.key + " of " + partition + " at offset " + lastOfKey + ", and not what replaced or erased it"
+                    + " at offset " + each.offset);
             if (each.offset < startMax || isDeleted(each)) continue;
             verdict.check(last.getOrDefault(each.key, -1L) > each.offset, "I8", of + " has no value of key "
                     + each.key + " of " + partition + " any more, the one at offset " + each.offset

@@ -166,7 +166,7 @@ final class ReplayLedger implements Witness {
     private void checkProducers(String kind, Machine machine, Partition partition) {
         Log live = partition.log();
         LogFiles files = read(machine, partition);
-        if (whole(files, live) == null) return;
+        if (whole(files, live) == null || live.losses().firstGap() != null) return;
         Log replayed = Replays.log(live, files, partition.shard().wallMs());
         String where = partition + " on " + machine;
         // In the wild shapes producers expire by the clock, and a replay brings them back until the next check.
