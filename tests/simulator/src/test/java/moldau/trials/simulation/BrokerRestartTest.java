@@ -114,6 +114,8 @@ class BrokerRestartTest extends OneBrokerFixture {
                 .withTopics(List.of(CreateTopicsRequest.Topic.DEFAULT.withName(TOPIC)
                         .withNumPartitions(1).withReplicationFactor((short) 1)))
                 .withTimeoutMs(10_000));
+        // The controller's response can overtake the metadata, and the producer asks for it only once.
+        await(() -> broker.image().topic(TOPIC) != null && broker.appliedEnd() >= broker.imageEnd());
     }
 
     private void send() {
