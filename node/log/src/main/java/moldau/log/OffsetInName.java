@@ -14,11 +14,17 @@ final class OffsetInName {
     static final long NONE = -1;
 
     private final String prefix;
+    private final String suffix;
     private final Pattern name;
 
     OffsetInName(String prefix) {
+        this(prefix, "");
+    }
+
+    OffsetInName(String prefix, String suffix) {
         this.prefix = prefix;
-        this.name = Pattern.compile(Pattern.quote(prefix) + "\\d{1,18}");
+        this.suffix = suffix;
+        this.name = Pattern.compile(Pattern.quote(prefix) + "\\d{1,18}" + Pattern.quote(suffix));
     }
 
     /// @return [#NONE] if the directory has no such file
@@ -29,7 +35,8 @@ final class OffsetInName {
     /// As above, for a caller that has the names of the directory's files.
     long read(Collection<String> names) {
         return names.stream().filter(this::matches)
-                .mapToLong(each -> Long.parseLong(each.substring(prefix.length()))).max().orElse(NONE);
+                .mapToLong(each -> Long.parseLong(each.substring(prefix.length(), each.length() - suffix.length())))
+                .max().orElse(NONE);
     }
 
     /// An earlier file is renamed, so that a crash leaves one of the two offsets.
@@ -37,7 +44,7 @@ final class OffsetInName {
     /// @return false if the file system has no room even for the name
     boolean write(Disk disk, Path directory, long offset) {
         assert offset >= 0 : offset;
-        Path wanted = directory.child(prefix + offset);
+        Path wanted = directory.child(prefix + offset + suffix);
         List<Path> earlier = files(disk, directory);
         try {
             if (earlier.isEmpty()) disk.open(wanted, Disk.Mode.CREATE).close();
@@ -57,7 +64,7 @@ final class OffsetInName {
         return disk.list(directory).stream().filter(each -> matches(each.name())).toList();
     }
 
-    private boolean matches(String file) {
+    boolean matches(String file) {
         return file.startsWith(prefix) && name.matcher(file).matches();
     }
 }

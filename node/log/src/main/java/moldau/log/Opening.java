@@ -144,7 +144,7 @@ final class Opening {
             boolean leftover = name.endsWith(SegmentFiles.DELETED)
                 || name.endsWith(SegmentFiles.CLEANED)
                 || name.endsWith(SmallFile.TEMPORARY);
-            if (leftover && !seals.found(name)) delete(name);
+            if (leftover && !seals.found(name) && !Purges.FILE.matches(name)) delete(name);
         }
     }
 

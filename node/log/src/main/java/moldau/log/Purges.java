@@ -7,7 +7,8 @@ import java.util.Collection;
 /// A copy that ends below [#endOffset] may hold a value whose tombstone it will never get, or a transaction whose
 /// marker it will never get. It may go on only if it began empty, and the [#count] has not changed since.
 public final class Purges {
-    private static final OffsetInName FILE = new OffsetInName("moldau-purged-");
+    /// As with a [Seal], the suffix makes a broker delete the file if it would not keep it up to date.
+    static final OffsetInName FILE = new OffsetInName("moldau-purged-", SegmentFiles.DELETED);
 
     private final Log log;
     private long endOffset;

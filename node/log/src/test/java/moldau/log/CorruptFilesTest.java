@@ -152,6 +152,18 @@ final class CorruptFilesTest {
     }
 
     @Test
+    void whatAnotherBrokerHasCompactedMayLackAnyTombstone() {
+        for (int i = 0; i < 4; i++) put(Head.DEFAULT, "account", "" + i);
+        closeSegment();
+        compact();
+        Written.close(log);
+        var hints = new OpeningHints(true, 4, 0, 4, 4, NOW);
+        assertEquals(0, Written.reopened(disk, COMPACTED, hints).purges().endOffset());
+        for (Path each : disk.list(log.directory())) if (each.name().endsWith(SegmentFiles.DELETED)) disk.delete(each);
+        assertEquals(4, Written.reopened(disk, COMPACTED, hints).purges().endOffset());
+    }
+
+    @Test
     void aRecoveryKeepsWhatFollowsAFlushedSegmentThatIsMissing() {
         for (int i = 0; i < 3; i++) {
             Written.append(log, "" + i);
