@@ -152,7 +152,7 @@ class RowsTest {
                         .currentLeader(it.currentLeader()).snapshotId(it.snapshotId())
                         .abortedTransactions(it.abortedTransactions())
                         .preferredReadReplica(it.preferredReadReplica()).records(it.records())
-                        .add();
+                        .logState(it.logState()).add();
             }
         }
     }
