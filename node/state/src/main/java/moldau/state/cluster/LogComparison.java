@@ -29,7 +29,8 @@ public final class LogComparison {
 
     /// A broker that runs and has not reported is still recovering its log, which is worth a longer wait.
     private static final int RECOVERY_WAIT_TIMES = 10;
-    /// A topic with unclean elections prefers to be available, so it hardly waits for a broker that is down.
+    /// A topic with unclean elections prefers to be available, so it hardly waits for a broker that is down. It waits a
+    /// little, because a broker that has restarted can register only after its old session has ended.
     private static final long UNCLEAN_WAIT_MS_MAX = 5_000;
     /// Shorter waits are part of every restart, and are not worth a warning.
     private static final long QUIET_MS = 3_000;
@@ -207,8 +208,6 @@ public final class LogComparison {
             BrokerImage broker = scene.image().broker(id);
             if (broker == null) return 0;
             if (!isUnclean) return electable.has(id) ? RECOVERY_WAIT_TIMES * waitMs : waitMs;
-            // It is the failure of these that has left the partition without a leader.
-            if (partition.complete().has(id)) return 0;
             boolean runs = scene.isOnline(partition, id) && leases.isAlive(id, broker.epoch(), nowMs);
             return runs ? waitMs : Math.min(waitMs, UNCLEAN_WAIT_MS_MAX);
         }
