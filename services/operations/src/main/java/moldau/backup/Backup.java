@@ -375,7 +375,7 @@ public final class Backup {
                 : earlier.toBuildOn(topicId, name, admin.links().wallMs(), source.compaction());
         String stem = BackupStore.recordFolder(id) + source.number + "-" + name.partition() + "-"
                 + (round == 1 ? "" : round + "-");
-        var backup = new PartitionBackup(store, admin, name, source.topic.topicId(), notes,
+        var backup = new PartitionBackup(store, admin, name, source.topic.topicId(), notes, startedMs,
                 part -> checkpoint.reached(topicId, name, part));
         long start = cut.starts().get(name);
         long end = cut.ends().get(name);

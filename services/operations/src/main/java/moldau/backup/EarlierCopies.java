@@ -110,8 +110,8 @@ final class EarlierCopies {
         return wrong == null ? before : null;
     }
 
-    /// Compaction may have removed tombstones and markers that no backup has seen, so deleted keys would live on. And a
-    /// copy that only grows would keep for ever the values that the topic has a deadline to remove.
+    /// A copy that only grows would keep for ever the values that the topic has removed. Whether it has missed a
+    /// tombstone is for [PartitionBackup] to find out.
     private static boolean isCurrent(Partition copy, long copiedMs, long wallMs, Compaction compaction) {
         return compaction == null || wallMs - copiedMs < compaction.tombstoneMs / 2
                 && wallMs - copy.fullMs() < Math.max(compaction.lagMsMax, compaction.tombstoneMs)

@@ -16,6 +16,7 @@ import moldau.wire.Errors;
 import moldau.wire.Uuid;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
+import moldau.wire.inventory.MissedDeletions;
 import moldau.wire.message.OffsetForLeaderEpochRequest;
 import moldau.wire.message.OffsetForLeaderEpochResponse;
 
@@ -26,12 +27,14 @@ final class PartitionBackup {
     private static final int SMALL_FILE_BYTES = 1 << 20;
     /// A backup that is slower than the compaction must end all the same.
     private static final int EXTENSIONS_MAX = 10;
+    private static final int FRESH_STARTS_MAX = 3;
 
     private final BackupStore store;
     private final Admin admin;
     private final StoredBatches log;
     private final PartitionLeader leader;
     private final TopicPartition name;
+    private final long backupMs;
     private final Consumer<String> notes;
     private final Consumer<Partition> progress;
     private final List<RecordFile> files = new ArrayList<>();
@@ -43,10 +46,17 @@ final class PartitionBackup {
     private int lastEpoch = -1;
     /// The high watermark of the last fetch that showed compaction. What replaced the removed records lies below it.
     private long replacedBelow;
+    private final MissedDeletions deletions = new MissedDeletions();
+    /// Whether the copy holds records whose tombstone or marker it may never get. It then begins again.
+    private boolean isSpoiled;
+    private boolean hasUnexplainedGap;
+    private int freshStarts;
 
+    /// @param backupMs when the backup began
     /// @param progress gets the copy so far whenever a file is full
     PartitionBackup(BackupStore store, Admin admin, TopicPartition name, Uuid topicId, Consumer<String> notes,
-            Consumer<Partition> progress) {
+            long backupMs, Consumer<Partition> progress) {
+        this.backupMs = backupMs;
         this.store = store;
         this.admin = admin;
         this.log = new StoredBatches(admin, name, topicId);
@@ -75,9 +85,27 @@ final class PartitionBackup {
             if (position < end && !takeOverSmallFile(writer)) return copy(stem, null, first, end, isCompacted);
             if (isCompacted) end = fetchAllKeys(end, writer);
             else fetchUpTo(end, writer);
+            // Where the broker does not tell what it has removed, any missing record may have been a tombstone.
+            isSpoiled |= isCompacted && hasUnexplainedGap && continued != null && continued.fullMs() < backupMs;
+            if (isSpoiled) {
+                discard(writer);
+                return copy(stem + "again-", null, start, leastEnd, isCompacted);
+            }
             assert position >= end && end >= leastEnd : name + " is at " + position + " of " + end + ", " + leastEnd;
             return copied(end, writer);
         }
+    }
+
+    private void discard(RecordFileWriter writer) {
+        writer.close();
+        writer.finish().forEach(each -> store.delete(each.key()));
+        if (++freshStarts > FRESH_STARTS_MAX) {
+            throw BackupFailure.refused("compaction keeps removing tombstones of " + name + " before they are copied."
+                    + " Raise its delete.retention.ms");
+        }
+        files.clear();
+        isSpoiled = false;
+        replacedBelow = 0;
     }
 
     private Partition copied(long end, RecordFileWriter writer) {
@@ -147,14 +175,14 @@ final class PartitionBackup {
             end = replacedBelow;
             fetchUpTo(end, writer);
         }
-        if (replacedBelow > end) {
+        if (replacedBelow > end && !isSpoiled) {
             notes.accept("The backup of " + name + " may lack keys, because compaction kept overtaking it.");
         }
         return end;
     }
 
     private void fetchUpTo(long end, RecordFileWriter writer) {
-        while (position < end) {
+        while (position < end && !isSpoiled) {
             long before = position;
             try {
                 take(log.fetch(position), end, writer);
@@ -162,7 +190,7 @@ final class PartitionBackup {
                 if (e.code() != Errors.OFFSET_OUT_OF_RANGE) throw e;
                 skipDeleted();
             }
-            assert position > before : name + " stays at " + position;
+            assert position > before || isSpoiled : name + " stays at " + position;
         }
     }
 
@@ -178,6 +206,10 @@ final class PartitionBackup {
     }
 
     private void take(StoredBatches.Fetched answer, long end, RecordFileWriter writer) {
+        if (position == start) deletions.forgive(answer.logState());
+        MissedDeletions.Verdict missed = deletions.check(answer.logState(), position);
+        isSpoiled = missed == MissedDeletions.Verdict.SOME;
+        if (isSpoiled) return;
         ByteBuffer records = answer.bytes();
         Batches batches = answer.batches();
         int from = -1;
@@ -188,6 +220,7 @@ final class PartitionBackup {
             if (batch.lastOffset() < position) continue;
             if (batch.baseOffset() > position || batch.recordCount() <= batch.lastOffsetDelta()) {
                 replacedBelow = Math.max(replacedBelow, answer.highWatermark());
+                hasUnexplainedGap |= missed == MissedDeletions.Verdict.UNKNOWN;
             }
             if (batch.lastOffset() >= end) {
                 // Compaction has removed all between here and the end.

@@ -30,7 +30,12 @@ public final class StoredBatches {
 
     /// @param bytes batches in order. The first may begin before the offset that was asked for, and the last may be cut
     ///     off.
-    public record Fetched(ByteBuffer bytes, long highWatermark) {
+    /// @param logState how far the log is compacted, if the broker is Moldau's
+    public record Fetched(ByteBuffer bytes, long highWatermark, FetchResponse.LogState logState) {
+        public Fetched(ByteBuffer bytes, long highWatermark) {
+            this(bytes, highWatermark, FetchResponse.LogState.DEFAULT);
+        }
+
         public Batches batches() {
             return new Batches().over(bytes);
         }
@@ -79,6 +84,7 @@ public final class StoredBatches {
         var wanted = FetchRequest.Partition.DEFAULT.withPartition(partition.partition()).withFetchOffset(offset)
                 .withPartitionMaxBytes(FETCH_BYTES);
         var request = FetchRequest.DEFAULT.withMaxWaitMs(waitMs).withMinBytes(1).withMaxBytes(FETCH_BYTES)
+                .withWantsLogState(true)
                 .withTopics(List.of(new FetchRequest.Topic(partition.topic(), topicId, List.of(wanted))));
         short versionMax = topicId.equals(Uuid.ZERO) ? BY_NAME : Short.MAX_VALUE;
         var response = (FetchResponse) links.await(links.ask(at, request, versionMax, timeoutMs));
@@ -87,7 +93,8 @@ public final class StoredBatches {
         FetchResponse.Partition found = response.responses().stream().flatMap(each -> each.partitions().stream())
                 .findFirst().orElseThrow(() -> withheld(offset));
         Refused.check(found.errorCode(), "partition " + partition, null);
-        return new Fetched(found.records() == null ? ByteBuffer.allocate(0) : found.records(), found.highWatermark());
+        return new Fetched(found.records() == null ? ByteBuffer.allocate(0) : found.records(), found.highWatermark(),
+                found.logState());
     }
 
     /// Gives the batches that hold the offsets in `[from, end)` one by one, and then null. Each batch is valid until

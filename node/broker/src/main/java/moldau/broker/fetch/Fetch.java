@@ -211,7 +211,8 @@ public final class Fetch {
     private Reading.Reader reader(Request request, FetchRequest body, int follower) {
         boolean mayAskFollowers = follower < 0 && request.version() >= FOLLOWER_READS;
         boolean choose = mayAskFollowers && (choice.chooser() != null || choice.byRack() && !body.rackId().isEmpty());
-        return new Reading.Reader(follower, body.replicaState().replicaEpoch(), mayAskFollowers,
+        int replica = follower < 0 && body.wantsLogState() ? LogStates.COPYING_CONSUMER : follower;
+        return new Reading.Reader(replica, body.replicaState().replicaEpoch(), mayAskFollowers,
                 choice.sendsToFollowers(),
                 choose ? new Nearby(choice.self(), body.rackId(), choice.chooser(), request) : null,
                 follower < 0 ? request.readable() : null, body.maxWaitMs());

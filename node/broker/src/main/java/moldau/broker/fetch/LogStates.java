@@ -10,15 +10,26 @@ public final class LogStates {
     /// The replica id of a reader that is served as a consumer, and gets the state too.
     public static final int INSPECTING_REPLICA = -2;
 
+    /// Stands for a consumer that has asked for the state: a backup or a mirror.
+    static final int COPYING_CONSUMER = Integer.MIN_VALUE;
+
     private LogStates() {}
 
     /// @return null if there is nothing to tell
     static FetchResponse.LogState of(Log log, int replica, long fetchOffset) {
+        if (replica == COPYING_CONSUMER) return ofCompaction(log);
         if (replica < 0 && replica != INSPECTING_REPLICA) return null;
         long resumesAt = fetchOffset >= 0 && fetchOffset < log.earliestOffset() ? log.earliestOffset() : 0;
         if (log.losses().gapAt(fetchOffset) instanceof Gap gap) resumesAt = gap.endOffset();
         boolean hasGap = log.losses().firstGap() != null;
         if (log.purges().endOffset() == 0 && !hasGap && resumesAt == 0) return null;
-        return new FetchResponse.LogState(log.purges().endOffset(), log.purges().count(), hasGap, resumesAt);
+        return new FetchResponse.LogState(
+                log.purges().endOffset(), log.purges().count(), hasGap, resumesAt, log.cleanEnd());
+    }
+
+    /// Nothing notes what the compaction of remote segments removes, so a tiered log tells nothing.
+    private static FetchResponse.LogState ofCompaction(Log log) {
+        if (log.settings().tiering().isOn() || !log.settings().compacts() && log.purges().endOffset() == 0) return null;
+        return new FetchResponse.LogState(log.purges().endOffset(), log.purges().count(), false, 0, log.cleanEnd());
     }
 }

@@ -15,6 +15,7 @@ import moldau.wire.Errors;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
 import moldau.wire.batch.ProducerReset;
+import moldau.wire.inventory.MissedDeletions;
 import moldau.wire.message.FetchRequest;
 import moldau.wire.message.FetchResponse;
 import moldau.wire.mirror.MirrorDefinition;
@@ -54,6 +55,9 @@ final class MirroredPartition {
     private int agreedEpoch = -1;
     /// Null until the source first answers.
     private TombstoneGuard tombstones;
+    private final MissedDeletions deletions = new MissedDeletions();
+    /// Whether this leader has seen the log empty, so that [#deletions] knows the whole copy.
+    private boolean hasBegunEmpty;
     private final long ledSinceMs;
     /// Whether the source may have another log by now, and whether the last request was to compare the [LastBatch].
     private boolean isInDoubt = true;
@@ -180,14 +184,14 @@ final class MirroredPartition {
         }
         lag.heard(row.highWatermark(), nowMs());
         ByteBuffer records = row.records() == null ? ByteBuffer.allocate(0) : row.records();
-        watchTombstones();
+        watchTombstones(row.logState());
         try {
             if (recounts()) {
                 recounted(tombstones.recount(records));
                 return -1;
             }
             if (compares && !continuesThisLog(records)) return -1;
-            int epoch = records.hasRemaining() ? append(records, row.logStartOffset()) : copied();
+            int epoch = records.hasRemaining() ? append(records, row.logStartOffset(), row.logState()) : copied();
             if (state == State.COPYING && isCurrent()) followStart(row.logStartOffset());
             return epoch;
         } catch (Malformed wrong) {
@@ -196,12 +200,14 @@ final class MirroredPartition {
         }
     }
 
-    private void watchTombstones() {
+    private void watchTombstones(FetchResponse.LogState source) {
         Log log = partition.log();
         if (tombstones == null) {
             tombstones = new TombstoneGuard(partition.mirror().sinceMs(), log.newestTimestamp(), ledSinceMs);
         }
         if (log.endOffset() == log.earliestOffset()) {
+            hasBegunEmpty = true;
+            deletions.forgive(source);
             tombstones.begins(log.endOffset(), lag.sourceEnd(), partition.shard().wallMs());
         }
         noteRetention();
@@ -227,7 +233,7 @@ final class MirroredPartition {
         return !isInDoubt;
     }
 
-    private int append(ByteBuffer records, long sourceStart) {
+    private int append(ByteBuffer records, long sourceStart, FetchResponse.LogState source) {
         assert probe == null : partition + " appends while it looks for the end of what both logs have";
         Log log = partition.log();
         long end = log.endOffset();
@@ -250,7 +256,7 @@ final class MirroredPartition {
             waits(EPOCH_TOO_LOW);
             return epoch;
         }
-        if (!hasAllTombstones(isCompacted)) return -1;
+        if (!hasAllTombstones(source, isCompacted)) return -1;
         if (hasReset && !mayReset(records, sourceStart)) return -1;
         int bytes = records.remaining();
         Appended outcome = partition.appendForeign(records.duplicate());
@@ -285,7 +291,27 @@ final class MirroredPartition {
         return -1;
     }
 
-    private boolean hasAllTombstones(boolean isCompacted) {
+    /// Times decide only where the source cannot tell.
+    private boolean hasAllTombstones(FetchResponse.LogState source, boolean isCompacted) {
+        Log log = partition.log();
+        return switch (deletions.check(source, log.endOffset())) {
+            case NONE -> true;
+            // A transaction that is open here needs its marker, even if the source has replaced all its records.
+            case HARMLESS -> log.producers().withOpenRecordsFrom(log.earliestOffset()).isEmpty()
+                    || isInTime(isCompacted);
+            case UNKNOWN -> isInTime(isCompacted);
+            case SOME -> {
+                // A leader that takes over a first copy does not know how far the source was compacted at its start.
+                boolean mayBeHarmless = !hasBegunEmpty && source.purgedEnd() <= partition.mirror().firstEnd(index());
+                if (mayBeHarmless) yield isInTime(isCompacted);
+                boolean isAccepted = acceptsMissedTombstones();
+                if (isAccepted) deletions.forgive(source);
+                yield isAccepted;
+            }
+        };
+    }
+
+    private boolean isInTime(boolean isCompacted) {
         return !isCompacted || tombstones.allowsGap(lag.sourceEnd(), partition.shard().wallMs())
                 || acceptsMissedTombstones();
     }

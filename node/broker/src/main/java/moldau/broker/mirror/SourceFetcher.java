@@ -205,7 +205,7 @@ final class SourceFetcher {
             }
             busy.add(broker);
             var request = FetchRequest.DEFAULT.withMaxWaitMs(isAnyHeld ? HELD_MS : WAIT_MS).withMinBytes(1)
-                    .withMaxBytes(bytes).withTopics(topics);
+                    .withMaxBytes(bytes).withTopics(topics).withWantsLogState(true);
             link.ask(request, hasIds ? Short.MAX_VALUE : IDS_SINCE - 1, ANSWER_MS, this);
         }
 

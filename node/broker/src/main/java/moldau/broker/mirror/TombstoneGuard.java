@@ -4,7 +4,8 @@ import java.nio.ByteBuffer;
 import moldau.wire.batch.Batch;
 import moldau.wire.batch.Batches;
 
-/// Tells whether the copy of a compacted partition may have missed a tombstone or a transaction marker.
+/// Tells whether the copy of a compacted partition may have missed a tombstone or a transaction marker, where
+/// the source does not say so itself.
 ///
 /// Compaction removes either `delete.retention.ms` after it was written at the earliest. A mirror that was behind for
 /// longer may hold a record whose end it will never see. The time is that of this leader's clock. Only what happened

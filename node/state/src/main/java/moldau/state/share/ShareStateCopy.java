@@ -42,8 +42,7 @@ public final class ShareStateCopy {
                 throw new Malformed("finished records among offsets " + each.first() + " to " + each.last());
             }
             if (each.first() >= end) continue;
-            unfinished.add(new StateBatch(
-                    each.first(), Math.min(each.last(), end - 1), each.state(), each.deliveries()));
+            unfinished.add(each.over(each.first(), Math.min(each.last(), end - 1)));
         }
         finished.removeFrom(end);
         return new ShareProgress(start, ShareProgress.UNKNOWN, unfinished, finished).withFinishedInBitmap();

@@ -327,6 +327,22 @@ class MirrorMovesTest {
         awaitStop("delete.retention.ms");
     }
 
+    @Test
+    void aNewLeaderLearnsOfAMissedTombstoneFromTheSource() {
+        west.create(ORDERS.topic(), 1, Map.of("cleanup.policy", "compact"));
+        west.write(ORDERS, "ann", "personal data");
+        east.createMirror(west.site, AT_ONCE);
+        awaitCopy();
+        east.site.host(1).kill();
+
+        west.tryToAlter(ConfigResource.topic(ORDERS.topic()), COMPACTED);
+        eraseAtSource("ann");
+        west.tryToAlter(ConfigResource.topic(ORDERS.topic()), Map.of("delete.retention.ms", "86400000"));
+        universe.after(1, () -> east.site.start(1));
+
+        awaitStop("delete.retention.ms");
+    }
+
     /// Each record is later than the one before, so that segments roll whatever their first timestamp is.
     private void eraseAtSource(String key) {
         west.write(ORDERS, key, null);
@@ -348,7 +364,6 @@ class MirrorMovesTest {
 
         east.createMirror(west.site, Map.of(MirrorDefinition.THROTTLE, "2000"));
 
-        east.until("the recount", () -> east.has(ORDERS, each -> each.reason().contains("read once more")));
         awaitCopy();
         assertEquals(west.read(ORDERS, false).headMap(40L), east.read(ORDERS, false).headMap(40L));
     }

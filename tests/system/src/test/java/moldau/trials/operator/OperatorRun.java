@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /// One seed of the random operator.
 ///
@@ -36,9 +37,18 @@ final class OperatorRun {
     /// @return the fingerprint of all that happened
     /// @throws AssertionError with the seed, and with all commands and their output
     static long run(long seed, Path files, Map<String, Integer> reached) {
-        var at = new Workplace(seed, files, reached);
+        return run(new Workplace(seed, files, reached), at -> new OperatorRun(at).run());
+    }
+
+    /// As [#run(long, Path, Map)], for the seed's [ApplicationRun].
+    static long runApplication(long seed, Path files, Map<String, Integer> reached) {
+        return run(new Workplace(seed, files, reached), at -> new ApplicationRun(at).run());
+    }
+
+    private static long run(Workplace at, Consumer<Workplace> steps) {
+        long seed = at.universe.seed();
         try {
-            new OperatorRun(at).run();
+            steps.accept(at);
             return at.universe.fingerprint();
         } catch (RuntimeException | AssertionError e) {
             System.out.println("seed " + seed + ":\n" + String.join("\n", at.story));

@@ -22,7 +22,8 @@ class RandomOperatorTest {
     /// So many seeds would prove little if they never got this far.
     private static final List<String> COMMON = List.of("a move was rehearsed", "a mirror was promoted",
             "a promotion was refused", "a mirror was failed over", "a failback continued a topic",
-            "a backup was pruned", "topics were restored", "a topic was undeleted");
+            "a backup was pruned", "topics were restored", "a topic was undeleted",
+            "a backup met an open transaction", "an application was moved");
 
     @TempDir
     Path files;
@@ -45,6 +46,7 @@ class RandomOperatorTest {
         for (long seed = from; seed < from + count && failures.size() < FAILURES_MAX; seed++) {
             try {
                 OperatorRun.run(seed, files, reached);
+                OperatorRun.runApplication(seed, files, reached);
             } catch (AssertionError e) {
                 e.printStackTrace(System.out);
                 failures.add(e.getMessage());
