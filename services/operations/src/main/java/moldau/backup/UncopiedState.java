@@ -18,6 +18,8 @@ import moldau.status.MirrorStatus;
 import moldau.wire.Errors;
 import moldau.wire.inventory.StateKind;
 import moldau.wire.message.DescribeConfigsResponse.Config;
+import moldau.wire.message.DescribeUserScramCredentialsRequest;
+import moldau.wire.message.DescribeUserScramCredentialsResponse;
 import moldau.wire.message.MetadataResponse;
 import moldau.wire.mirror.MirrorDefinition;
 
@@ -75,7 +77,7 @@ public final class UncopiedState {
         return switch (kind) {
             case BROKER_DEFAULTS -> Inventory.own(defaults(), Inventory.OF_ALL_BROKERS).entrySet().stream()
                     .map(Object::toString).toList();
-            case USERS -> admin.users().describe(List.of()).keySet();
+            case USERS -> users();
             case BROKER_SETTINGS -> brokers().entrySet().stream().flatMap(broker -> names(broker.getValue(),
                     it -> it.configSource() == OF_ONE_BROKER).map(it -> it + " of broker " + broker.getKey())).toList();
             case PASSWORDS ->
@@ -91,6 +93,14 @@ public final class UncopiedState {
             case TOPICS, SCHEMAS, GROUPS, GROUP_SETTINGS, QUOTAS, ACLS, SESSIONS, NODES ->
                     throw new IllegalArgumentException("no copy leaves out " + kind);
         };
+    }
+
+    private List<String> users() {
+        // Both null and an empty list ask for all users, but Apache Kafka never sends its refusal of a null.
+        var answer = admin.links().askAny(
+                new DescribeUserScramCredentialsRequest(List.of()), DescribeUserScramCredentialsResponse.class);
+        Refused.check(answer.errorCode(), "users", answer.errorMessage());
+        return answer.results().stream().map(DescribeUserScramCredentialsResponse.User::user).toList();
     }
 
     private static Stream<String> names(List<Config> configs, Predicate<Config> which) {

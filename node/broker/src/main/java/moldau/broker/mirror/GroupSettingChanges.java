@@ -34,8 +34,9 @@ public record GroupSettingChanges(MirrorDefinition mirror, LocalTopics local, Se
         if (answer.errorCode() == Errors.NONE) {
             return answer.configResources().stream().map(each -> each.resourceName()).sorted().toList();
         }
-        notes.notCopied(MirrorFailure.text(answer.errorCode(), "settings of groups that the source hides", null));
-        return List.copyOf(readers);
+        notes.notCopied(MirrorFailure.text(answer.errorCode(),
+                "settings of groups, if there are any. Listing them takes DescribeConfigs on the source", null));
+        return List.of();
     }
 
     public static DescribeConfigsRequest describe(List<String> groups) {

@@ -23,6 +23,7 @@ record GroupSettingsPlan(Admin source, Admin target, MirrorDefinition mirror, Cl
         Set<String> inUse = readers(target, local.names().stream()
                 .filter(each -> local.mirrorOf(each) == null && !topics.contains(each)).collect(Collectors.toSet()));
         var request = GroupSettingChanges.describe(rules.groups(listed));
+        if (request.resources().isEmpty()) return;
         for (var each : source.links().askAny(request, DescribeConfigsResponse.class).results()) {
             Map<String, String> theirs = rules.theirs(each);
             if (theirs != null) compare(rules, each.resourceName(), theirs, inUse.contains(each.resourceName()));
