@@ -118,7 +118,7 @@ class RowsTest {
         return new FetchRequest(rows.clusterId(), rows.replicaId(), rows.replicaState(),
                 rows.maxWaitMs(),
                 rows.minBytes(), rows.maxBytes(), rows.isolationLevel(), rows.sessionId(),
-                rows.sessionEpoch(), topics, forgotten, rows.rackId());
+                rows.sessionEpoch(), topics, forgotten, rows.rackId(), rows.wantsLogState());
     }
 
     @Test
