@@ -4,7 +4,7 @@ import java.util.Map;
 import javax.net.ssl.SSLSocketFactory;
 import moldau.base.fault.WebFault;
 
-/// Single HTTP requests to the addresses that settings name. Every method blocks.
+/// Single HTTP requests to the addresses that settings name. Requests and pauses block.
 public interface Web {
     /// Of a simulated machine, which reaches no server.
     Web NONE = new Web() {
@@ -47,4 +47,9 @@ public interface Web {
     ///
     /// @throws WebFault if the thread is interrupted
     void pause(long ms);
+
+    /// Runs requests that nobody waits for. Where requests take no time, it runs them at once.
+    default void inBackground(Runnable requests) {
+        requests.run();
+    }
 }

@@ -74,6 +74,12 @@ public final class OsWeb implements Web {
         }
     }
 
+    /// The thread inherits the caller's context class loader, by which plug-ins find their classes.
+    @Override
+    public void inBackground(Runnable requests) {
+        Thread.ofPlatform().name("moldau-web").daemon().start(requests);
+    }
+
     @Override
     public void pause(long ms) {
         try {

@@ -68,7 +68,10 @@ public record Credentials(
     /// @param settings say more of some mechanisms
     /// @throws IllegalArgumentException as above
     public static Credentials of(World world, Settings settings, String mechanism, Jaas.Entry entry) {
-        if (mechanism.equals(OAUTHBEARER)) return of(TokenSource.of(world, settings, entry.options()));
+        if (mechanism.equals(OAUTHBEARER)) {
+            TokenSource source = TokenSource.of(world, settings, entry.options());
+            return of(new BackgroundRenewal(source, world.web()::inBackground));
+        }
         boolean isScram = ScramMechanism.of(mechanism) != null;
         if (!isScram && !mechanism.equals("PLAIN") && !mechanism.equals(GSSAPI)) {
             throw new IllegalArgumentException("sasl.mechanism " + mechanism

@@ -14,8 +14,8 @@ import moldau.base.settings.Settings;
 
 /// Where a client of OAUTHBEARER has its tokens from: who issues them, for its id and secret (RFC 6749, section
 /// 4.4, KIP-768), or a file that somebody else keeps fresh. One token serves all connections while it is good.
-public final class TokenSource implements Bearer.Supplier {
-    /// Asked for anew this long before it ends.
+public final class TokenSource implements BackgroundRenewal.Source {
+    /// A token is due for renewal at least this long before it expires.
     private static final long SPARE_MS = 60_000;
     /// Connections that have waited for a failed request share its failure, and do not each repeat all its attempts.
     private static final long FAILURE_KEPT_MS = 100;
@@ -26,15 +26,20 @@ public final class TokenSource implements Bearer.Supplier {
     private final ProviderHttp provider;
     private final Web.Request request;
     private final Map<String, String> extensions = new TreeMap<>();
+    /// The share of a token's lifetime after which it is due for renewal.
+    private final double usedShare;
     private String token = "";
-    private long expiresAtMs;
+    private long staleAtMs = Long.MIN_VALUE;
+    private long expiresAtMs = Long.MIN_VALUE;
     private WebFault failure;
     private long failedAtMs;
 
-    private TokenSource(World world, ProviderHttp provider, Web.Request request, Map<String, String> options) {
+    private TokenSource(
+            World world, Settings settings, ProviderHttp provider, Web.Request request, Map<String, String> options) {
         this.world = world;
         this.provider = provider;
         this.request = request;
+        this.usedShare = settings.get(SecuritySettings.SASL_LOGIN_REFRESH_WINDOW_FACTOR);
         options.forEach((name, value) -> {
             if (name.startsWith(EXTENSION)) extensions.put(name.substring(EXTENSION.length()), value);
         });
@@ -49,7 +54,9 @@ public final class TokenSource implements Bearer.Supplier {
                     "sasl.oauthbearer.token.endpoint.url is missing: set it to the URL that issues tokens");
         }
         Urls.check("sasl.oauthbearer.token.endpoint.url", url);
-        if (Urls.isFile(url)) return new TokenSource(world, null, new Web.Request(url, Map.of(), null), options);
+        if (Urls.isFile(url)) {
+            return new TokenSource(world, settings, null, new Web.Request(url, Map.of(), null), options);
+        }
         var reach = new ProviderOptions(options, world::file);
         var form = new StringBuilder("grant_type=client_credentials");
         String scope = settings.find(SecuritySettings.SASL_OAUTHBEARER_SCOPE).orElse(options.getOrDefault("scope", ""));
@@ -58,7 +65,7 @@ public final class TokenSource implements Bearer.Supplier {
                 form.append('&').append(encoded(name)).append('=').append(encoded(value)));
         var headers = Map.of("Authorization", authorization(settings, options), "Accept", "application/json",
                 "Content-Type", "application/x-www-form-urlencoded");
-        return new TokenSource(world, new ProviderHttp(world.web(), world.clock(), reach, settings),
+        return new TokenSource(world, settings, new ProviderHttp(world.web(), world.clock(), reach, settings),
                 new Web.Request(url, headers, ScramText.utf8(form.toString())), options);
     }
 
@@ -76,8 +83,14 @@ public final class TokenSource implements Bearer.Supplier {
     }
 
     @Override
-    public byte[] firstMessage() {
-        return Bearer.message(token(), extensions);
+    public synchronized BackgroundRenewal.Token fetch() {
+        byte[] message = Bearer.message(token(), extensions);
+        return new BackgroundRenewal.Token(message, staleAtMs, expiresAtMs);
+    }
+
+    @Override
+    public long nowMs() {
+        return world.clock().nowMs();
     }
 
     /// A token that is good for a while or, if the provider fails, the last one until it expires. Blocks.
@@ -86,19 +99,19 @@ public final class TokenSource implements Bearer.Supplier {
     /// @throws moldau.base.fault.DiskFault if the file cannot be read
     /// @throws WebFault if the provider gives none
     public synchronized String token() {
-        if (lasts(SPARE_MS)) return token;
+        if (isValid() && nowMs() < staleAtMs) return token;
         if (provider == null) return Urls.readFile(world, request.url()).strip();
         try {
             renew();
         } catch (Malformed | WebFault none) {
             // Programs end on a failed authentication, so a short outage of the provider must not cause one.
-            if (!lasts(0)) throw none;
+            if (!isValid()) throw none;
         }
         return token;
     }
 
-    private boolean lasts(long ms) {
-        return !token.isEmpty() && world.clock().nowMs() + ms < expiresAtMs;
+    private boolean isValid() {
+        return !token.isEmpty() && nowMs() < expiresAtMs;
     }
 
     private void renew() {
@@ -113,18 +126,19 @@ public final class TokenSource implements Bearer.Supplier {
             case null, default -> 0;
         };
         token = issued;
-        expiresAtMs = Saturating.plus(world.clock().nowMs(), lifetimeMs);
+        expiresAtMs = Saturating.plus(nowMs(), lifetimeMs);
+        staleAtMs = expiresAtMs - Math.max(SPARE_MS, lifetimeMs - (long) (lifetimeMs * usedShare));
     }
 
     private String ask() {
         // No connection waits for retries while there is a token that it can use.
-        if (lasts(0)) return provider.read(request, ProviderHttp.Retry.NEVER);
-        if (failure != null && world.clock().nowMs() - failedAtMs < FAILURE_KEPT_MS) throw failure;
+        if (isValid()) return provider.read(request, ProviderHttp.Retry.NEVER);
+        if (failure != null && nowMs() - failedAtMs < FAILURE_KEPT_MS) throw failure;
         try {
             return provider.read(request, ProviderHttp.Retry.ALWAYS);
         } catch (WebFault e) {
             failure = e;
-            failedAtMs = world.clock().nowMs();
+            failedAtMs = nowMs();
             throw e;
         }
     }

@@ -71,6 +71,26 @@ class TokenSourceTest {
         }
     }
 
+    @Test
+    void aTokenIsDueWhenAFifthOfItsLifetimeIsLeft() throws IOException {
+        HttpServer provider = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        provider.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("{\"access_token\":\"first\",\"expires_in\":3600}".getBytes(UTF_8));
+            exchange.close();
+        });
+        provider.start();
+        String url = "http://127.0.0.1:" + provider.getAddress().getPort() + "/token";
+        System.setProperty(ALLOWED, url);
+        try (var world = new LibraryWorld("test")) {
+            BackgroundRenewal.Token token = TokenSource.of(world, settings(url, false), Map.of()).fetch();
+            assertEquals(720_000, token.expiresAtMs() - token.staleAtMs());
+        } finally {
+            System.clearProperty(ALLOWED);
+            provider.stop(0);
+        }
+    }
+
     private static Settings settings(String url, boolean encodes) {
         return Settings.parse(SecuritySettings.TABLE, Map.of("sasl.oauthbearer.token.endpoint.url", url,
                 "sasl.oauthbearer.client.credentials.client.id", "a:b",

@@ -22,7 +22,7 @@ public final class IgnoredClientSettings {
                     SecuritySettings.SASL_LOGIN_CLASS)
             .and("the client renews Kerberos tickets itself and starts no program",
                     SecuritySettings.SASL_KERBEROS_KINIT_CMD)
-            .and("a token is refreshed when a connection needs one, and not in the background",
+            .and("a token is refreshed when a connection needs one, and not by a timer",
                     SecuritySettings.SASL_LOGIN_REFRESH_BUFFER_SECONDS,
                     SecuritySettings.SASL_LOGIN_REFRESH_MIN_PERIOD_SECONDS,
                     SecuritySettings.SASL_LOGIN_REFRESH_WINDOW_JITTER)

@@ -9,12 +9,13 @@ import moldau.client.common.security.auth.SaslExtensions;
 import moldau.client.common.security.oauthbearer.OAuthBearerLoginModule;
 import moldau.client.common.security.oauthbearer.OAuthBearerToken;
 import moldau.client.common.utils.Time;
+import moldau.wire.sasl.BackgroundRenewal;
 import moldau.wire.sasl.Bearer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Tokens from a program's login callback handler. One serves all connections for most of its life.
-final class HandlerTokens implements Bearer.Supplier {
+final class HandlerTokens implements Bearer.Supplier, BackgroundRenewal.Source {
     private static final Logger LOG = LoggerFactory.getLogger(HandlerTokens.class);
 
     private final AuthenticateCallbackHandler handler;
@@ -31,7 +32,7 @@ final class HandlerTokens implements Bearer.Supplier {
 
     @Override
     public synchronized byte[] firstMessage() {
-        long nowMs = Time.SYSTEM.milliseconds();
+        long nowMs = nowMs();
         if (nowMs < staleAtMs) return message.clone();
         try {
             logIn(nowMs);
@@ -43,9 +44,20 @@ final class HandlerTokens implements Bearer.Supplier {
         return message.clone();
     }
 
+    @Override
+    public synchronized BackgroundRenewal.Token fetch() {
+        byte[] current = firstMessage();
+        return new BackgroundRenewal.Token(current, staleAtMs, expiresAtMs);
+    }
+
+    @Override
+    public long nowMs() {
+        return Time.SYSTEM.milliseconds();
+    }
+
     /// Programs end on a failed authentication, so a short outage of the identity provider must not cause one.
     private void failed(String why) {
-        if (Time.SYSTEM.milliseconds() >= expiresAtMs) throw new Malformed(why);
+        if (nowMs() >= expiresAtMs) throw new Malformed(why);
         LOG.warn("The token could not be renewed, so the current one is used until it expires: {}", why);
     }
 

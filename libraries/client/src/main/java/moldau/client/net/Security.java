@@ -69,7 +69,7 @@ final class Security {
     private Credentials credentials(World world, Settings settings) {
         Credentials ofModule = plugins == null ? null : plugins.credentials(world);
         if (ofModule != null) return ofModule;
-        Bearer.Supplier tokens = plugins == null ? null : plugins.tokens();
+        Bearer.Supplier tokens = plugins == null ? null : plugins.tokens(world);
         return tokens == null ? Credentials.of(world, settings) : Credentials.of(tokens);
     }
 

@@ -29,6 +29,7 @@ import moldau.client.common.security.oauthbearer.OAuthBearerLoginModule;
 import moldau.client.config.ConnectionSettings;
 import moldau.client.config.Given;
 import moldau.wire.ScramMechanism;
+import moldau.wire.sasl.BackgroundRenewal;
 import moldau.wire.sasl.Bearer;
 import moldau.wire.sasl.Credentials;
 import moldau.wire.sasl.Jaas;
@@ -162,7 +163,7 @@ final class SecurityPlugins {
     }
 
     /// Null if no handler is named, or the mechanism is not OAUTHBEARER.
-    Bearer.Supplier tokens() {
+    Bearer.Supplier tokens(World world) {
         if (!settings.get(SecuritySettings.SASL_MECHANISM).equals(Credentials.OAUTHBEARER)) return null;
         var handler = named(SecuritySettings.SASL_LOGIN_CALLBACK_HANDLER_CLASS, AuthenticateCallbackHandler.class);
         if (handler == null) return null;
@@ -172,7 +173,9 @@ final class SecurityPlugins {
         open.add(handler::close);
         handler.configure(values, Credentials.OAUTHBEARER, List.of(new AppConfigurationEntry(
                 entry.module(), AppConfigurationEntry.LoginModuleControlFlag.REQUIRED, entry.options())));
-        return new HandlerTokens(handler, settings.get(SecuritySettings.SASL_LOGIN_REFRESH_WINDOW_FACTOR));
+        var tokens = new HandlerTokens(handler, settings.get(SecuritySettings.SASL_LOGIN_REFRESH_WINDOW_FACTOR));
+        return handler instanceof BackgroundRenewal.Exempt ? tokens
+                : new BackgroundRenewal(tokens, world.web()::inBackground);
     }
 
     /// Kafka's own handler with its own parts does what the engine does without it, which also takes tokens that are

@@ -28,6 +28,7 @@ public final class WithoutEffect {
             "records are written together at the end of the event loop iteration that created them";
     private static final String LOOPS =
             "the event loops do this work, and moldau.loops sets their number";
+    private static final String NO_REFRESH_TIMER = "a node gets a new token when a connection needs one";
     private static final String NO_WARM_UP = "streams groups assign no warm-up tasks";
     private static final String ANY_KEYS = "a keystore can be replaced by one with any other name";
 
@@ -72,7 +73,9 @@ public final class WithoutEffect {
             Map.entry(SecuritySettings.SASL_CLIENT_CALLBACK_HANDLER_CLASS.key(),
                     "nodes log in to each other with the built-in mechanisms"),
             Map.entry(SecuritySettings.SASL_LOGIN_CLASS.key(), NO_PLUG_INS),
-            Map.entry("sasl.login.refresh.", "a node gets a new token when a connection needs one"),
+            Map.entry(SecuritySettings.SASL_LOGIN_REFRESH_BUFFER_SECONDS.key(), NO_REFRESH_TIMER),
+            Map.entry(SecuritySettings.SASL_LOGIN_REFRESH_MIN_PERIOD_SECONDS.key(), NO_REFRESH_TIMER),
+            Map.entry(SecuritySettings.SASL_LOGIN_REFRESH_WINDOW_JITTER.key(), NO_REFRESH_TIMER),
             Map.entry("sasl.oauthbearer.assertion.", "only a plug-in in sasl.oauthbearer.jwt.retriever.class reads it"),
             Map.entry("sasl.oauthbearer.scope.", "a token's subject is used, and its scope is not"),
             Map.entry(SecuritySettings.SASL_KERBEROS_KINIT_CMD.key(),

@@ -56,8 +56,10 @@ public final class OutgoingLogins {
         Jaas.Entry entry = ListenerJaas.read(world::file, own, listener, mechanism).required();
         var client = new HashMap<>(its.given());
         client.put(SecurityKeys.SASL_MECHANISM, mechanism);
-        // A node accepts values here that a client would refuse, and uses none of them.
-        client.keySet().removeIf(key -> key.startsWith("sasl.login.refresh."));
+        // A node accepts values here that a client would refuse, and uses only the factor.
+        String factor = SecurityKeys.SASL_LOGIN_REFRESH_WINDOW_FACTOR;
+        client.keySet().removeIf(key -> key.startsWith("sasl.login.refresh.") && !key.equals(factor));
+        client.computeIfPresent(factor, (_, text) -> Double.toString(Math.clamp(Double.parseDouble(text), 0.5, 1)));
         Settings settings = Settings.parse(SecuritySettings.TABLE, client).orThrow();
         if (mechanism.equals(Credentials.OAUTHBEARER) && plugin(settings, entry) == null) {
             entry = new Jaas.Entry(entry.module(), OidcSettings.providerOptions(its, entry.options()));

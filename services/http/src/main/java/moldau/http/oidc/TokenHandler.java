@@ -9,10 +9,12 @@ import moldau.base.settings.SecuritySettings;
 import moldau.client.common.security.auth.AuthenticateCallbackHandler;
 import moldau.client.common.security.oauthbearer.OAuthBearerToken;
 import moldau.client.common.security.oauthbearer.OAuthBearerTokenCallback;
+import moldau.wire.sasl.BackgroundRenewal;
 import moldau.wire.sasl.Credentials;
 
 /// Gives a Kafka client a person's current access token, so that the client outlives the token it was opened with.
-public abstract class TokenHandler implements AuthenticateCallbackHandler {
+/// It is never asked in the background, because a command that ends during a renewal would lose its refresh token.
+public abstract class TokenHandler implements AuthenticateCallbackHandler, BackgroundRenewal.Exempt {
     /// An access token, which only brokers look into.
     ///
     /// @param lifetimeMs the time at which it expires, as Kafka's interface calls it
