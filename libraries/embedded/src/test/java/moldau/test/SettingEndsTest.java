@@ -27,11 +27,13 @@ import moldau.client.Refused;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.ApiException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// A running node meets the least and the greatest value of its numeric settings. Closing it fails if it met a bug.
 @Timeout(300)
+@Tag("long")
 final class SettingEndsTest {
     private static final String TOPIC = "compacted";
     private static final Map<String, String> COMPACTED =

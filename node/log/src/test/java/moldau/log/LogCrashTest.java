@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 /// I4, I5, I6, I9, I31: the power goes after every operation of a script, and of what was not
 /// synced any part is lost. What recovery finds is a prefix of what was written that holds all that
 /// was synced, and finding it a second time changes nothing.
+@Tag("long")
 final class LogCrashTest {
     private static final LogSettings TINY = Written.SMALL.withSegmentBytes(150).withIndex(1 << 10,
         60);
@@ -41,7 +42,6 @@ final class LogCrashTest {
     }
 
     @Test
-    @Tag("long")
     void appendingAndRolling() {
         CrashPoints points = CrashPoints.on(disk);
         Log log = Written.create(disk, TINY);
@@ -108,7 +108,6 @@ final class LogCrashTest {
     }
 
     @Test
-    @Tag("long")
     void abortingTransactions() {
         CrashPoints points = CrashPoints.on(disk);
         Log log = Written.create(disk, TINY);

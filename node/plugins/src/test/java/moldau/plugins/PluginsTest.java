@@ -72,6 +72,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Two nodes with a plug-in of each kind. The second is a broker alone, so that principals go between nodes. Plug-ins
 /// and test meet in the system's properties, which is all that they share.
 @Timeout(120)
+@Tag("long")
 class PluginsTest {
     private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule required ";
     private static final Socket HELD = new Socket();
@@ -313,7 +314,6 @@ class PluginsTest {
     }
 
     @Test
-    @Tag("long")
     void aPlugInThatHangsMakesItsNodeUnhealthy() throws Exception {
         CompletableFuture<Void> release = gate("acme.release");
         try (Admin alice = Admin.create(as("red-alice"))) {
@@ -384,7 +384,6 @@ class PluginsTest {
     }
 
     @Test
-    @Tag("long")
     void aShareSessionIsAuthorizedOffTheEventLoops() throws Exception {
         try (var lone = Server.startDevelopment(settings("queue", "authorizer.class.name", "acme.heir.Agent",
                 "auto.create.topics.enable", "true"))) {

@@ -24,12 +24,14 @@ import moldau.client.config.ConsumerSettings;
 import moldau.client.config.IgnoredClientSettings;
 import moldau.client.config.ProducerSettings;
 import moldau.client.consumer.KafkaShareConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /// Every setting of a client is read by a class of that client, or is listed in [IgnoredClientSettings] with its
 /// reason. `EverySettingTest` does the same for a node.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("long")
 class EveryClientSettingTest {
     private static final String CLIENT = "moldau.client.";
     /// The beginnings of the names of the classes that all clients share.

@@ -26,11 +26,13 @@ import moldau.broker.config.TopicDefaults;
 import moldau.broker.config.TopicSettings;
 import moldau.broker.config.WithoutEffect;
 import moldau.wire.mirror.TopicMirror;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Every setting of a node is obeyed somewhere, or whoever gives it is told that it has no effect
 /// and why. Found in the classes: who reads the handle of a setting obeys it, unless it only judges
 /// the value.
+@Tag("long")
 class EverySettingTest {
     private static final String CONFIG = "moldau.broker.config.";
     private static final String SECURITY = "moldau.base.settings.SecuritySettings";

@@ -22,10 +22,12 @@ import moldau.client.config.IgnoredClientSettings;
 import moldau.client.consumer.ConsumerConfig;
 import moldau.streams.StreamsConfig;
 import moldau.streams.StreamsSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Every setting of Streams is read by its code, is passed on to clients that read it, or is listed in
 /// [StreamsSettings#IGNORED] with its reason. `EverySettingTest` does the same for a node.
+@Tag("long")
 class EveryStreamsSettingTest {
     /// Classes that declare settings, judge their values, or hand them to the program without acting on them.
     private static final Set<String> NO_READERS =

@@ -26,11 +26,14 @@ import moldau.client.common.serialization.StringSerializer;
 import moldau.client.producer.KafkaProducer;
 import moldau.client.producer.ProducerRecord;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /// Files into topics and out of them, and SQL on topics, against a node in this process.
+@Tag("long")
+@Tag("services")
 class DataCommandsTest extends CommandsOnNode {
     private static final String ORDERS = """
             id,country,total,at

@@ -16,10 +16,13 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Each form of each operation of the DSL, with and without names, makes the nodes, stores and topics that it makes in
 /// Apache Kafka Streams, and uses up as many numbers: those of an aggregation after it show that.
+@Tag("long")
+@Tag("libraries")
 class EveryOperationTest {
     private static final List<String> RECEIVERS = List.of("StreamsBuilder", "KStream", "KTable", "KGroupedStream",
             "KGroupedTable", "TimeWindowedKStream", "TimeWindowedKStream/sliding", "SessionWindowedKStream",

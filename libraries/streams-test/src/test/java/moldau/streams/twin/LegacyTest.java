@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// State directories of Kafka Streams are taken over, and given back.
+@Tag("long")
+@Tag("libraries")
 class LegacyTest {
     private static final long RECORDS = 40;
 

@@ -9,12 +9,14 @@ import java.util.LongSummaryStatistics;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import moldau.state.share.Acknowledgement.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Due jobs go out by their times, and the log is read once for each time that their entries fill the memory.
+@Tag("long")
 final class UpcomingRecordsTest {
     private static final Scheduling DELAYED = new Scheduling(0, 0, "at", false, -1);
     private static final int JOBS = 20_000;

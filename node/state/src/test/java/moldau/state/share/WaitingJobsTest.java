@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Jobs that wait cost no heap, hold up no other job and do not outgrow the stored state. [WorkedQueue] says what
 /// is checked of every delivery.
+@Tag("long")
 final class WaitingJobsTest {
     private static final long DAY_MS = 86_400_000;
     private static final Scheduling DELAYED = new Scheduling(0, 0, "at", false, -1);
@@ -166,7 +167,6 @@ final class WaitingJobsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {32_000_000, 100_000})
-    @Tag("long")
     void keysKeepTheirOrderWithRandomTimes(int memoryBytes) {
         memory = new QueueMemory(memoryBytes);
         var random = new SplittableRandom(4);

@@ -34,12 +34,15 @@ import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Single quotes stand for double ones.
+@Tag("long")
+@Tag("services")
 class FormatsTest {
     /// Whether the new one reads what the old one writes, and the other way round; the old one; the new one.
     private static final String JSON_CASES = """

@@ -15,11 +15,13 @@ import moldau.wire.mirror.MirrorProgress;
 import moldau.wire.mirror.MirrorProgress.State;
 import moldau.wire.mirror.TopicMirror;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// West has an open transaction when east takes over, and later mirrors east as a failback.
+@Tag("long")
 class FailbackTransactionsTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final int SOON_MS = 30_000;

@@ -11,9 +11,11 @@ import java.util.stream.Stream;
 import moldau.log.SmallFile;
 import moldau.state.cluster.ConfigResource;
 import moldau.wire.message.IncrementalAlterConfigsRequest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// I8, I36: a replica that has missed a tombstone, a marker or the beginning of a transaction copies its log again.
+@Tag("long")
 class FreshCopyTest extends ReplicasFixture {
     private static final String[] COMPACTED =
             {"cleanup.policy=compact", "delete.retention.ms=1000", "min.cleanable.dirty.ratio=0"};

@@ -40,12 +40,14 @@ import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
 import org.apache.kafka.server.authorizer.Action;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Sets of rules and questions by chance: our decisions are those of Apache Kafka's StandardAuthorizer.
 ///
 /// But for names that begin with an asterisk, which only groups and the like can have: there rules for all
 /// names (`*`) do not hold for them in Apache Kafka 4.4, not even those that deny. Here they do.
+@Tag("long")
 class AuthorizerAgreesTest {
     private static final int SETS = Integer.getInteger("moldau.rulesets", 3_000);
     private static final int QUESTIONS = 30;

@@ -21,6 +21,7 @@ import moldau.wire.batch.Records;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -29,6 +30,7 @@ import org.xerial.snappy.Snappy;
 
 /// Batches written by Apache's classes are read by ours and the other way round, and are the same
 /// bytes.
+@Tag("long")
 class BatchInterchangeTest {
     private static final int SEEDS = 12;
 

@@ -19,9 +19,11 @@ import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.message.CreateAclsRequestData;
 import org.apache.kafka.common.message.DeleteAclsRequestData;
 import org.apache.kafka.common.protocol.Errors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Access rules made and taken away, good and bad: asked of our controller and of Apache Kafka's.
+@Tag("long")
 class AclsDifferentialTest {
     private static final int STEPS = 300;
     private static final List<String> NAMES = List.of("t", "te", "test", "*", "kafka-cluster");

@@ -34,11 +34,13 @@ import moldau.wire.record.DelegationTokenRecord;
 import moldau.wire.record.MetadataRecord;
 import moldau.wire.record.UserScramCredentialRecord;
 import org.apache.kafka.image.MetadataImage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// What our controller writes, Apache Kafka reads to the same cluster, and the other way round: log
 /// and snapshots, at every metadata version that changed what is stored.
+@Tag("long")
 class ClusterImageInterchangeTest {
     private static final String CLUSTER = "interchange";
     private static final int SEEDS = 12;

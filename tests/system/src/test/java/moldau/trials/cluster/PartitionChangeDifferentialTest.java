@@ -19,6 +19,7 @@ import org.apache.kafka.controller.PartitionChangeBuilder;
 import org.apache.kafka.metadata.LeaderRecoveryState;
 import org.apache.kafka.metadata.PartitionRegistration;
 import org.apache.kafka.server.common.MetadataVersion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The same change of the same partition, decided by us and by Apache Kafka's controller, is the
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 /// Left out is what no controller asks for: a leader that is alive and dropped from the ISR all the
 /// same, and eligible replicas while the replica list shrinks, where Apache Kafka may keep a broker
 /// eligible that holds no replica any more.
+@Tag("long")
 class PartitionChangeDifferentialTest {
     private static final int CASES = 60_000;
     private static final short ELR_VERSION = 30;

@@ -46,6 +46,7 @@ import org.apache.kafka.storage.internals.log.ProducerStateManagerConfig;
 import org.apache.kafka.storage.internals.log.UnifiedLog;
 import org.apache.kafka.storage.log.metrics.BrokerTopicStats;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// One directory, opened in turn by our log and by Apache's: each finds what the other wrote, and
 /// goes on with it.
+@Tag("long")
 final class ApacheLogTest {
     private static final TopicPartition PARTITION = new TopicPartition("orders", 0);
     private static final Uuid TOPIC_ID = new Uuid(0x1122334455667788L, 0x19aabbccddeeff00L);

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// A topic has records of two versions of an Avro schema. Whatever names fields reads both by the later version, and
 /// whatever shows a whole value shows it as it was written.
 @Timeout(180)
+@Tag("long")
+@Tag("services")
 class SchemaVersionsTest {
     private static final String OLD = "{\"price\":10,\"gone\":1,\"items\":[{\"id\":7}]}";
     private static final String NEW = "{\"amount\":20,\"due\":\"2026-03-01\",\"items\":[]}";

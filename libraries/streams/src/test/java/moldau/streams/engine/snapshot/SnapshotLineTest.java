@@ -35,10 +35,13 @@ import moldau.streams.engine.task.StreamTask;
 import moldau.streams.processor.TaskId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A store goes from one directory to another over a line that breaks and spoils bytes.
+@Tag("long")
+@Tag("libraries")
 class SnapshotLineTest {
     private static final int KEYS = 1_500;
     /// What a break costs beyond the files: the handshake, the offer, and the TLS record that it tears.
