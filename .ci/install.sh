@@ -2,7 +2,7 @@
 
 CACHES=${XDG_CACHE_HOME:-$HOME/.cache}/moldau
 
-missing() { echo "note: $1 cannot be had here; its tests will be skipped"; }
+missing() { echo "note: $1 cannot be had here; its tests will be skipped" | tee -a "${MISSING_LIST:-/dev/null}"; }
 
 apt_get() {
   command -v apt-get > /dev/null || return

@@ -8,9 +8,16 @@ permissions:
 concurrency:
   group: change-${{ github.event.pull_request.number || github.sha }}
   cancel-in-progress: true
+defaults:
+  run:
+    shell: bash
 jobs:
   linux:
     runs-on: ubuntu-24.04
+    # The tests install Debian's packages, and make namespaces and mounts.
+    container:
+      image: buildpack-deps:bookworm
+      options: --privileged --init
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
@@ -24,8 +31,8 @@ jobs:
           BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
         # The first push and a forced push have no base in this clone.
         run: |
-          if git cat-file -e "$BASE^{commit}"; then .github/as-root .ci/run --base "$BASE"
-          else .github/as-root .ci/run all; fi
+          if git cat-file -e "$BASE^{commit}"; then .ci/run --base "$BASE"
+          else .ci/run all; fi
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

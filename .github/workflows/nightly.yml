@@ -5,9 +5,16 @@ on:
   workflow_dispatch:
 permissions:
   contents: read
+defaults:
+  run:
+    shell: bash
 jobs:
   run:
     runs-on: ubuntu-24.04
+    # The tests install Debian's packages, and make namespaces and mounts.
+    container:
+      image: buildpack-deps:bookworm
+      options: --privileged --init
     timeout-minutes: 300
     strategy:
       fail-fast: false
@@ -15,7 +22,7 @@ jobs:
         command:
           - .ci/run all
           - .ci/release keycloak iceberg move arm
-          - .ci/endurance seeds operator planted-bugs values sql-memory
+          - .ci/endurance seeds operator log-shapes planted-bugs values sql-memory
           - .ci/endurance torture month slow-readers calm
           - .ci/endurance soak
     steps:
@@ -25,7 +32,9 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/setup
-      - run: .github/as-root ${{ matrix.command }}
+      - run: ${{ matrix.command }}
+        env:
+          FIRST_SEED: ${{ github.run_id }}0000
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
