@@ -119,6 +119,7 @@ public final class BrokerWatch {
         if (now.brokers() == brokers) return;
         brokers = now.brokers();
         isWatching = Watchers.includes(now, self);
+        parts.lease().watched(isWatching);
         var before = new TreeMap<>(peers);
         peers.clear();
         for (BrokerImage each : Watchers.watchedBy(now, self)) {

@@ -17,7 +17,8 @@ public final class LeaderLease {
 
     private final Clock clock;
     private final LongSupplier appliedEnd;
-    private volatile boolean isRequired;
+    private volatile long sessionMs;
+    private volatile boolean isWatched;
     private volatile Renewal applied = NEVER;
     private volatile Renewal newest = NEVER;
     private volatile Set<Integer> deadPeers = Set.of();
@@ -45,7 +46,7 @@ public final class LeaderLease {
             newest = new Renewal(answer.leaseMetadataEnd(), sentNanos + Saturating.nanos(overdueMs),
                     sentNanos + Saturating.nanos(answer.leaseMs()));
         }
-        isRequired = answer.leaseMs() > 0;
+        sessionMs = answer.leaseMs();
     }
 
     private boolean isApplied(Renewal renewal) {
@@ -59,7 +60,21 @@ public final class LeaderLease {
 
     /// False if the active controller has no fast failover. It then stores no pins, and Kafka's rules alone apply.
     public boolean isRequired() {
-        return isRequired;
+        return sessionMs > 0;
+    }
+
+    /// How long a renewal lasts.
+    public long sessionMs() {
+        return sessionMs;
+    }
+
+    void watched(boolean isWatched) {
+        this.isWatched = isWatched;
+    }
+
+    /// False if too few brokers take part in fast failover for any of them to be suspected, or to be found dead.
+    public boolean isWatched() {
+        return isWatched;
     }
 
     public boolean isHeld() {

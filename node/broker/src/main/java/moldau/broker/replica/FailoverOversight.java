@@ -33,7 +33,7 @@ public final class FailoverOversight implements Oversight, Component {
         this.failover = failover;
         this.slow = slowNodes.brokers();
         this.pins = new PinnedTopics(slow.limits().self(), shard, failover.pins());
-        this.lease = new LeaseCheck(shard, failover.lease(), pins);
+        this.lease = new LeaseCheck(shard, failover.lease(), pins, slow);
         this.handovers = new LeaderHandovers(shard, pins);
         this.waiting = new WaitingWrites(shard, slowNodes, proposals, lease);
         this.leavers = new EarlyLeavers(shard, slow.limits().lagMsMax());

@@ -9,6 +9,7 @@ import moldau.broker.partition.Shard;
 import moldau.broker.partition.Waiter;
 import moldau.broker.partition.WriteKind;
 import moldau.replication.isr.Leading;
+import moldau.replication.isr.SlowBrokers;
 
 /// Decides whether a leader can be sure enough that it still leads to accept a write, and to acknowledge one that no
 /// follower has yet. In doubt, a write with `acks=1` waits until it is committed or the doubt is over. On the shard's
@@ -17,26 +18,45 @@ final class LeaseCheck {
     /// About as long as the others need to depose a silent leader.
     static final long DESERTED_MS = 1_500;
 
+    /// No silence is long enough: the followers must have said that they have another leader.
+    private static final long UNTIL_TOLD = Long.MAX_VALUE;
+
     private final Shard shard;
     private final LeaderLease lease;
     private final PinnedTopics pins;
+    private final SlowBrokers slow;
     /// The partitions in which writes with `acks=1` may be waiting.
     private final Set<Partition> inDoubt = new LinkedHashSet<>();
 
-    LeaseCheck(Shard shard, LeaderLease lease, PinnedTopics pins) {
+    LeaseCheck(Shard shard, LeaderLease lease, PinnedTopics pins, SlowBrokers slow) {
         this.shard = shard;
         this.lease = lease;
         this.pins = pins;
+        this.slow = slow;
     }
 
     boolean isCutOff(Partition partition, WriteKind kind) {
         if (!lease.isRequired() || !lease.isOverdue()) return false;
         Leading leading = partition.leading();
         if (lease.isHeld() && (pins.has(partition) || !leading.canSpareLeader())) return false;
-        // A rejected write with `acks=0` is lost for sure, so silence is not reason enough: followers must have said
-        // that they have another leader.
-        long silenceMs = kind == WriteKind.UNACKNOWLEDGED ? Long.MAX_VALUE : DESERTED_MS;
-        return leading.isDeserted(shard.clock().nowMs(), silenceMs) && hasSuccessor(leading);
+        long nowMs = shard.clock().nowMs();
+        return leading.isDeserted(nowMs, patienceMs(partition, kind, nowMs)) && hasSuccessor(leading);
+    }
+
+    /// How long the followers may be silent before such a write is rejected.
+    private long patienceMs(Partition partition, WriteKind kind, long nowMs) {
+        Leading leading = partition.leading();
+        // A rejected write with `acks=0` is lost for sure.
+        if (kind == WriteKind.UNACKNOWLEDGED || !canBeReplacedEarly(leading)) return UNTIL_TOLD;
+        boolean isRetryHarmless = kind == WriteKind.IDEMPOTENT && !pins.has(partition);
+        if (isRetryHarmless || lease.isHeld()) return DESERTED_MS;
+        // The lease also ends when there is no controller, and then nobody replaces a leader that was merely held up.
+        return leading.hasInSyncFollower(each -> nowMs < slow.receivesUntilMs(each)) ? UNTIL_TOLD : lease.sessionMs();
+    }
+
+    /// Where suspicion cannot replace a leader, it goes on through any silence, as in Apache Kafka.
+    private boolean canBeReplacedEarly(Leading leading) {
+        return lease.isWatched() && leading.canSpareLeader();
     }
 
     /// Followers that still fetch show that nobody else leads, so a controller that is merely away stops no writes.
@@ -44,7 +64,7 @@ final class LeaseCheck {
         Leading leading = partition.leading();
         if (!lease.isRequired() || leading.replicas().replicas().length == 1) return true;
         boolean stays = lease.isHeld() ? pins.isInForce(partition) || !leading.canSpareLeader()
-                : !leading.isDeserted(shard.clock().nowMs(), DESERTED_MS);
+                : !leading.isDeserted(shard.clock().nowMs(), canBeReplacedEarly(leading) ? DESERTED_MS : UNTIL_TOLD);
         return stays || !hasSuccessor(leading);
     }
 

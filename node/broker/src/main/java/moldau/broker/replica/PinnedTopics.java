@@ -2,10 +2,12 @@ package moldau.broker.replica;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 import moldau.broker.failover.PinRequests;
 import moldau.broker.partition.Partition;
 import moldau.broker.partition.Shard;
 import moldau.broker.partition.WriteKind;
+import moldau.replication.isr.Leading;
 import moldau.replication.isr.Replicas;
 import moldau.state.cluster.ClusterDelta;
 import moldau.state.cluster.LeaderPins;
@@ -18,12 +20,15 @@ final class PinnedTopics {
     /// By default, brokers close the connection of a producer that has been idle for this long. Its next write then
     /// cannot wait in the socket of a paused leader.
     private static final long KEPT_MS = 600_000;
+    /// When a pin is due to end, a follower that is no further behind than this has the last write that renewed it.
+    private static final long LAG_MS_MAX = KEPT_MS / 2;
 
     private final int nodeId;
     private final Shard shard;
     private final PinRequests requests;
     private final Map<Uuid, Pin> pins = new LinkedHashMap<>();
     private LeaderPins stored = LeaderPins.NONE;
+    private Predicate<Uuid> storedByAnyBroker = _ -> false;
 
     private static final class Pin {
         /// The pin counts when the metadata has this version.
@@ -51,9 +56,9 @@ final class PinnedTopics {
         if (kind == WriteKind.UNACKNOWLEDGED) pin.unacknowledgedUntilMs = pin.untilMs;
     }
 
-    /// Whether the partition's topic is pinned, or is about to be.
+    /// Whether the partition's topic is pinned by any broker, or is about to be.
     boolean has(Partition partition) {
-        return pins.containsKey(partition.topicId()) || stored.has(partition.topicId());
+        return pins.containsKey(partition.topicId()) || storedByAnyBroker.test(partition.topicId());
     }
 
     /// Whether the controller respects the pin. An election that came first would have been applied here first.
@@ -76,8 +81,9 @@ final class PinnedTopics {
     }
 
     void applied(ClusterDelta delta) {
-        if (delta.configs().contains(LeaderPins.RESOURCE) || delta.brokers().contains(nodeId)) {
+        if (delta.configs().contains(LeaderPins.RESOURCE) || !delta.brokers().isEmpty()) {
             stored = LeaderPins.of(delta.after(), nodeId);
+            storedByAnyBroker = LeaderPins.ofAnyBroker(delta.after());
         }
         for (TopicImage each : delta.deletedTopics()) if (pins.remove(each.id()) != null) requests.unpin(each.id());
     }
@@ -86,16 +92,18 @@ final class PinnedTopics {
     void expire(long nowMs) {
         pins.entrySet().removeIf(each -> {
             TopicImage topic = shard.image().topic(each.getKey());
-            boolean isOver = nowMs >= each.getValue().untilMs && (topic == null || isReplicated(topic));
+            boolean isOver = nowMs >= each.getValue().untilMs && (topic == null || isReplicated(topic, nowMs));
             if (isOver) requests.unpin(each.getKey());
             return isOver;
         });
     }
 
-    private boolean isReplicated(TopicImage topic) {
+    private boolean isReplicated(TopicImage topic, long nowMs) {
         for (int i = 0; i < topic.partitionCount(); i++) {
             Partition partition = shard.held(topic.id(), i);
-            if (partition != null && partition.isLeader() && !partition.leading().followersHaveAll()) return false;
+            if (partition == null || !partition.isLeader()) continue;
+            Leading leading = partition.leading();
+            if (leading.hasInSyncFollower(each -> leading.isLagging(each, nowMs, LAG_MS_MAX))) return false;
         }
         return true;
     }

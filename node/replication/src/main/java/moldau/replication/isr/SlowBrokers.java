@@ -101,7 +101,8 @@ public final class SlowBrokers {
         receivingUntilMs.merge(follower, nowMs + Math.min(bytes / FULL_LINK_BYTES_PER_MS, limits.lagMsMax), Math::max);
     }
 
-    long receivesUntilMs(int follower) {
+    /// Until when a large response may explain the silence of a follower.
+    public long receivesUntilMs(int follower) {
         return receivingUntilMs.getOrDefault(follower, CopyTime.NEVER);
     }
 

@@ -2,15 +2,17 @@ package moldau.state.cluster;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import moldau.wire.Uuid;
 import moldau.wire.message.BrokerHeartbeatRequest;
 import moldau.wire.record.ConfigRecord;
 import moldau.wire.record.MetadataRecord;
 
-/// The topics in which suspicion must not replace one broker as a leader, because that could lose or repeat records.
+/// The topics that one broker has pinned, because replacing their leaders on suspicion could lose or repeat records.
 /// See `docs/internals/decisions/0025-fast-failover-costs-nothing-that-kafka-keeps.md`.
 ///
 /// Pins are in the metadata log. That orders them with elections, and a new controller knows them although the broker
@@ -39,6 +41,19 @@ public record LeaderPins(long version, Set<Uuid> topics) {
         String[] fields = value.split(" ");
         return new LeaderPins(Long.parseLong(fields[1]), fields[2].equals(ALL) ? null
                 : Arrays.stream(fields[2].split(",")).map(Uuid::parse).collect(Collectors.toSet()));
+    }
+
+    /// Returns a test for the topics that any broker has pinned, since their producers may turn to any leader. A fenced
+    /// broker does not count, because it may never return to remove its pins.
+    public static Predicate<Uuid> ofAnyBroker(ClusterImage image) {
+        var all = new HashSet<Uuid>();
+        for (var entry : image.brokers()) {
+            if (entry.getValue().fenced()) continue;
+            Set<Uuid> topics = of(image, entry.getKey()).topics;
+            if (topics == null) return _ -> true;
+            all.addAll(topics);
+        }
+        return all::contains;
     }
 
     public boolean has(Uuid topicId) {

@@ -1,18 +1,20 @@
 package moldau.state.cluster;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import moldau.wire.Uuid;
 import moldau.wire.message.BrokerHeartbeatRequest;
 import moldau.wire.message.BrokerHeartbeatRequest.Released;
 
-/// The partitions whose leaders hold on to them, for the time of one decision: their topic is among the leader's
+/// The partitions whose leaders hold on to them, for the time of one decision: their topic is among any broker's
 /// [LeaderPins], and the leader has not released them.
 final class PinnedPartitions implements PartitionFilter {
     private final ClusterImage image;
-    private final Map<Integer, LeaderPins> byLeader = new HashMap<>();
     private final BrokerHeartbeatRequest heartbeat;
     private final Set<Released> released;
+    /// Read when first needed, because most heartbeats ask about no partition.
+    private Predicate<Uuid> topics;
+    private LeaderPins ofSender;
 
     PinnedPartitions(ClusterImage image) {
         this(image, BrokerHeartbeatRequest.DEFAULT);
@@ -27,11 +29,14 @@ final class PinnedPartitions implements PartitionFilter {
 
     @Override
     public boolean has(TopicImage topic, int index) {
-        int leader = topic.partition(index).leader();
-        LeaderPins pins = byLeader.computeIfAbsent(leader, _ -> LeaderPins.of(image, leader));
-        if (!pins.has(topic.id())) return false;
+        if (topics == null) {
+            topics = LeaderPins.ofAnyBroker(image);
+            ofSender = LeaderPins.of(image, heartbeat.brokerId());
+        }
+        PartitionImage partition = topic.partition(index);
+        if (!partition.hasLeader() || !topics.test(topic.id())) return false;
         // A leader takes a release back with a newer version, and the older heartbeat may still arrive after that.
-        return leader != heartbeat.brokerId() || heartbeat.pinsVersion() != pins.version()
+        return partition.leader() != heartbeat.brokerId() || heartbeat.pinsVersion() != ofSender.version()
                 || !released.contains(new Released(topic.id(), index));
     }
 }

@@ -154,7 +154,9 @@ final class Suspects {
         if (!hasFailed && !handbacks.isAsking()) return List.of();
         PartitionFilter wanted = !hasFailed ? handbacks::isDue
                 : (topic, index) -> Spares.in(scene, topic, topic.partition(index), leader.id());
-        return ledBy(leader).and(new PinnedPartitions(scene.image())).and(wanted).list(scene.image(), Wanted::new);
+        // What only others have pinned stays, because this leader cannot know whether it takes writes with `acks=0`.
+        LeaderPins own = LeaderPins.of(scene.image(), leader.id());
+        return ledBy(leader).and((topic, _) -> own.has(topic.id())).and(wanted).list(scene.image(), Wanted::new);
     }
 
     private static PartitionFilter ledBy(BrokerImage broker) {

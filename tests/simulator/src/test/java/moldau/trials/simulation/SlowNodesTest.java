@@ -57,7 +57,11 @@ class SlowNodesTest {
     }
 
     private void start(int partitions, int replicas, Disguise settings) {
-        var shape = new Profile.Shape(1, 3, false, 1, false, false, false, false, Focus.FAILOVER);
+        start(3, partitions, replicas, settings);
+    }
+
+    private void start(int brokers, int partitions, int replicas, Disguise settings) {
+        var shape = new Profile.Shape(1, brokers, false, 1, false, false, false, false, Focus.FAILOVER);
         Profile like = Profile.drawn(1, shape);
         var storage = new Profile.Storage(1, partitions, replicas, 1, true, 1 << 20, 600_000);
         var profile = new Profile(shape, storage, like.load(), like.troubles(), Weather.CALM, 1);
@@ -252,6 +256,86 @@ class SlowNodesTest {
         assertTrue(isPinned());
         universe.run(10 * SECOND);
         assertFalse(isPinned());
+    }
+
+    @Test
+    void aPinEndsAlthoughIdempotentWritesAlwaysKeepTheFollowersBehind() {
+        start();
+        pin();
+        universe.run(595 * SECOND);
+        others(cluster.brokers()).forEach(each -> each.lagDisks(100 * MILLISECOND));
+
+        for (int i = 0; i < 160; i++) {
+            produce(leader, 0, ALL);
+            universe.run(SECOND / 20);
+        }
+
+        assertEquals(leader.id(), partition(0).leader());
+        assertFalse(isPinned());
+    }
+
+    @Test
+    void aPausedLeaderKeepsATopicThatOnlyAnotherLeaderHasPinned() {
+        start(3, 3, Disguise.NONE);
+        pin();
+        Machine other = cluster.machine(partition(1).leader());
+        assertNotEquals(leader, other);
+
+        other.host().pause(6 * SECOND);
+        var waiting = produce(other, 1, 1);
+        universe.run(5 * SECOND);
+        assertFalse(partition(0).isr().has(other.id()));
+
+        assertEquals(Errors.NONE, answer(waiting));
+        universe.run(5 * SECOND);
+        assertEquals(other.id(), partition(1).leader());
+    }
+
+    @Test
+    void thePinsOfADeadBrokerHoldNoOtherLeader() {
+        start();
+        pin();
+
+        leader.end();
+        universe.run(15 * SECOND);
+
+        assertFalse(LeaderPins.ofAnyBroker(cluster.image()).test(cluster.image().topic(Stage.topic(0)).id()));
+    }
+
+    @Test
+    void aLeaderWithAPinStaysWhileItsEventLoopsStandStillForOverAMinute() {
+        start();
+        pin();
+
+        IntStream.range(0, leader.host().life().loops().count())
+                .forEach(each -> leader.host().stallLoop(each, 70 * SECOND));
+        universe.run(69 * SECOND);
+
+        assertEquals(leader.id(), partition(0).leader());
+    }
+
+    @Test
+    void withoutAControllerAPausedLeaderRejectsNoPlainWrite() {
+        start();
+        cluster.president().end();
+        universe.run(15 * SECOND);
+
+        // The first write finds the topic unpinned, and the second finds it pinned.
+        for (int i = 0; i < 2; i++) {
+            leader.host().pause(5 * SECOND);
+            assertEquals(Errors.NONE, answer(produce(leader, 0, 1)));
+            universe.run(2 * SECOND);
+        }
+    }
+
+    @Test
+    void theSurvivorOfTwoBrokersGoesOnAcknowledging() {
+        start(2, 1, 2, Disguise.NONE);
+
+        cluster.machines().stream().filter(each -> each != leader).forEach(Machine::end);
+        universe.run(15 * SECOND);
+
+        assertEquals(Errors.NONE, answer(produce(leader, 0, 1)));
     }
 
     private void pin() {
