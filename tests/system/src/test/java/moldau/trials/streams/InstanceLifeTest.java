@@ -170,6 +170,34 @@ class InstanceLifeTest {
         assertNull(failure.getNow(null));
     }
 
+    @ParameterizedTest
+    @CsvSource({"at_least_once, false", "exactly_once_v2, false", "at_least_once, true", "exactly_once_v2, true"})
+    void storesKeepTheirContentWhenMatchingTopicsComeAndGo(String guarantee, boolean isDurable) throws Exception {
+        String name = "matched-" + guarantee + "-" + isDurable;
+        lab.create(name + "-in-old", 1);
+        lab.create(name + "-out", 1);
+        var store = Materialized.<String, String>as(
+                isDurable ? Stores.persistentKeyValueStore("all") : Stores.inMemoryKeyValueStore("all"));
+        StreamsBuilder builder = new StreamsBuilder();
+        builder.<String, String>stream(Pattern.compile(name + "-in-.*")).groupByKey()
+                .reduce(String::concat, isDurable ? store : store.withLoggingDisabled()).toStream().to(name + "-out");
+        KafkaStreams streams = started(builder, settings(name, "processing.guarantee", guarantee,
+                "commit.interval.ms", "100", "metadata.max.age.ms", "100"));
+        lab.write(name + "-in-old", "k=a");
+        lab.read(name + "-out", 1);
+
+        lab.create(name + "-in-new", 1);
+        lab.write(name + "-in-new", "k=b");
+        assertEquals(List.of("k=a", "k=ab"), lab.read(name + "-out", 2));
+
+        lab.admin().deleteTopic(name + "-in-old");
+        Lab.until("without the topic", () -> streams.metadataForLocalThreads().stream()
+                .flatMap(each -> each.activeTasks().stream()).anyMatch(each -> each.topicPartitions().size() == 1));
+        lab.write(name + "-in-new", "k=c");
+        assertEquals(List.of("k=a", "k=ab", "k=abc"), lab.read(name + "-out", 3));
+        assertNull(failure.getNow(null));
+    }
+
     @Test
     void copiesFollowAnInputThatIsTheirChangelog() throws Exception {
         lab.create("prices", 1);

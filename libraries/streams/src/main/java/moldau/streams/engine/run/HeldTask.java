@@ -23,8 +23,8 @@ final class HeldTask {
 
     final TaskId id;
     final StreamTask task;
-    final TaskProgress progress;
     final StoreAge age;
+    TaskProgress progress;
     Stage stage;
     /// Whether its changelogs are being read for this stage, and its inputs are where the group has got to.
     boolean isPrepared;
@@ -49,6 +49,12 @@ final class HeldTask {
         this.task = task;
         this.progress = new TaskProgress(id, task.inputs());
         this.stage = stage;
+    }
+
+    /// As [StreamTask#replaceInputs].
+    void replaceInputs(Set<TopicPartition> inputs) {
+        task.replaceInputs(inputs);
+        progress = new TaskProgress(id, inputs);
     }
 
     /// Learns how many records fit into a turn, so that the clock is not read for each.

@@ -158,24 +158,28 @@ final class Tasks {
         application.snapshots().want(this, wanted);
         for (HeldTask each : List.copyOf(held.values())) {
             boolean isActive = active.containsKey(each.id);
-            // Inputs change when a topic comes or goes that a pattern matches. The task is opened anew then.
+            // Inputs change when a topic comes or goes that a pattern matches.
             boolean hasOtherInputs = !each.task.inputs().equals((isActive ? active : standby).get(each.id));
-            // So is a standby task whose snapshot has broken off, since its source may be back.
-            if (hasOtherInputs || !isActive && application.snapshots().isBrokenOff(each.id)) {
+            if (hasOtherInputs && isActive && each.stage != Stage.STANDBY) {
+                prepareAgain(each, Stage.RESTORING, SuspendReason.MIGRATED);
+                each.replaceInputs(active.get(each.id));
+            } else if (hasOtherInputs || !isActive && application.snapshots().isBrokenOff(each.id)) {
+                // A standby task whose snapshot has broken off is opened anew, since its source may be back.
                 if (each.isRunning() || !active.isEmpty()) each.task.files().values().forEach(StoreFiles::hurry);
                 close(each, true);
             } else if (isActive == (each.stage == Stage.STANDBY)) {
-                changeRole(each);
+                prepareAgain(each, isActive ? Stage.RESTORING : Stage.STANDBY, SuspendReason.PROMOTED);
             }
         }
         show();
     }
 
-    /// The stores stay open when a standby task is to run, or an active one to stand by.
-    private void changeRole(HeldTask task) {
-        restorer.leave(task, SuspendReason.PROMOTED);
+    /// The stores stay open when a standby task is to run, or an active one to stand by or to read other partitions.
+    /// Stores in memory would otherwise lose their content.
+    private void prepareAgain(HeldTask task, Stage next, SuspendReason reason) {
+        restorer.leave(task, reason);
         if (task.isRunning()) task.task.rest();
-        task.stage = task.stage == Stage.STANDBY ? Stage.RESTORING : Stage.STANDBY;
+        task.stage = next;
         task.isPrepared = false;
         task.pace = new Pace();
         application.moves().arrived(task.id);
@@ -271,6 +275,7 @@ final class Tasks {
                 application.committed(fresh.stream().flatMap(each -> each.task.inputs().stream()).toList());
         for (HeldTask each : fresh) {
             if (each.stage != Stage.RESTORING) continue;
+            each.task.updateSources(subTopology(plan, each.id, each.task.inputs()));
             Map<TopicPartition, OffsetAndMetadata> resumed = inputStart.seek(plan, each.task.inputs(), committed);
             each.task.resume(resumed);
             resumed.forEach((input, at) -> each.progress.committed(input, at.offset()));

@@ -34,7 +34,7 @@ import moldau.streams.processor.TaskId;
 /// never activated is a copy on standby.
 public final class StreamTask {
     private final TaskId id;
-    private final SubTopology sub;
+    private SubTopology sub;
     private final Surroundings around;
     private final Set<TopicPartition> inputs;
     private final long idleMsMax;
@@ -216,6 +216,19 @@ public final class StreamTask {
         }
         byPartition.put(partition, inlet);
         inlets = byPartition.values().toArray(PartitionInput[]::new);
+    }
+
+    /// Sets the partitions that the task reads from its next activation on.
+    public void replaceInputs(Set<TopicPartition> partitions) {
+        assert inlets.length == 0 : "the task is active";
+        inputs.clear();
+        inputs.addAll(partitions);
+    }
+
+    /// Takes the task's sub-topology again, with the topics that its patterns match by now.
+    public void updateSources(SubTopology current) {
+        sub = current;
+        stores.updateSources(current);
     }
 
     /// Reads one more partition from now on: of a topic that was made after the task, and that the

@@ -56,7 +56,7 @@ final class TaskStores implements StoreContext {
     private static final long WAITING_BYTES_MIN = 4 << 20;
 
     private final StreamTask task;
-    private final SubTopology sub;
+    private volatile SubTopology sub;
     private final Surroundings around;
     private final File directory;
     private final boolean logsPositions;
@@ -141,6 +141,11 @@ final class TaskStores implements StoreContext {
 
     CorruptStoreException corruption() {
         return distrusted.corruption();
+    }
+
+    /// As [StreamTask#updateSources].
+    void updateSources(SubTopology current) {
+        sub = current;
     }
 
     /// As [StreamTask#distrust].
