@@ -50,6 +50,9 @@ public final class RandomStore implements Function<Long, List<String>> {
     private boolean duplicates;
     /// Whether open iterators must show writes to other entries alike. See "a store is written" in `differences.md`.
     private boolean writesAhead;
+    /// Sessions have 0, 1 or 2 times this length. It is 0 where Apache's store would return sessions with the same end
+    /// twice. See "a cached in-memory session store" in `differences.md`.
+    private long sessionStepMs;
     private Random random;
     private long now;
     private int requeued;
@@ -66,6 +69,7 @@ public final class RandomStore implements Function<Long, List<String>> {
         StoreBuilder<?> store = store(kind, disk);
         if (cached) store.withCachingEnabled();
         writesAhead = !cached && kind.canWait() && (disk || kind == Kind.VALUES || kind == Kind.TIMESTAMPED);
+        sessionStepMs = cached && !disk ? 0 : 5_000;
         Topology topology = new Topology();
         topology.addSource("source", new StringDeserializer(), new StringDeserializer(), "in");
         topology.addProcessor("play", () -> new Player(kind), "source");
@@ -250,11 +254,11 @@ public final class RandomStore implements Function<Long, List<String>> {
             case 8 -> walk("writing", store.findSessions("a", "c", start, now),
                     at -> store.put(writesAhead ? new Windowed<>(key(), at.window()) : at, value));
             case 0, 1, 2, 3 -> store.put(new Windowed<>(key(),
-                    new SessionWindow(start, start + random.nextInt(3) * 5_000L)), value);
+                    new SessionWindow(start, start + random.nextInt(3) * sessionStepMs)), value);
             case 4 -> all("find", store.findSessions(key(), start, now));
             case 5 -> all("keys", store.findSessions("a", key(), start, now));
             case 6 -> all("fetch", store.fetch(key()));
-            default -> said.add("session " + store.fetchSession(key(), start, start + 5_000));
+            default -> said.add("session " + store.fetchSession(key(), start, start + sessionStepMs));
         }
     }
 

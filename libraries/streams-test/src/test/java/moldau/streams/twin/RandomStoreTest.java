@@ -17,10 +17,18 @@ class RandomStoreTest {
 
     @Test
     void storesAnswerAlike() throws Exception {
+        compare(Long.getLong("stores.from", 0), Long.getLong("stores.to", SEEDS));
+    }
+
+    @Test
+    void sessionsInMemoryWithTheSameEndComeInTheSameOrder() throws Exception {
+        compare(1022, 1023);
+    }
+
+    private static void compare(long firstSeed, long endSeed) throws Exception {
         Function<Long, List<String>> apaches = new RandomStore();
         Function<Long, List<String>> ours = Twin.of(RandomStore.class);
-        for (long seed = Long.getLong("stores.from", 0); seed < Long.getLong("stores.to", SEEDS);
-                seed++) {
+        for (long seed = firstSeed; seed < endSeed; seed++) {
             List<String> expected = apaches.apply(seed);
             List<String> actual = ours.apply(seed);
             int same = 0;

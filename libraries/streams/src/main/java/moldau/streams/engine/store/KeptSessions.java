@@ -31,6 +31,7 @@ final class KeptSessions implements SessionStore<Bytes, byte[]>, KeptLifecycle.S
         this.logging = build.loggingEnabled();
         this.lifecycle = new KeptLifecycle(inner, layout, build.caching() ? CachedEntries.Keyed.SESSIONS : null,
                 this::drained);
+        if (!build.caching() && inner instanceof MemorySessions memory) memory.putLatestStartFirst();
     }
 
     @Override

@@ -17,10 +17,17 @@ import moldau.streams.state.SessionStore;
 final class MemorySessions implements SessionStore<Bytes, byte[]>, DelegatingStore {
     private final Timelines entries;
     private final MemoryLifecycle lifecycle;
+    /// Starts are stored with this sign, which orders the sessions of a key that have the same end.
+    private int startSign = 1;
 
     MemorySessions(String name, long retentionMs) {
         this.entries = new Timelines(retentionMs);
         this.lifecycle = new MemoryLifecycle(name, entries::clear);
+    }
+
+    /// Orders sessions with the same end as Kafka Streams does without a cache. The store must still be empty.
+    void putLatestStartFirst() {
+        startSign = -1;
     }
 
     @Override
@@ -37,7 +44,7 @@ final class MemorySessions implements SessionStore<Bytes, byte[]>, DelegatingSto
     private boolean set(Windowed<Bytes> session, byte[] value) {
         boolean live = entries.observe(session.window().end());
         if (live) {
-            entries.put(session.key(), session.window().end(), session.window().start(), value);
+            entries.put(session.key(), session.window().end(), startSign * session.window().start(), value);
         }
         return live;
     }
@@ -59,7 +66,7 @@ final class MemorySessions implements SessionStore<Bytes, byte[]>, DelegatingSto
     @Override
     public byte[] fetchSession(Bytes key, long sessionStartTime, long sessionEndTime) {
         Objects.requireNonNull(key, "key is null");
-        return entries.get(key, sessionEndTime, sessionStartTime);
+        return entries.get(key, sessionEndTime, startSign * sessionStartTime);
     }
 
     @Override
@@ -80,8 +87,8 @@ final class MemorySessions implements SessionStore<Bytes, byte[]>, DelegatingSto
         Timeline.Part part = entries.part(key, earliestEnd, Long.MAX_VALUE);
         List<KeyValue<Windowed<Bytes>, byte[]>> found = new ArrayList<>();
         for (int i = 0; part != null && i < part.firsts().length; i++) {
-            if (part.seconds()[i] <= latestStart) {
-                found.add(entry(key, part.firsts()[i], part.seconds()[i], part.values()[i]));
+            if (startSign * part.seconds()[i] <= latestStart) {
+                found.add(entry(key, part.firsts()[i], startSign * part.seconds()[i], part.values()[i]));
             }
         }
         return new StoreEntries<>((backwards ? found.reversed() : found).iterator());
@@ -111,11 +118,11 @@ final class MemorySessions implements SessionStore<Bytes, byte[]>, DelegatingSto
                 latestStart, backwards);
     }
 
-    private static KeyValueIterator<Windowed<Bytes>, byte[]> found(
+    private KeyValueIterator<Windowed<Bytes>, byte[]> found(
             List<Timelines.Entry> entries, long latestStart, boolean backwards) {
         return new StoreEntries<>((backwards ? entries.reversed() : entries).stream()
-                .filter(entry -> entry.second() <= latestStart)
-                .map(entry -> entry(entry.key(), entry.first(), entry.second(), entry.value()))
+                .filter(entry -> startSign * entry.second() <= latestStart)
+                .map(entry -> entry(entry.key(), entry.first(), startSign * entry.second(), entry.value()))
                 .iterator());
     }
 
