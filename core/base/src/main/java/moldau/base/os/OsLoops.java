@@ -17,7 +17,7 @@ final class OsLoops implements Loops {
     private final Buffers.Budget replication;
     private final MemoryShares shares;
     private final OsLoop[] data;
-    private OsLoop controller;
+    private volatile OsLoop controller;
 
     OsLoops(OsWorld.Options options, Clock clock) {
         this.options = options;
@@ -60,11 +60,16 @@ final class OsLoops implements Loops {
         return loop;
     }
 
-    synchronized void stop() {
+    /// It holds no lock while it waits, because a loop may call [#controller] in its last turn.
+    void stop() {
         for (OsLoop loop : data) loop.stop();
         if (controller != null) controller.stop();
         for (OsLoop loop : data) loop.awaitStop();
-        if (controller != null) controller.awaitStop();
+        if (controller != null) {
+            // A data loop may have created it meanwhile.
+            controller.stop();
+            controller.awaitStop();
+        }
         for (OsLoop loop : data) loop.closeArriving();
     }
 }
