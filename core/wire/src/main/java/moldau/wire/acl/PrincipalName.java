@@ -2,11 +2,16 @@ package moldau.wire.acl;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /// A principal as text: a type, a colon and a name, as in `User:alice`. The name may have colons of its own.
 public record PrincipalName(String type, String name) {
     public static final String USER = "User";
     public static final String GROUP = "Group";
+
+    /// In an X.500 name, a comma is either escaped or followed by an attribute and `=`, so this does not match there.
+    private static final Pattern NEXT_PRINCIPAL =
+            Pattern.compile("(?<!\\\\)[,;]\\s*(" + USER + "|" + GROUP + "):", Pattern.CASE_INSENSITIVE);
 
     /// Returns null unless the text begins with a type.
     public static PrincipalName parse(String text) {
@@ -42,6 +47,14 @@ public record PrincipalName(String type, String name) {
             return Optional.of("'" + this + "' is not a pattern: only " + type + ":* stands for several names");
         }
         if (Character.isWhitespace(name.charAt(0))) return Optional.of("'" + this + "' has a space after its colon");
+        if (NEXT_PRINCIPAL.matcher(name).find()) {
+            return Optional.of("'" + this + "' is read as one name: an ACL has one principal, and super.users"
+                    + " separates principals with semicolons");
+        }
+        // An X.500 name escapes a final space that belongs to it.
+        if (Character.isWhitespace(name.charAt(name.length() - 1)) && !name.endsWith("\\ ")) {
+            return Optional.of("'" + this + "' ends with a space");
+        }
         return Optional.empty();
     }
 
