@@ -51,10 +51,16 @@ final class AccessApi {
 
     void answerOn(Routes routes) {
         routes.get("/api/access", explained(call -> SmallAnswer.send(call, ifAllowed(this::describe))))
+                .get("/api/principal", AccessApi::principal)
                 .post("/api/users", explained(this::setUser))
                 .post("/api/users/delete", explained(this::removeUser))
                 .post("/api/rules", explained(this::grant))
                 .post("/api/rules/delete", explained(this::revoke));
+    }
+
+    /// Tells a form which principal a typed text means, so that its preview shows what would be stored.
+    private static void principal(Call call) throws IOException {
+        SmallAnswer.send(call, Map.of("principal", PrincipalName.typed(call.query("typed", "")).toString()));
     }
 
     private Map<String, Object> describe() {

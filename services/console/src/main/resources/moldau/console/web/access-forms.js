@@ -1,6 +1,6 @@
 /* Users and rules are added and removed. A rule is said as a sentence before it counts. */
 import { h } from './dom.js';
-import { post } from './api.js';
+import { get, post } from './api.js';
 import { moldau } from './commands.js';
 import { command } from './talk.js';
 import { change, choice, confirm, counted, input } from './change.js';
@@ -94,7 +94,7 @@ const ticked = (box) => [...box.querySelectorAll(':checked')].map((each) => each
 
 export function addRule(principal, known, me, done) {
   const who = input({
-      value: principal.replace(/^User:(?!.*:)/, ''),
+      value: principal,
       placeholder: 'alice, Group:billing, or * for all users',
     }),
     permission = choice([
@@ -110,12 +110,15 @@ export function addRule(principal, known, me, done) {
     called.disabled = resource.value === 'cluster';
   };
   resource.oninput();
-  function preview() {
+  async function preview() {
     const user = who.value.trim(),
       name = called.disabled ? 'kafka-cluster' : called.value.trim(),
       isPrefix = /.\*$/.test(name);
-    const rules = ticked(ticks).map((operation) => ({
-      principal: user.includes(':') ? user : `User:${user}`,
+    const operations = ticked(ticks);
+    if (!user || !name || !operations.length) return {};
+    const meant = (await get(`/api/principal?${new URLSearchParams({ typed: user })}`)).principal;
+    const rules = operations.map((operation) => ({
+      principal: meant,
       permission: permission.value,
       operation,
       resource: resource.value,
@@ -123,7 +126,6 @@ export function addRule(principal, known, me, done) {
       pattern: isPrefix ? 'prefixed' : 'literal',
       host: host.value.trim() || '*',
     }));
-    if (!user || !name || !rules.length) return {};
     const denies = permission.value === 'deny';
     const isFirst = !known.some((each) => target(each) === target(rules[0]));
     const closes =
@@ -132,8 +134,8 @@ export function addRule(principal, known, me, done) {
       shows: [
         sentence(rules),
         isFirst && h('p.faint', {}, closes),
-        denies && isGroup(user) && h('p.faint', {}, 'It also applies to tokens that do not list their groups.'),
-        denies && yours(rules[0].principal, me),
+        denies && isGroup(meant) && h('p.faint', {}, 'It also applies to tokens that do not list their groups.'),
+        denies && yours(meant, me),
       ],
       shell: shell('grant', rules),
       risky: denies || (isFirst && called.disabled),

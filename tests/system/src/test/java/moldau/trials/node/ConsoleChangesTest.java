@@ -187,6 +187,13 @@ class ConsoleChangesTest {
         await(0, () -> two.apache.describeAcls(binding.toFilter()).values().get().size());
     }
 
+    @Test
+    void theNodeSaysWhichPrincipalATypedTextMeans() throws Exception {
+        assertEquals("User:ann", two.get("/api/principal?typed=ann").get("principal").asText());
+        assertEquals("User::ann", two.get("/api/principal?typed=:ann").get("principal").asText());
+        assertEquals("Group:a b", two.get("/api/principal?typed=Group:a+b").get("principal").asText());
+    }
+
     private static long stable(String topic) throws Exception {
         var partition = new TopicPartition(topic, 0);
         return two.apache.listOffsets(Map.of(partition, OffsetSpec.latest()),
