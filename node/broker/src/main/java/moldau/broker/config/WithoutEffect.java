@@ -126,7 +126,7 @@ public final class WithoutEffect {
             .and("a node reads it only from its configuration file, when it starts",
                     BrokerSettings.NUM_IO_THREADS, BrokerSettings.METRIC_REPORTERS,
                     AccessSettings.PRINCIPAL_BUILDER_CLASS, AccessSettings.SASL_MECHANISM_INTER_BROKER_PROTOCOL,
-                    TieringSettings.REMOTE_LOG_READER_THREADS,
+                    SecuritySettings.SASL_LOGIN_REFRESH_WINDOW_FACTOR, TieringSettings.REMOTE_LOG_READER_THREADS,
                     TieringSettings.REMOTE_LOG_MANAGER_COPIER_THREAD_POOL_SIZE,
                     TieringSettings.REMOTE_LOG_MANAGER_EXPIRATION_THREAD_POOL_SIZE,
                     TieringSettings.REMOTE_LOG_MANAGER_FOLLOWER_THREAD_POOL_SIZE)

@@ -29,5 +29,7 @@ class WithoutEffectTest {
                 set(ConfigResource.ALL_BROKERS, "background.threads", "12"));
         assertEquals(List.of("num.io.threads of broker 1 has no effect"),
                 set(ConfigResource.broker(1), "num.io.threads", "12"));
+        assertEquals(List.of("sasl.login.refresh.window.factor of broker 1 has no effect"),
+                set(ConfigResource.broker(1), "sasl.login.refresh.window.factor", "0.6"));
     }
 }

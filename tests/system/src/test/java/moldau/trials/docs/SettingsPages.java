@@ -35,8 +35,8 @@ final class SettingsPages {
 
             """;
     /// A node accepts these at runtime, as Apache Kafka does, but reads them only from its file when it starts.
-    private static final List<String> READ_FROM_THE_FILE =
-            List.of("metric.reporters", "num.io.threads", "principal.builder.class");
+    private static final List<String> READ_FROM_THE_FILE = List.of(
+            "metric.reporters", "num.io.threads", "principal.builder.class", "sasl.login.refresh.window.factor");
     /// The sections of the node's page. A setting goes to the first section whose pattern its key contains.
     private static final List<Map.Entry<String, String>> NODE_SECTIONS = List.of(
             Map.entry("Moldau's own settings", "^moldau\\."),
