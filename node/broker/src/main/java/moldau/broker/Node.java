@@ -21,6 +21,7 @@ import moldau.broker.audit.OwnChanges;
 import moldau.broker.audit.SchemaWrites;
 import moldau.broker.config.AuditSettings;
 import moldau.broker.config.BrokerSettings;
+import moldau.broker.config.ClientAuth;
 import moldau.broker.config.Configs;
 import moldau.broker.config.FastFailover;
 import moldau.broker.config.Listener;
@@ -306,7 +307,7 @@ public final class Node {
         membership = member;
         loop.insist(() -> {
             metadataLog.start();
-            member.join(() -> feed.whenApplied(this::openForClients), this::refused);
+            member.join(() -> feed.whenApplied(this::openUnlessRefused), this::refused);
         });
     }
 
@@ -340,6 +341,12 @@ public final class Node {
         for (Listener each : settings.listeners()) {
             if (each.at().port() == 0) open(each);
         }
+    }
+
+    /// The dynamic settings are known only now that the broker has caught up with the metadata.
+    private void openUnlessRefused() {
+        ClientAuth.complaintAtStart(settings, feed.image()).ifPresentOrElse(
+                why -> ready.completeExceptionally(SettingsRefused.because(why)), this::openForClients);
     }
 
     private void openForClients() {

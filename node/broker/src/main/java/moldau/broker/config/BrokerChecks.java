@@ -58,14 +58,19 @@ final class BrokerChecks {
             ConfigLayers file, int nodeId, ClusterImage image, ConfigResource resource, Map<String, String> after) {
         boolean isForAll = resource.equals(ConfigResource.ALL_BROKERS);
         Map<String, String> all = image.config(ConfigResource.ALL_BROKERS).toMap();
+        boolean isOwn = resource.equals(ConfigResource.broker(nodeId));
         String complaint = misplaced(isForAll, new TreeMap<>(after));
+        if (complaint.isEmpty()) {
+            Map<String, String> itsFile = isOwn ? file.effective().given() : Map.of();
+            complaint = ClientAuth.complaintOfChange(image, resource, itsFile, after);
+        }
         for (Map<String, String> own : isForAll ? overrides(image) : List.of(image.config(resource).toMap())) {
             if (!complaint.isEmpty()) break;
             ConfigLayers before = file.with(all, own);
             ConfigLayers wanted = isForAll ? file.with(after, own) : file.with(all, after);
             complaint = complaint(before, wanted);
             // The listeners of another broker depend on its file.
-            if (complaint.isEmpty() && resource.equals(ConfigResource.broker(nodeId))) {
+            if (complaint.isEmpty() && isOwn) {
                 complaint = ListenerChecks.complaint(before.effective().given(), wanted.effective().given(), FREE);
             }
         }

@@ -18,6 +18,7 @@ import moldau.base.tls.TlsNetwork;
 import moldau.broker.audit.Actors;
 import moldau.broker.config.AccessSettings;
 import moldau.broker.config.BrokerSettings;
+import moldau.broker.config.ClientAuth;
 import moldau.broker.config.Listener;
 import moldau.broker.config.ListenerSettings;
 import moldau.broker.config.NodeSettings;
@@ -105,11 +106,9 @@ public final class ListenerNetworks {
         return protocol == SecurityProtocol.SSL || protocol == SecurityProtocol.SASL_SSL;
     }
 
-    /// Who logs in by SASL needs no certificate, unless the listener asks for one by its own setting (KIP-684).
     private static TlsIdentity.ClientCertificate asked(
             Settings all, String listener, SecurityProtocol protocol, Settings own) {
-        String key = "listener.name." + listener.toLowerCase(Locale.ROOT) + "." + AccessSettings.SSL_CLIENT_AUTH.key();
-        boolean counts = protocol == SecurityProtocol.SSL || all.given().containsKey(key);
+        boolean counts = ClientAuth.decidingKey(all.given(), listener, protocol.code()).isPresent();
         return switch (counts ? own.get(AccessSettings.SSL_CLIENT_AUTH) : "none") {
             case "required" -> TlsIdentity.ClientCertificate.REQUIRED;
             case "requested" -> TlsIdentity.ClientCertificate.REQUESTED;

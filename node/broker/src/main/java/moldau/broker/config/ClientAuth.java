@@ -1,0 +1,87 @@
+package moldau.broker.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import moldau.state.cluster.BrokerImage;
+import moldau.state.cluster.ClusterImage;
+import moldau.state.cluster.ConfigResource;
+
+/// Which value of `ssl.client.auth` counts for a listener.
+///
+/// A listener keeps the value with which it was opened, and those of the configuration file open with the file's.
+/// A dynamic `required` would only pretend to protect them, so it is refused.
+public final class ClientAuth {
+    private static final String KEY = AccessSettings.SSL_CLIENT_AUTH.key();
+
+    private ClientAuth() {}
+
+    /// Returns the key among `given` that decides for a listener. A client that logs in with SASL needs no certificate,
+    /// unless the listener's own setting asks for one (KIP-684).
+    public static Optional<String> decidingKey(Map<String, String> given, String listener, short protocol) {
+        boolean isSsl = protocol == SecurityProtocol.SSL.code();
+        if (!isSsl && protocol != SecurityProtocol.SASL_SSL.code()) return Optional.empty();
+        if (given.containsKey(ownKey(listener))) return Optional.of(ownKey(listener));
+        return isSsl && given.containsKey(KEY) ? Optional.of(KEY) : Optional.empty();
+    }
+
+    /// Returns why a broker must not start with the dynamic settings that the cluster has stored for it.
+    public static Optional<String> complaintAtStart(NodeSettings node, ClusterImage image) {
+        Map<String, String> effective = new Configs(node).layers(image).effective().given();
+        var complaints = new ArrayList<String>();
+        for (Listener each : node.listeners()) {
+            short protocol = each.protocol().code();
+            if (requiringKey(node.settings().given(), each.name(), protocol).isPresent()) continue;
+            requiringKey(effective, each.name(), protocol).ifPresent(key -> complaints.add("The dynamic setting " + key
+                    + " requires client certificates, but listener " + each.name() + " follows the configuration file,"
+                    + " which does not. Add " + ownKey(each.name()) + "=required to the file. To do without"
+                    + " certificates, run kafka-configs.sh --alter --entity-type brokers --entity-name " + node.nodeId()
+                    + " --delete-config " + key + " against another broker, or against this one while its file has"
+                    + " that line."));
+        }
+        return complaints.isEmpty() ? Optional.empty() : Optional.of(String.join(" ", complaints));
+    }
+
+    /// Returns why a change is refused, or nothing. The controller knows a node's listeners from its registrations.
+    ///
+    /// @param file that node's file; empty if it is another node's, which the controller cannot read
+    /// @param after all that would be set on `resource`
+    static String complaintOfChange(
+            ClusterImage image, ConfigResource resource, Map<String, String> file, Map<String, String> after) {
+        Map<String, String> before = image.config(resource).toMap();
+        for (var each : registeredListeners(image, resource)) {
+            short protocol = each.securityProtocol();
+            if (requiringKey(after, each.name(), protocol).isEmpty()
+                    || requiringKey(before, each.name(), protocol).isPresent()
+                    || requiringKey(file, each.name(), protocol).isPresent()) {
+                continue;
+            }
+            return "Listener " + each.name() + " exists, so a dynamic setting cannot make it require client"
+                    + " certificates. Add " + ownKey(each.name()) + "=required to the file and restart the node. For a"
+                    + " listener that you add, set listener.name.<name>." + KEY + ".";
+        }
+        return "";
+    }
+
+    private static List<BrokerImage.Listener> registeredListeners(ClusterImage image, ConfigResource node) {
+        var listeners = new ArrayList<BrokerImage.Listener>();
+        for (var each : image.brokers()) {
+            if (node.equals(ConfigResource.broker(each.getKey()))) listeners.addAll(each.getValue().listeners());
+        }
+        for (var each : image.controllers()) {
+            if (node.equals(ConfigResource.broker(each.getKey()))) listeners.addAll(each.getValue().listeners());
+        }
+        return listeners;
+    }
+
+    private static Optional<String> requiringKey(Map<String, String> given, String listener, short protocol) {
+        return decidingKey(given, listener, protocol)
+                .filter(key -> given.get(key).strip().equalsIgnoreCase("required"));
+    }
+
+    private static String ownKey(String listener) {
+        return "listener.name." + listener.toLowerCase(Locale.ROOT) + "." + KEY;
+    }
+}
