@@ -43,6 +43,5 @@ read_back() { # DIRECTORY
   moldau restore "$1/backup" --topics orders --as restored --skip-existing >&2
   for topic in copied promoted gone orders restored; do echo "$topic $(records $topic -f '%p %o %v\n' | digest)"; done
   echo x | moldau produce copied >&2 || echo 'the mirrored topic refuses writes'
-  offsets_of consumer-groups clerk
-  offsets_of consumer-groups reader
+  { offsets_of consumer-groups clerk; offsets_of consumer-groups reader; } | cut -d' ' -f1-4
 }

@@ -28,5 +28,5 @@ read_back() { # DIRECTORY
     echo "$topic $(records $topic -o csv --columns _partition,_offset,_key | tail -n +2 | digest)"
     echo "$topic $(records $topic -f '%p %o %v\n' | grep -v aborted | digest)"
   done
-  offsets_of consumer-groups auditor | awk '{ sum += $4 } END { print "auditor", sum }'
+  offsets_of consumer-groups auditor | awk '$2 == "ledger" { sum += $4 } END { print "auditor", sum }'
 }
