@@ -50,6 +50,12 @@ record LogFiles(SortedMap<String, ByteBuffer> files) {
         return Long.parseLong(name.split("[-.]")[0]);
     }
 
+    /// The offset of the last producer snapshot before `offset`, or 0 if there is none.
+    long latestSnapshotBefore(long offset) {
+        return files.keySet().stream().filter(name -> name.endsWith(".snapshot")).mapToLong(LogFiles::offsetOf)
+                .filter(each -> each < offset).max().orElse(0);
+    }
+
     /// The batches of the offsets from `from` to before `to`; null if a fault has damaged or removed some.
     ///
     /// @param cleanEnd below this offset, compaction may have left gaps

@@ -170,8 +170,19 @@ final class ReplayLedger implements Witness {
         Log replayed = Replays.log(live, files, partition.shard().wallMs());
         String where = partition + " on " + machine;
         // In the wild shapes producers expire by the clock, and a replay brings them back until the next check.
-        if (!stage.profile().shape().focus().isWild()) compare(kind, where, live.producers(), replayed.producers());
+        if (!stage.profile().shape().focus().isWild()) {
+            // Compaction keeps a producer's last batch, but may remove the earlier ones that the live log remembers.
+            boolean rereadsCompacted = files.latestSnapshotBefore(live.recoveryPoint()) < live.cleanEnd();
+            if (rereadsCompacted) compare(kind, where, latestStates(live), latestStates(replayed));
+            else compare(kind, where, live.producers(), replayed.producers());
+        }
         compare("open transactions", where, openTransactions(live), openTransactions(replayed));
+    }
+
+    private static Map<Long, Object> latestStates(Log log) {
+        var states = new TreeMap<Long, Object>();
+        log.producers().forEach(each -> states.put(each.producerId(), each));
+        return states;
     }
 
     private static Map<Long, Long> openTransactions(Log log) {
