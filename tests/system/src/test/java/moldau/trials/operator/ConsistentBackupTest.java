@@ -16,10 +16,13 @@ import moldau.wire.message.InitProducerIdResponse;
 import moldau.wire.message.WriteTxnMarkersRequest;
 import moldau.wire.message.WriteTxnMarkersResponse;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The limits of a backup's cut and of a point in time, under an exactly-once application.
+@Tag("long")
+@Tag("services")
 class ConsistentBackupTest {
     private static final String LOCATION = "s3://backups/west";
 

@@ -14,10 +14,13 @@ import moldau.client.TopicPartition;
 import moldau.trials.operator.Workplace.Said;
 import moldau.wire.Errors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Each item of a cluster's state reaches a mirror and a restored cluster, or is named.
+@Tag("long")
+@Tag("services")
 class CopiedStateTest {
     private static final String LOCATION = "s3://backups/north";
     private static final String LIMIT = "share.delivery.count.limit";
