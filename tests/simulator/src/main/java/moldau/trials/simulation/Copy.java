@@ -61,7 +61,14 @@ record Copy(long[] records, long[] batches) {
             file.close();
             walk.over(bytes.flip());
             // What stands for batches that were compacted away is a header alone; behind the last there may be zeros.
-            while (walk.next() && walk.batch().size() >= Batch.HEADER_SIZE) batch(walk.batch());
+            while (walk.next() && walk.batch().size() >= Batch.HEADER_SIZE && !isTornTail(walk.batch())) {
+                batch(walk.batch());
+            }
+        }
+
+        /// Until a log is recovered after a power cut, it can end in stale bytes that resemble an earlier batch.
+        private boolean isTornTail(Batch batch) {
+            return batch.baseOffset() < end && !batch.isIntact();
         }
 
         /// What lies before the first segment was deleted; between others it may have been compacted away.
