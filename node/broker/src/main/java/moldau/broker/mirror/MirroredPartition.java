@@ -39,6 +39,34 @@ final class MirroredPartition {
     private static final long UNCOMMITTED_BYTES_MAX = 16 << 20;
     private static final String COPY_AGAIN = " Delete the topic here to copy it again, or run a failover to keep it.";
 
+    /// What a fetch from the source is for.
+    ///
+    /// ```text
+    ///   VERIFY_LAST_BATCH ◄──► COPY    chosen for each fetch from the end of the log
+    ///   FIND_DIVERGENCE                from a diverging epoch until the logs agree, and then COPY
+    ///   RECOUNT                        in place of the first two, while the TombstoneGuard asks for it
+    /// ```
+    private enum FetchPurpose {
+        /// Looks for the last offset that both logs have in common.
+        FIND_DIVERGENCE,
+        /// Fetches the [LastBatch] again, and appends what follows only if it is unchanged.
+        VERIFY_LAST_BATCH,
+        /// Reads the source a second time, to see whether compaction has removed records that were copied.
+        RECOUNT,
+        COPY
+    }
+
+    /// Whether the source is known to have the log that was copied. It may have another one after any interruption.
+    private enum SourceLog { UNVERIFIED, VERIFIED }
+
+    private enum Lifecycle {
+        MIRRORING,
+        /// The source's transactions are aborted and its producers forgotten, so that local ones can write.
+        CLOSED,
+        /// The leadership has ended, or the topic is no longer mirrored.
+        ENDED
+    }
+
     final Partition partition;
     /// The fetch that is under way for it; null if there is none.
     Object fetch;
@@ -49,7 +77,11 @@ final class MirroredPartition {
     private String reason = "the source has not answered yet";
     private String remedy = "";
     private long resumesMs = Long.MIN_VALUE;
-    /// Where the search for the end of what both logs have in common stands; null if there is no search.
+    private Lifecycle lifecycle = Lifecycle.MIRRORING;
+    private SourceLog sourceLog = SourceLog.UNVERIFIED;
+    /// Never `RECOUNT`, which only interrupts another purpose: see [#purpose].
+    private FetchPurpose chosenPurpose = FetchPurpose.COPY;
+    /// The epoch and offset that `FIND_DIVERGENCE` asks about; null for the other purposes.
     private EpochEnd probe;
     /// The epoch of the last batch, where the log itself names a later epoch without batches; else -1.
     private int agreedEpoch = -1;
@@ -59,12 +91,8 @@ final class MirroredPartition {
     /// Whether this leader has seen the log empty, so that [#deletions] knows the whole copy.
     private boolean hasBegunEmpty;
     private final long ledSinceMs;
-    /// Whether the source may have another log by now, and whether the last request was to compare the [LastBatch].
-    private boolean isInDoubt = true;
-    private boolean compares;
     /// The end of the log after the source's producers were ended; -1 before.
     private long closedEnd = -1;
-    private boolean isOver;
 
     MirroredPartition(Partition partition, AssignedPartitions assigned) {
         this.partition = partition;
@@ -80,13 +108,13 @@ final class MirroredPartition {
         return partition.name().partition();
     }
 
-    /// The leadership has ended, or the topic is mirrored no more.
     void end() {
-        isOver = true;
+        assert lifecycle != Lifecycle.ENDED : partition + " ends twice";
+        lifecycle = Lifecycle.ENDED;
     }
 
     boolean isCurrent() {
-        return !isOver && partition.isLeader() && partition.mirror() != null;
+        return lifecycle != Lifecycle.ENDED && partition.isLeader() && partition.mirror() != null;
     }
 
     private long nowMs() {
@@ -104,8 +132,40 @@ final class MirroredPartition {
         if (settings.compacts()) tombstones.retention(settings.compaction().deleteRetentionMs());
     }
 
-    private boolean recounts() {
-        return probe == null && tombstones != null && tombstones.recounts(partition.log().endOffset());
+    private FetchPurpose purpose() {
+        if (chosenPurpose == FetchPurpose.FIND_DIVERGENCE || tombstones == null) return chosenPurpose;
+        return tombstones.recounts(partition.log().endOffset()) ? FetchPurpose.RECOUNT : chosenPurpose;
+    }
+
+    private boolean fetchesFromEnd() {
+        return purpose() == FetchPurpose.COPY || purpose() == FetchPurpose.VERIFY_LAST_BATCH;
+    }
+
+    private void chooseWhetherToVerify() {
+        assert fetchesFromEnd() : partition + " would abandon " + purpose();
+        // Under a low throttle every response is old, so age alone never causes two verifications in a row.
+        boolean verifies = partition.mirror().sourceId().isEmpty() && LastBatch.exists(partition.log())
+                && (sourceLog == SourceLog.UNVERIFIED
+                        || chosenPurpose == FetchPurpose.COPY && lag.heardMsAgo(nowMs()) > TRUSTED_MS);
+        chosenPurpose = verifies ? FetchPurpose.VERIFY_LAST_BATCH : FetchPurpose.COPY;
+    }
+
+    private void verified() {
+        assert purpose() == FetchPurpose.VERIFY_LAST_BATCH : partition + " is verified during " + purpose();
+        sourceLog = SourceLog.VERIFIED;
+    }
+
+    /// The source can report a diverging epoch in any response, so a search can begin from any purpose.
+    private void searchFrom(EpochEnd next) {
+        assert probe == null || next.endOffset() <= probe.endOffset() : partition + " searches forwards to " + next;
+        chosenPurpose = FetchPurpose.FIND_DIVERGENCE;
+        probe = next;
+    }
+
+    private void endSearch() {
+        assert purpose() == FetchPurpose.FIND_DIVERGENCE : partition + " ends a search during " + purpose();
+        chosenPurpose = FetchPurpose.COPY;
+        probe = null;
     }
 
     boolean mayFetch() {
@@ -150,18 +210,16 @@ final class MirroredPartition {
     }
 
     FetchRequest.Partition request(SourceCluster.Leader leader, int bytesMax, boolean withEpoch) {
-        if (recounts()) {
-            return FetchRequest.Partition.DEFAULT.withPartition(index()).withCurrentLeaderEpoch(leader.epoch())
-                    .withFetchOffset(tombstones.recountOffset()).withPartitionMaxBytes(bytesMax);
-        }
-        // Under a low throttle every answer is old, so a comparison is never followed by another for that reason.
-        compares = probe == null && partition.mirror().sourceId().isEmpty() && LastBatch.exists(partition.log())
-                && (isInDoubt || !compares && lag.heardMsAgo(nowMs()) > TRUSTED_MS);
-        long offset = partition.log().endOffset() - (compares ? 1 : 0);
-        int epoch = probe == null ? lastEpoch() : probe.epoch();
+        if (fetchesFromEnd()) chooseWhetherToVerify();
+        EpochEnd from = switch (purpose()) {
+            case FIND_DIVERGENCE -> probe;
+            case VERIFY_LAST_BATCH -> new EpochEnd(lastEpoch(), partition.log().endOffset() - 1);
+            case RECOUNT -> new EpochEnd(-1, tombstones.recountOffset());
+            case COPY -> new EpochEnd(lastEpoch(), partition.log().endOffset());
+        };
         return FetchRequest.Partition.DEFAULT.withPartition(index()).withCurrentLeaderEpoch(leader.epoch())
-                .withFetchOffset(probe == null ? offset : probe.endOffset())
-                .withLastFetchedEpoch(withEpoch ? epoch : -1).withPartitionMaxBytes(bytesMax);
+                .withFetchOffset(from.endOffset())
+                .withLastFetchedEpoch(withEpoch ? from.epoch() : -1).withPartitionMaxBytes(bytesMax);
     }
 
     private int lastEpoch() {
@@ -178,7 +236,7 @@ final class MirroredPartition {
             diverged(new EpochEnd(row.divergingEpoch().epoch(), row.divergingEpoch().endOffset()));
             return -1;
         }
-        if (probe != null) {
+        if (purpose() == FetchPurpose.FIND_DIVERGENCE) {
             agreesUpTo(probe);
             return -1;
         }
@@ -186,11 +244,11 @@ final class MirroredPartition {
         ByteBuffer records = row.records() == null ? ByteBuffer.allocate(0) : row.records();
         watchTombstones(row.logState());
         try {
-            if (recounts()) {
+            if (purpose() == FetchPurpose.RECOUNT) {
                 recounted(tombstones.recount(records));
                 return -1;
             }
-            if (compares && !continuesThisLog(records)) return -1;
+            if (purpose() == FetchPurpose.VERIFY_LAST_BATCH && !continuesThisLog(records)) return -1;
             int epoch = records.hasRemaining() ? append(records, row.logStartOffset(), row.logState()) : copied();
             if (state == State.COPYING && isCurrent()) followStart(row.logStartOffset());
             return epoch;
@@ -225,16 +283,16 @@ final class MirroredPartition {
         if (!batches.next()) {
             waits("the source does not return the last record that was copied");
         } else if (LastBatch.matches(partition.log(), batches.batch())) {
-            isInDoubt = false;
+            verified();
         } else {
             stops("", "The source has another record at offset " + (partition.log().endOffset() - 1) + ". It has"
                     + " created the topic again, or has truncated it." + COPY_AGAIN);
         }
-        return !isInDoubt;
+        return sourceLog == SourceLog.VERIFIED;
     }
 
     private int append(ByteBuffer records, long sourceStart, FetchResponse.LogState source) {
-        assert probe == null : partition + " appends while it looks for the end of what both logs have";
+        assert fetchesFromEnd() : partition + " appends during " + purpose();
         Log log = partition.log();
         long end = log.endOffset();
         long next = end;
@@ -287,7 +345,7 @@ final class MirroredPartition {
         lag.reached(partition.log().highWatermark());
         tombstones.reached(partition.log().endOffset(), lag.sourceEnd(), partition.shard().wallMs());
         noteRetention();
-        if (recounts()) recounted(true);
+        if (purpose() == FetchPurpose.RECOUNT) recounted(true);
         return -1;
     }
 
@@ -351,14 +409,15 @@ final class MirroredPartition {
     private void diverged(EpochEnd theirs) {
         EpochEnd ours = partition.log().endOfEpoch(theirs.epoch());
         long upTo = Math.min(theirs.endOffset(), probe == null ? partition.log().endOffset() : probe.endOffset());
+        long commonEnd = Math.min(upTo, ours.endOffset());
         if (ours.epoch() < 0 || upTo < 0) waits("the source reports an epoch that this log does not know");
-        else if (ours.epoch() < theirs.epoch()) probe = new EpochEnd(ours.epoch(), Math.min(upTo, ours.endOffset()));
-        else agreesUpTo(new EpochEnd(theirs.epoch(), Math.min(upTo, ours.endOffset())));
+        else if (ours.epoch() < theirs.epoch()) searchFrom(new EpochEnd(ours.epoch(), commonEnd));
+        else agreesUpTo(new EpochEnd(theirs.epoch(), commonEnd));
     }
 
     private void agreesUpTo(EpochEnd common) {
         assert common.endOffset() <= partition.log().endOffset() : common + " is beyond the end of " + partition;
-        probe = null;
+        if (purpose() == FetchPurpose.FIND_DIVERGENCE) endSearch();
         if (common.endOffset() < partition.log().endOffset()) {
             truncated(common.endOffset());
         } else {
@@ -367,20 +426,17 @@ final class MirroredPartition {
         }
     }
 
-    /// The source refused the offset, and has the records in `[start, end)`.
+    /// The source refused the offset, and has the records in `[start, end)`. If it has deleted exactly the records that
+    /// are here, no batch is left to verify.
     void outOfRange(long start, long end) {
         long ours = partition.log().endOffset();
-        if (probe != null) agreesUpTo(probe);
-        else if (recounts()) recounted(false);
-        else if (compares && start == ours) nothingToCompare();
+        FetchPurpose purpose = purpose();
+        if (purpose == FetchPurpose.FIND_DIVERGENCE) agreesUpTo(probe);
+        else if (purpose == FetchPurpose.RECOUNT) recounted(false);
+        else if (purpose == FetchPurpose.VERIFY_LAST_BATCH && start == ours) verified();
         else if (start > ours) overtaken(start);
         else if (end < ours) truncated(end);
         else waits("the source refuses offset " + ours);
-    }
-
-    /// The source has deleted exactly the records that are here.
-    private void nothingToCompare() {
-        isInDoubt = false;
     }
 
     private void overtaken(long start) {
@@ -428,7 +484,7 @@ final class MirroredPartition {
 
     /// Trouble that may pass does not hide a stop. Only an answer that lets the partition go on ends one.
     void waits(String why) {
-        isInDoubt = true;
+        sourceLog = SourceLog.UNVERIFIED;
         resumesMs = nowMs() + (state == State.STOPPED ? STOPPED_RETRY_MS : RETRY_MS);
         if (state == State.STOPPED) return;
         state = State.WAITING;
@@ -437,7 +493,7 @@ final class MirroredPartition {
 
     private void stops(String possibleRemedy, String why) {
         if (state != State.STOPPED) LOG.warn("Mirror {} has stopped {}. {}", partition.mirror().name(), partition, why);
-        isInDoubt = true;
+        sourceLog = SourceLog.UNVERIFIED;
         state = State.STOPPED;
         remedy = possibleRemedy;
         reason = why;
@@ -447,9 +503,11 @@ final class MirroredPartition {
     /// Prepares a closing partition for local producers. Every leader does so again, because it cannot know how far
     /// the one before it got. Nobody has written in between, as the topic is writable only after all are done.
     void close() {
-        if (closedEnd >= 0 || !partition.mirror().isClosing()) return;
+        if (lifecycle != Lifecycle.MIRRORING || !partition.mirror().isClosing()) return;
         List<Producers.State> aborted = ForeignProducers.forget(partition);
         if (aborted == null) return;
+        assert lifecycle == Lifecycle.MIRRORING : partition + " closes when it is " + lifecycle;
+        lifecycle = Lifecycle.CLOSED;
         closedEnd = partition.log().endOffset();
         for (Producers.State each : aborted) {
             LOG.warn("Mirror {} aborted the open transaction of producer {} from offset {} of {}",
@@ -465,7 +523,8 @@ final class MirroredPartition {
         String why = reason;
         if (partition.mirror().isClosing()) {
             // A follower that has not fetched in this epoch may have more of the source's records than this leader.
-            shown = closedEnd >= 0 && end >= closedEnd && hasFollowersAt(closedEnd) ? State.CLOSED : State.CLOSING;
+            boolean isClosed = lifecycle == Lifecycle.CLOSED && end >= closedEnd && hasFollowersAt(closedEnd);
+            shown = isClosed ? State.CLOSED : State.CLOSING;
             why = "";
         } else if (mirror == null) {
             shown = State.STOPPED;
